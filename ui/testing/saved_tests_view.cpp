@@ -140,6 +140,8 @@ void SavedTestsView::reload(const QString &folder)
     };
     const auto loading = std::make_shared<Loading>(Loading{ids.size()});
     ++m_loading;
+    if (m_bar->text() == m_loadError)
+        m_bar->dismiss();
     if (ids.empty())
         showLoaded({});
     for (const ChannelId &id : ids) {
@@ -148,10 +150,12 @@ void SavedTestsView::reload(const QString &folder)
             [this, id, loading, number = m_loading](const Result<std::vector<ChannelTest>> &tests) {
                 if (number != m_loading)
                     return;
-                if (!tests)
+                if (!tests) {
                     m_bar->show(MessageBar::Kind::Error,
                                 tr("The tests of %1 can't be read.").arg(m_channels.name(id)),
                                 tests.error().message);
+                    m_loadError = m_bar->text();
+                }
                 for (const ChannelTest &test : tests ? *tests : std::vector<ChannelTest>())
                     loading->entries[{id, test.folder}] = {test};
                 if (--loading->missing == 0)

@@ -82,6 +82,7 @@ private:
     std::map<ChannelId, PreviewSetup> m_tested; ///< What the outcomes in m_entries are about.
     Key m_wanted; ///< To be selected once it is loaded.
     int m_loading = 0; ///< Tells the answers to earlier requests from current ones.
+    QString m_loadError; ///< What the bar said when the tests could not be read.
     int m_running = 0; ///< Likewise.
     std::deque<Key> m_queue; ///< The first one is running.
     SideEffects m_allowed; ///< For the tests in m_queue.
