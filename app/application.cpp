@@ -114,8 +114,8 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     options.haltTimeout = EngineProcess::haltTimeout;
     auto opened = Engine::open(options);
     if (!opened && opened.error().code == ErrorCode::Busy) {
-        const Result<void> attached = attach([folder] { return connectToEngine(folder); },
-                                             {{}, folder});
+        const Result<void> attached = attach([folder] { return connectToEngine(folder); }, {},
+                                             folder);
         // A command can hold the workspace too, and nothing can attach to that.
         if (attached || attached.error().code != ErrorCode::Stopped)
             return attached;
@@ -125,7 +125,7 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
 
     close();
     m_engine = std::move(*opened);
-    claimLocalFolder(folder); // Keeps windows that attach later out of it.
+    m_localFolder = claimLocalFolder(folder);
     Log::toFile(folder);
     warnIfWorkspaceIsShared(folder);
     m_control = std::make_unique<ControlServer>(m_engine->services());
@@ -145,18 +145,19 @@ Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
         + u"/remote/"_s + QString::fromLatin1(name.toHex().left(16));
     if (const Result<void> created = createFolders(localFolder, FileAccess::OwnerOnly); !created)
         return created;
-    return attach(sshDialer(address.host, address.dataDir, address.program),
-                  {address.host, localFolder});
+    return attach(sshDialer(address.host, address.dataDir, address.program), address.host,
+                  localFolder);
 }
 
-Result<void> Application::attach(rpc::Dialer dialer, const ui::AttachedEngine &where)
+Result<void> Application::attach(rpc::Dialer dialer, const QString &host,
+                                 const QString &localFolder)
 {
     auto remote = std::make_unique<rpc::RemoteEngine>(std::move(dialer));
     Result<void> attached = Error{ErrorCode::Stopped, tr("Attaching was canceled.")};
     {
         QProgressDialog progress(tr("Attaching to the engine…"), tr("Cancel"), 0, 0,
                                  m_window.get());
-        progress.setWindowTitle(where.host.isEmpty() ? u"Millrace"_s : where.host);
+        progress.setWindowTitle(host.isEmpty() ? u"Millrace"_s : host);
         whenReady(&progress, remote->attached(), [&](const Result<void> &outcome) {
             attached = outcome;
             progress.accept();
@@ -169,7 +170,8 @@ Result<void> Application::attach(rpc::Dialer dialer, const ui::AttachedEngine &w
 
     close();
     m_remote = std::move(remote);
-    m_attached = {where.host, claimLocalFolder(where.localFolder)};
+    m_attached = ui::AttachedEngine{host};
+    m_localFolder = claimLocalFolder(localFolder);
     const auto showProblem = [this](const QString &problem) {
         m_connectionProblem = problem;
         m_window->setConnectionProblem(problem);
@@ -195,13 +197,11 @@ QString Application::claimLocalFolder(const QString &first)
         return m_localFolderLock->tryLock()
             || m_localFolderLock->error() != QLockFile::LockFailedError;
     };
-    if (!m_engine) { // The window of an engine always uses the workspace folder.
-        for (const QString &name : QStringList(u"1"_s)
-                 + QDir(first + u"/windows"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-            const int number = name.toInt();
-            if (!QDir(folderOf(number) + u"/recovery"_s).isEmpty() && claim(number))
-                return folderOf(number);
-        }
+    for (const QString &name : QStringList(u"1"_s)
+             + QDir(first + u"/windows"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const int number = name.toInt();
+        if (!QDir(folderOf(number) + u"/recovery"_s).isEmpty() && claim(number))
+            return folderOf(number);
     }
     int number = 1;
     while (!claim(number))
@@ -216,7 +216,7 @@ void Application::showWindow()
     QGuiApplication::setQuitOnLastWindowClosed(false);
     m_window.reset();
     m_window = std::make_unique<ui::MainWindow>(
-        m_engine ? m_engine->services() : m_remote->services(), m_attached);
+        m_engine ? m_engine->services() : m_remote->services(), m_attached, m_localFolder);
     m_window->setConnectionProblem(m_connectionProblem);
     connect(
         m_window.get(), &ui::MainWindow::attachRequested, this,

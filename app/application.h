@@ -44,7 +44,7 @@ public:
     Result<void> attachThroughSsh(const ui::RemoteAddress &address);
 
 private:
-    Result<void> attach(rpc::Dialer dialer, const ui::AttachedEngine &where);
+    Result<void> attach(rpc::Dialer dialer, const QString &host, const QString &localFolder);
     QString claimLocalFolder(const QString &first);
     void openAnother(const QString &folder);
     void showWindow();
@@ -56,6 +56,7 @@ private:
     std::unique_ptr<rpc::RemoteEngine> m_remote;
     std::optional<ui::AttachedEngine> m_attached; ///< Describes m_remote.
     QString m_connectionProblem;
+    QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
     std::optional<QLockFile> m_localFolderLock;
     std::unique_ptr<ui::MainWindow> m_window;
 };

@@ -5047,6 +5047,10 @@
         <source>Recover edits</source>
         <translation>Änderungen wiederherstellen</translation>
     </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AlertForm</name>
@@ -5252,6 +5256,18 @@
     <message>
         <source>Disabled</source>
         <translation>Disabled</translation>
+    </message>
+    <message>
+        <source>The alert %1 was changed elsewhere.</source>
+        <translation>Der Alarm %1 wurde anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>Saving overwrites those changes.</source>
+        <translation>Speichern überschreibt diese Änderungen.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
 </context>
 <context>
@@ -5859,10 +5875,6 @@
 </context>
 <context>
     <name>millrace::ui::BrokerDialogs</name>
-    <message>
-        <source>The name %1 is already in use.</source>
-        <translation>Der Name %1 ist bereits vergeben.</translation>
-    </message>
     <message>
         <source>Document to try</source>
         <translation>Testdokument</translation>
@@ -6967,6 +6979,10 @@
     <message>
         <source>Recover unsaved edits</source>
         <translation>Nicht gespeicherte Änderungen wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The channel was changed elsewhere.</source>
+        <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
 </context>
 <context>
@@ -9881,6 +9897,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Unit</source>
         <translation>Einheit</translation>
+    </message>
+    <message>
+        <source>The name is already in use.</source>
+        <translation>Der Name ist bereits vergeben.</translation>
+    </message>
+    <message>
+        <source>This was changed elsewhere. Saving again overwrites those changes.</source>
+        <translation>Dies wurde anderswo geändert. Erneutes Speichern überschreibt diese Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -13977,6 +14001,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Prefers the classes of installed libraries to those of the channel&apos;s resources.</source>
         <translation>Klassen installierter Bibliotheken haben Vorrang vor denen aus den Ressourcen des Kanals.</translation>
+    </message>
+    <message>
+        <source>This was changed elsewhere. Saving again overwrites those changes.</source>
+        <translation>Dies wurde anderswo geändert. Erneutes Speichern überschreibt diese Änderungen.</translation>
     </message>
 </context>
 <context>

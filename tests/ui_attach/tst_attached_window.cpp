@@ -33,7 +33,7 @@ struct Fixture
 
     void openWindow()
     {
-        window.emplace(remote->services(), AttachedEngine{u"lab"_s, workspace.path(u"local"_s)});
+        window.emplace(remote->services(), AttachedEngine{u"lab"_s}, workspace.path(u"local"_s));
         window->show();
     }
 
@@ -106,6 +106,30 @@ private Q_SLOTS:
                                   u"Mine"_s, pollTimeoutMs);
     }
 
+    void recoveredEditsShowAConflict_data()
+    {
+        QTest::addColumn<bool>("isSavedByOthers");
+        QTest::newRow("unchanged") << false;
+        QTest::newRow("saved by others") << true;
+    }
+    void recoveredEditsShowAConflict()
+    {
+        QFETCH(bool, isSavedByOthers);
+        Fixture f;
+        f.edit("Saved")->save();
+        QVERIFY(waitForIdle());
+        f.edit("Unsaved");
+        f.window->writeRecoveryCopies();
+        f.window.reset();
+        if (isSavedByOthers)
+            f.workspace.change(u"a"_s, "description", "Theirs");
+        f.remote->flushNotifications();
+        f.openWindow();
+        QVERIFY(f.click(u"Recover"_s) && waitForIdle());
+        QCOMPARE(f.window->documents().open(u"a"_s)->channel().description, u"Unsaved"_s);
+        QCOMPARE(f.shows(u"changed elsewhere"_s), isSavedByOthers);
+    }
+
     void aSaveThatRacesWithAnotherIsRefused()
     {
         Fixture f;
@@ -114,7 +138,7 @@ private Q_SLOTS:
         QSignalSpy changed(document.get(), &ChannelDocument::changedExternally);
         f.workspace.change(u"a"_s, "description", "Theirs");
         document->save();
-        QVERIFY(changed.wait(pollTimeoutMs));
+        QVERIFY(!changed.isEmpty() || changed.wait(pollTimeoutMs));
         QCOMPARE(failed.size(), 1);
         QCOMPARE(f.workspace.channel(u"a"_s).description, u"Theirs"_s);
         QCOMPARE(document->channel().description, u"Mine"_s);

@@ -123,8 +123,7 @@ private Q_SLOTS:
         run("newDestination");
         field<QLineEdit>("Name")->setText(u"orders"_s);
         submit();
-        QCOMPARE(dialog()->findChild<ErrorLine *>()->text(),
-                 u"The name orders is already in use."_s);
+        QCOMPARE(dialog()->findChild<ErrorLine *>()->text(), u"The name is already in use."_s);
         field<QComboBox>("Kind")->setCurrentIndex(1);
         submit();
         QVERIFY(!dialog());

@@ -233,11 +233,15 @@ void FormDialog::openWithButtons(const QString &action, const std::function<void
     m_submit = buttons->addButton(action, QDialogButtonBox::AcceptRole);
     m_submit->setObjectName(u"formSubmit"_s);
     m_submit->setDefault(true);
-    connect(buttons, &QDialogButtonBox::accepted, this, [this, submit] {
+    m_request = submit;
+    connect(buttons, &QDialogButtonBox::accepted, this, [this] {
         if (!checkBeforeSubmit())
             return;
         m_submit->setEnabled(false);
-        submit();
+        if (m_checkStored)
+            m_checkStored();
+        else
+            m_request();
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout()->addWidget(buttons);
@@ -323,6 +327,16 @@ bool FormDialog::checkBeforeSubmit()
         showError(name.isEmpty() ? text : u"%1: %2"_s.arg(name, text));
     }
     return false;
+}
+
+void FormDialog::submitUnless(Conflict conflict)
+{
+    if (conflict == Conflict::NameInUse)
+        showError(tr("The name is already in use."));
+    else if (conflict == Conflict::Changed)
+        showError(tr("This was changed elsewhere. Saving again overwrites those changes."));
+    else if (isVisible()) // The user may have canceled meanwhile.
+        m_request();
 }
 
 void FormDialog::showError(const QString &text)

@@ -6,9 +6,11 @@
 
 #include <QDialog>
 
+#include <algorithm>
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 
 class QGridLayout;
 class QLabel;
@@ -80,6 +82,31 @@ public:
     /// prevent submitting. Those of empty fields appear only once the user has tried to submit.
     void setValidator(const std::function<std::vector<Problem>()> &validate);
 
+    /// Keeps the dialog from overwriting what someone else has saved since it opened.
+    ///
+    /// Before each submission it calls `read`, which returns a future Result, and passes the value
+    /// to `find`, which returns the stored item if there is one. If that differs from `original`,
+    /// the dialog says so, and the user has to submit again. Without an `original` the item is new,
+    /// and never replaces another.
+    template<typename Item, typename Read, typename Find>
+    void detectConflicts(const std::optional<Item> &original, Read read, Find find)
+    {
+        const auto compare = [find, isNew = !original, &seen = keep(original)](const auto &all) {
+            const std::optional<Item> stored = std::invoke(find, all);
+            if (isNew)
+                return stored ? Conflict::NameInUse : Conflict::None;
+            return std::exchange(seen, stored) == stored ? Conflict::None : Conflict::Changed;
+        };
+        m_checkStored = [this, read, compare] {
+            whenReady(this, read(), [this, compare](const auto &all) {
+                if (all)
+                    submitUnless(compare(*all));
+                else
+                    showError(all.error().message);
+            });
+        };
+    }
+
     /// Opens the dialog. Its button `action` calls `request`, which returns a future Result. If
     /// that succeeds, the dialog closes and passes it to `onDone`.
     template<typename Request, typename OnDone>
@@ -96,6 +123,7 @@ public:
     }
 
 private:
+    enum class Conflict { None, Changed, NameInUse };
     struct Row
     {
         QGridLayout *form = nullptr;
@@ -110,6 +138,7 @@ private:
     QWidget *addCombo(const QString &label, const QStringList &items, int current,
                       const std::function<void(int)> &set);
     void openWithButtons(const QString &action, const std::function<void()> &submit);
+    void submitUnless(Conflict conflict);
     void showError(const QString &text);
     void review() { reviewExcept(nullptr); }
     void reviewExcept(const QWidget *beingTyped);
@@ -124,9 +153,19 @@ private:
     QTabWidget *m_sections = nullptr;
     std::map<QWidget *, Row> m_rows; ///< By field.
     std::function<std::vector<Problem>()> m_validate;
+    std::function<void()> m_checkStored; ///< Leads to submitUnless().
+    std::function<void()> m_request;
     bool m_wasSubmitted = false;
     ErrorLine *m_error;
     QPushButton *m_submit = nullptr;
 };
+
+/// Returns the item whose member `name` equals `name`, for FormDialog::detectConflicts().
+template<typename Item, typename Name>
+std::optional<Item> findNamed(const std::vector<Item> &items, const Name &name)
+{
+    const auto found = std::ranges::find(items, name, &Item::name);
+    return found == items.end() ? std::nullopt : std::optional(*found);
+}
 
 } // namespace millrace::ui

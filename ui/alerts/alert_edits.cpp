@@ -8,6 +8,21 @@
 
 namespace millrace::ui {
 
+namespace {
+
+std::optional<Alert> findAlert(const std::vector<Alert> &alerts, const QString &id)
+{
+    const auto found = std::ranges::find(alerts, id, &Alert::id);
+    return found == alerts.end() ? std::nullopt : std::optional(*found);
+}
+
+bool isSameAlert(const std::optional<Alert> &first, const std::optional<Alert> &second)
+{
+    return first && second ? first->document == second->document : !first && !second;
+}
+
+} // namespace
+
 class AlertEdits::Change : public QUndoCommand
 {
 public:
@@ -59,8 +74,7 @@ std::optional<Alert> AlertEdits::find(const QString &id) const
 {
     if (const auto edit = m_edits.find(id); edit != m_edits.end())
         return edit->second;
-    const auto stored = std::ranges::find(m_stored, id, &Alert::id);
-    return stored == m_stored.end() ? std::nullopt : std::optional(*stored);
+    return findAlert(m_stored, id);
 }
 
 void AlertEdits::put(const Alert &alert, const QString &text, const QString &field)
@@ -81,16 +95,26 @@ void AlertEdits::apply(const QString &id, const std::optional<Alert> &alert)
 
 void AlertEdits::reload(const QString &editedId)
 {
-    m_stored = m_service.alerts();
+    const std::vector<Alert> before = std::exchange(m_stored, m_service.alerts());
     if (!m_isSaving) { // Otherwise an edit may equal the version that is being replaced.
         std::erase_if(m_edits, [this](const auto &edit) {
-            const auto stored = std::ranges::find(m_stored, edit.first, &Alert::id);
-            if (stored == m_stored.end())
-                return !edit.second;
-            return edit.second && edit.second->document == stored->document;
+            return isSameAlert(edit.second, findAlert(m_stored, edit.first));
         });
+        std::erase_if(m_conflicts, [this](const QString &id) { return !m_edits.contains(id); });
+        for (const Alert &known : before) {
+            if (m_edits.contains(known.id) && !isSameAlert(known, findAlert(m_stored, known.id))) {
+                m_conflicts.insert(known.id);
+                Q_EMIT changedExternally(known.name);
+            }
+        }
     }
     Q_EMIT changed(editedId);
+}
+
+void AlertEdits::revertConflicts()
+{
+    for (const QString &id : std::exchange(m_conflicts, {}))
+        m_undo->push(new Change(*this, {id, findAlert(m_stored, id)}, tr("Reload"), {}));
 }
 
 void AlertEdits::save()
@@ -120,6 +144,8 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
     whenReady(this,
               edit.second ? m_service.saveAlert(*edit.second) : m_service.removeAlert(edit.first),
               [this, edits, id = edit.first](const Result<void> &outcome) {
+                  if (outcome) // This change is not someone else's.
+                      m_stored = m_service.alerts();
                   if (outcome || outcome.error().code == ErrorCode::NotFound)
                       return saveNext(edits);
                   m_isSaving = false;

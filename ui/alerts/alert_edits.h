@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 namespace millrace::ui {
 
@@ -34,6 +35,8 @@ public:
     void remove(const QString &id);
     /// Saves the edits one by one, until saved() or failed().
     void save();
+    /// Drops the edits of the alerts that were changed elsewhere. This can be undone.
+    void revertConflicts();
 
     /// These implement Page::recoveryState() and Page::recover().
     QJsonObject recoveryState() const;
@@ -43,6 +46,8 @@ Q_SIGNALS:
     /// Emitted after any change. `id` is the alert that was edited, or empty.
     void changed(const QString &id);
     void saved();
+    /// Emitted if someone else has changed or removed an alert that has unsaved edits.
+    void changedExternally(const QString &name);
     /// Emitted if the alert `id` could not be saved. It and the later ones stay modified.
     void failed(const QString &id, const QString &reason);
 
@@ -58,6 +63,7 @@ private:
     QUndoStack *m_undo;
     std::vector<Alert> m_stored;
     std::map<QString, std::optional<Alert>> m_edits; ///< By ID. Empty for a removed alert.
+    std::set<QString> m_conflicts; ///< The IDs of edited alerts that were changed elsewhere.
     bool m_isSaving = false;
     bool m_savesAgain = false; ///< Another save was requested during this one.
 };

@@ -75,6 +75,14 @@ AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &moni
     });
     connect(m_edits, &AlertEdits::changed, this, &AlertsPage::showAlerts);
     connect(m_edits, &AlertEdits::saved, m_bar, &MessageBar::dismiss);
+    connect(m_edits, &AlertEdits::changedExternally, this, [this](const QString &name) {
+        const auto reload = [this] {
+            m_bar->dismiss();
+            m_edits->revertConflicts();
+        };
+        m_bar->show(MessageBar::Kind::Warning, tr("The alert %1 was changed elsewhere.").arg(name),
+                    tr("Saving overwrites those changes."), {{tr("Reload"), reload}});
+    });
     connect(m_edits, &AlertEdits::failed, this, [this](const QString &id, const QString &reason) {
         showAlerts(id);
         m_bar->show(MessageBar::Kind::Error, tr("The alert was not saved."), reason);

@@ -62,6 +62,13 @@ protected:
             return {{u"name"_s, tr("The name %1 is already in use.").arg(name)}};
         return {};
     }
+    template<typename Item, typename Find>
+    void detectConflicts(const Item &original, Find find) const
+    {
+        m_dialog->detectConflicts(
+            m_isNew ? std::nullopt : std::optional(original),
+            [&service = m_context.service] { return service.configuration(); }, find);
+    }
     void open(const std::function<Problems()> &validate,
               const std::function<QFuture<Result<void>>()> &save) const
     {
@@ -90,6 +97,9 @@ public:
     {
         m_dialog->addSection(tr("General"));
         addName(m_policy.name, saving);
+        detectConflicts(m_policy, [this](const as4::Configuration &stored) {
+            return findNamed(stored.policies, m_policy.name);
+        });
         m_dialog->addCheck(tr("Compress each payload with gzip"), m_policy.compressesPayloads);
         addSecurity();
         addReceipts();
@@ -262,6 +272,9 @@ private:
     {
         m_dialog->addSection(tr("General"));
         addName(m_profile.name, saving);
+        detectConflicts(m_profile, [this](const as4::Configuration &stored) {
+            return findNamed(stored.profiles, m_profile.name);
+        });
         QStringList policies;
         for (const as4::Policy &each : m_context.feed.configuration().policies)
             policies << each.name;
@@ -473,6 +486,7 @@ public:
             addProblem(found, as4::validate(m_settings));
             return found;
         };
+        detectConflicts(m_settings, &as4::Configuration::settings);
         open(validate, [this] { return m_context.service.saveSettings(m_settings); });
     }
 

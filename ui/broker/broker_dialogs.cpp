@@ -26,12 +26,6 @@ QFuture<Result<void>> refusal(const QString &reason)
     return readyFuture(Result<void>(Error{ErrorCode::Invalid, reason}));
 }
 
-// The services save by name, so a new item would replace the one that has its name.
-QFuture<Result<void>> nameInUse(const QString &name)
-{
-    return refusal(BrokerDialogs::tr("The name %1 is already in use.").arg(name));
-}
-
 void addSampleFields(FormDialog *dialog, PublisherService &service,
                      const publisher::DocumentType &type)
 {
@@ -100,11 +94,15 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
     dialog->addNumber(tr("Maximum redeliveries"), settings.maxRedeliveries, unlimited);
     dialog->addNumber(tr("Redelivery delay (ms)"), settings.redeliveryDelay, 0);
     dialog->addCheck(tr("Use the dead message queue"), settings.useDMQ);
-    const auto save = [context, &name, &settings, isNew = !existing] {
-        const auto &all = context.feed.status().destinations;
-        return isNew && std::ranges::count(all, name, &broker::DestinationStatus::name) > 0
-            ? nameInUse(name.name)
-            : context.broker.saveDestination(name, settings);
+    dialog->detectConflicts(
+        existing ? std::optional(settings) : std::nullopt,
+        [context] { return context.broker.status(); },
+        [&name](const broker::Status &status) {
+            const auto stored = findNamed(status.destinations, name);
+            return stored ? std::optional(stored->settings) : std::nullopt;
+        });
+    const auto save = [context, &name, &settings] {
+        return context.broker.saveDestination(name, settings);
     };
     dialog->openFor(tr("Save"), save, thenPoll(context));
 }
@@ -161,6 +159,12 @@ void BrokerDialogs::editSettings(const BrokerContext &context, const broker::Set
                       limits.maxAcknowledgementsPerTransaction, 1);
     dialog->addCheck(tr("Discard the bodies of dead messages"), limits.truncatesDeadMessages);
     dialog->addCheck(tr("Log dead messages"), limits.logsDeadMessages);
+    dialog->detectConflicts(
+        std::optional(current), [context] { return context.broker.settings(); },
+        [&settings](broker::Settings stored) {
+            stored.users = settings.users; // They are saved separately.
+            return stored;
+        });
     dialog->openFor(
         tr("Save"), [context, &settings] { return context.broker.setSettings(settings); },
         thenPoll(context));
@@ -195,8 +199,8 @@ void BrokerDialogs::editDocumentType(const BrokerContext &context,
                                      const std::vector<publisher::DocumentType> &types,
                                      const QString &name, QWidget *parent)
 {
-    const auto existing = std::ranges::find(types, name, &publisher::DocumentType::name);
-    const bool isNew = existing == types.end();
+    const auto existing = findNamed(types, name);
+    const bool isNew = !existing;
     auto *dialog = new FormDialog(isNew ? tr("New document type") : tr("Edit %1").arg(name),
                                   parent);
     publisher::DocumentType &type = dialog->keep(isNew ? publisher::DocumentType() : *existing);
@@ -212,11 +216,10 @@ void BrokerDialogs::editDocumentType(const BrokerContext &context,
     dialog->addEditor(tr("Schema"), type.schema)
         ->setPlaceholderText(tr("XSD or JSON Schema. Optional."));
     addSampleFields(dialog, context.publisher, type);
-    const auto save = [context, types, &type, isNew] {
-        return isNew && std::ranges::count(types, type.name, &publisher::DocumentType::name) > 0
-            ? nameInUse(type.name)
-            : context.publisher.saveDocumentType(type);
-    };
+    dialog->detectConflicts(
+        existing, [context] { return context.publisher.documentTypes(); },
+        [&type](const auto &stored) { return findNamed(stored, type.name); });
+    const auto save = [context, &type] { return context.publisher.saveDocumentType(type); };
     dialog->openFor(tr("Save"), save, thenPoll(context));
 }
 
@@ -245,12 +248,12 @@ void BrokerDialogs::editConnection(const BrokerContext &context,
     }
     dialog->addNumber(tr("Capacity of the store (documents)"), connection.storeCapacity, 1);
     dialog->addNumber(tr("Batch size"), connection.batchSize, 1, std::numeric_limits<int>::max());
-    const auto save = [context, &connection, isNew = !existing] {
-        const auto &all = context.feed.stores();
-        return isNew
-                && std::ranges::count(all, connection.name, &publisher::ConnectionStatus::name) > 0
-            ? nameInUse(connection.name)
-            : context.publisher.saveConnection(connection);
+    dialog->detectConflicts(
+        existing ? std::optional(connection) : std::nullopt,
+        [context] { return context.publisher.connections(); },
+        [&connection](const auto &stored) { return findNamed(stored, connection.name); });
+    const auto save = [context, &connection] {
+        return context.publisher.saveConnection(connection);
     };
     dialog->openFor(tr("Save"), save, thenPoll(context));
 }

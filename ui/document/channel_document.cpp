@@ -53,7 +53,7 @@ private:
 ChannelDocument::ChannelDocument(ChannelService &channelService, ChannelConfig channel,
                                  QObject *parent)
     : QObject(parent), m_channelService(channelService), m_channel(std::move(channel)),
-      m_stored(m_channel.document), m_saved(m_stored)
+      m_stored(m_channel.document), m_saved(m_stored), m_baseRevision(m_channel.revision)
 {}
 
 ChannelDocument::~ChannelDocument() = default;
@@ -113,6 +113,14 @@ void ChannelDocument::save()
         m_savesAgain = true;
         return;
     }
+    if (const auto stored = m_channelService.channelConfig(id());
+        stored && stored->document != m_stored) {
+        if (isModified()) {
+            Q_EMIT saveFailed({ErrorCode::Busy, tr("The channel was changed elsewhere.")});
+            return compareWithStored();
+        }
+        reload();
+    }
     m_isSaving = true;
     whenReady(this, m_channelService.saveChannel(m_channel),
               [this, saved = m_channel.document](const Result<void> &outcome) {
@@ -123,8 +131,10 @@ void ChannelDocument::save()
                       compareWithStored(); // It may have failed for a change made elsewhere.
                       return;
                   }
-                  if (const auto stored = m_channelService.channelConfig(id()))
+                  if (const auto stored = m_channelService.channelConfig(id())) {
                       m_stored = stored->document; // Includes the new revision.
+                      m_baseRevision = stored->revision;
+                  }
                   m_saved = saved;
                   updateModified(); // There may have been edits during the save.
                   if (savesAgain && isModified())
@@ -158,15 +168,29 @@ void ChannelDocument::reload()
     m_channel = std::move(*stored);
     m_stored = m_channel.document;
     m_saved = m_stored;
+    m_baseRevision = m_channel.revision;
     m_undoStack.clear();
     Q_EMIT changed();
     updateModified();
 }
 
+PropertyTree ChannelDocument::recoveryCopy() const
+{
+    PropertyTree copy = tree();
+    copy.set("revision", QByteArray::number(m_baseRevision));
+    return copy;
+}
+
 Result<void> ChannelDocument::recover(PropertyTree document)
 {
-    return edit(tr("Recover unsaved edits"),
-                [&document](PropertyTree &tree) { tree = std::move(document); });
+    const int base = int(document.number("revision", 0));
+    document.set("revision", QByteArray::number(m_channel.revision));
+    const Result<void> edited = edit(tr("Recover unsaved edits"), [&document](PropertyTree &tree) {
+        tree = std::move(document);
+    });
+    if (edited && isModified() && std::exchange(m_baseRevision, base) != base)
+        Q_EMIT changedExternally();
+    return edited;
 }
 
 } // namespace millrace::ui

@@ -60,14 +60,18 @@ public:
     /// isModified().
     void flush() { Q_EMIT flushRequested(); }
     /// Saves asynchronously. If a save is in progress, another follows it, so saved() always refers
-    /// to the latest request.
+    /// to the latest request. Fails with Busy if it would overwrite a change for which
+    /// changedExternally() has not been emitted yet.
     void save();
     /// Checks whether the stored channel was changed by someone else. If so, reloads it, or emits
     /// changedExternally() if there are unsaved edits.
     void compareWithStored();
     /// Loads the stored channel, discarding unsaved edits.
     void reload();
-    /// Applies a recovery copy as one undo step. Fails like edit().
+    /// Returns the edited channel, with the revision that the edits are based on.
+    PropertyTree recoveryCopy() const;
+    /// Applies a recoveryCopy() as one undo step, and emits changedExternally() if another revision
+    /// has been saved since. Fails like edit().
     Result<void> recover(PropertyTree document);
 
 Q_SIGNALS:
@@ -91,6 +95,7 @@ private:
     ChannelConfig m_channel;
     PropertyTree m_stored; ///< The last known stored version.
     PropertyTree m_saved; ///< The baseline for isModified().
+    int m_baseRevision; ///< The one that was last loaded or saved here.
     QUndoStack m_undoStack;
     std::optional<ChannelConfig> m_edited; ///< Passed from edit() to its undo command.
     int m_mergeRound = 0;

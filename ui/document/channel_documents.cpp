@@ -115,7 +115,8 @@ void ChannelDocuments::writeRecoveryCopies()
         const QString fileName = recoveryFile(document->id());
         if (!m_ownCopies.contains(document->id()) && QFile::exists(fileName))
             continue; // Keep an earlier run's copy until the user decides.
-        const Result<QByteArray> copy = m_key.encryptText(writeProperties(document->tree()));
+        const Result<QByteArray> copy = m_key.encryptText(
+            writeProperties(document->recoveryCopy()));
         Result<void> written = copy
             ? createFolders(QFileInfo(fileName).path(), FileAccess::OwnerOnly)
             : Result<void>(copy.error());

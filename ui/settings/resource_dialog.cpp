@@ -19,7 +19,7 @@ namespace millrace::ui {
 
 ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResource &resource,
                                QWidget *parent)
-    : QDialog(parent), m_service(service), m_id(resource.id)
+    : QDialog(parent), m_service(service), m_id(resource.id), m_seen(stored())
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(resource.name.isEmpty() ? tr("Add resource") : tr("Edit resource"));
@@ -72,8 +72,20 @@ ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResou
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
+std::optional<LibraryResource> ResourceDialog::stored() const
+{
+    const std::vector<LibraryResource> all = m_service.resources();
+    const auto found = std::ranges::find(all, m_id, &LibraryResource::id);
+    return found == all.end() ? std::nullopt : std::optional(*found);
+}
+
 void ResourceDialog::accept()
 {
+    if (const auto now = stored(); std::exchange(m_seen, now) != now) {
+        m_error->setText(tr("This was changed elsewhere. Saving again overwrites those changes."));
+        m_error->show();
+        return;
+    }
     const LibraryResource resource{.id = m_id,
                                    .name = m_name->text().trimmed(),
                                    .description = m_description->text(),

@@ -26,8 +26,11 @@ public:
     void accept() override;
 
 private:
+    std::optional<LibraryResource> stored() const;
+
     ConfigurationService &m_service;
     const QString m_id;
+    std::optional<LibraryResource> m_seen; ///< The stored version that the user knows of.
     QLineEdit *m_name = nullptr;
     QLineEdit *m_directory = nullptr;
     QLineEdit *m_description = nullptr;

@@ -553,18 +553,16 @@ void SettingsPage::reload()
 {
     const WorkspaceSettings stored = m_configurationService.workspaceSettings();
     if (m_savesLeft == 0 && std::exchange(m_stored, stored) != stored && isModified()
-        && stored != m_state.workspace) {
-        const auto take = [this] {
-            m_bar->dismiss();
-            m_undo->clear();
-            reload();
-        };
-        m_bar->show(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
-                    tr("Saving overwrites those changes."), {{tr("Reload"), take}});
-    }
+        && stored != m_state.workspace)
+        showConflict();
     whenReady(this, m_messageService.prunerSettings(),
               [this](const Result<PrunerSettings> &pruner) {
-                  if (isModified() || m_savesLeft > 0)
+                  if (m_savesLeft > 0)
+                      return;
+                  if (pruner && std::exchange(m_storedPruner, *pruner).value_or(*pruner) != *pruner
+                      && isModified() && *pruner != m_state.pruner)
+                      showConflict();
+                  if (isModified())
                       return;
                   if (!pruner)
                       m_bar->show(MessageBar::Kind::Error,
@@ -577,6 +575,17 @@ void SettingsPage::reload()
                   m_undo->clear();
                   showState(now);
               });
+}
+
+void SettingsPage::showConflict()
+{
+    const auto take = [this] {
+        m_bar->dismiss();
+        m_undo->clear();
+        reload();
+    };
+    m_bar->show(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
+                tr("Saving overwrites those changes."), {{tr("Reload"), take}});
 }
 
 void SettingsPage::refresh()
@@ -603,7 +612,9 @@ void SettingsPage::save()
 void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
 {
     --m_savesLeft;
-    if (outcome && !isPruner)
+    if (outcome && isPruner)
+        m_storedPruner = m_saving.pruner;
+    else if (outcome)
         m_stored = m_configurationService.workspaceSettings();
     if (!outcome && outcome.error().code == ErrorCode::Busy)
         m_savesAgain = false; // That would overwrite someone else's change.

@@ -89,6 +89,7 @@ private:
     void showState(const State &state);
     void edited();
     void reload();
+    void showConflict();
     void saved(const Result<void> &outcome, bool isPruner);
     void showScheduleProblem(const QString &problem);
     void sendTestEmail();
@@ -105,6 +106,7 @@ private:
     State m_saving;
     int m_savesLeft = 0;
     WorkspaceSettings m_stored; ///< The last that this page has seen or saved.
+    std::optional<PrunerSettings> m_storedPruner; ///< Likewise, once they have been read.
     bool m_saveFailed = false;
     bool m_savesAgain = false; ///< Another save was requested during this one.
 

@@ -9,7 +9,6 @@ namespace millrace::ui {
 struct AttachedEngine
 {
     QString host; ///< As given to ssh, or empty for this machine.
-    QString localFolder; ///< A folder on this machine for copies of unsaved edits.
 };
 
 } // namespace millrace::ui

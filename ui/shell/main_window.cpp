@@ -76,9 +76,9 @@ const NavigationTarget dashboardTarget{u"dashboard"_s, {}, {}};
 } // namespace
 
 MainWindow::MainWindow(const EngineServices &services,
-                       const std::optional<AttachedEngine> &attached)
+                       const std::optional<AttachedEngine> &attached, const QString &localFolder)
     : m_services(services), m_attached(attached),
-      m_localFolder(attached ? attached->localFolder : services.dataDir), m_language(*qApp),
+      m_localFolder(localFolder.isEmpty() ? services.dataDir : localFolder), m_language(*qApp),
       m_theme(*qApp), m_channels(services.channels, services.configuration), m_activity(m_channels),
       m_commands(services.channels, services.deployment, services.messages, m_channels),
       m_maker(services.channels, services.deployment, services.messages, services.configuration,
@@ -647,11 +647,11 @@ void MainWindow::offerRecovery()
     if (const auto channels = m_documents.recoveries(); !channels.empty()) {
         const ChannelId id = channels.front().channelId;
         const auto recover = [this, id]() -> Result<void> {
+            // The page holds the document, and reports a conflict with the saved version.
+            if (m_channels.find(id))
+                navigateTo({channelPage, id, {}});
             const auto document = m_documents.recover(id);
-            if (!document)
-                return document.error();
-            navigateTo({channelPage, id, {}}); // The page holds the document from here on.
-            return {};
+            return document ? Result<void>() : document.error();
         };
         askToRecover(channels.front().name, channels.front().written, recover,
                      [this, id] { m_documents.discardRecovery(id); });

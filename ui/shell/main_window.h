@@ -46,8 +46,10 @@ class MainWindow : public QMainWindow
 
 public:
     /// `attached` is set if the engine runs in another process, and so outlives the window.
+    /// Copies of unsaved edits go to `localFolder` on this machine, by default the workspace.
     explicit MainWindow(const EngineServices &services,
-                        const std::optional<AttachedEngine> &attached = {});
+                        const std::optional<AttachedEngine> &attached = {},
+                        const QString &localFolder = {});
     ~MainWindow() override;
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Someone else saves what the user is editing. No editor may overwrite that without saying so.
+#include "engine/api/as4_service.h"
+#include "engine/api/broker_service.h"
+#include "engine/api/publisher_service.h"
+#include "engine/authoring/alerts.h"
+#include "engine/authoring/documents.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/window_fixture.h"
+#include "ui/admin/form_dialog.h"
+#include "ui/settings/resource_dialog.h"
+#include "ui/widgets/error_line.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QJsonArray>
+#include <QLineEdit>
+#include <QSpinBox>
+
+namespace tst_conflicting_saves {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+bool warns(const ExampleWindow &window)
+{
+    const auto hasWarning = [](const auto *widget) {
+        return widget->isVisible() && widget->text().contains(u"changed elsewhere");
+    };
+    return waitForIdle()
+        && (std::ranges::any_of(window->findChildren<MessageBar *>(), hasWarning)
+            || std::ranges::any_of(window->findChildren<ErrorLine *>(), hasWarning));
+}
+
+// Edits the first item of a tab, in which `save` stores a number that `read` returns.
+void checkDialog(ExampleWindow &window, const QString &command, const QString &tab,
+                 const std::function<QFuture<Result<void>>(int)> &save,
+                 const std::function<qint64()> &read)
+{
+    QVERIFY(await(save(11)));
+    QVERIFY(window.open(command.section(u'.', 0, 0), {tab}));
+    QVERIFY(window.run(command) && window.click(window.find("formSubmit")));
+    QVERIFY2(!window.find("formSubmit"), "There is no conflict yet");
+
+    QVERIFY(window.run(command));
+    QVERIFY(await(save(22)));
+    QVERIFY(window.click(window.find("formSubmit")) && warns(window));
+    QCOMPARE(read(), 22);
+    QVERIFY(window.click(window.find("formSubmit")));
+    QCOMPARE(read(), 11);
+}
+
+class TestConflictingSaves : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void channelWhoseChangeIsNotYetAnnounced()
+    {
+        ExampleWindow window;
+        ChannelService &service = window.engine().channels();
+        QVERIFY(window.open(u"channel"_s));
+        const auto document = window->documents().open(window.id());
+        QVERIFY(document->edit({}, [](PropertyTree &tree) { tree.set("description", "Mine"); }));
+        PropertyTree theirs = document->tree();
+        theirs.set("description", "Theirs");
+        QVERIFY(service.saveChannel(*authoring::readChannel(theirs)).result());
+        document->save();
+        QVERIFY(warns(window));
+        QCOMPARE(service.channelConfig(window.id())->description, u"Theirs"_s);
+        document->save();
+        QVERIFY(!warns(window));
+        QCOMPARE(service.channelConfig(window.id())->description, u"Mine"_s);
+    }
+
+    void alert()
+    {
+        ExampleWindow window;
+        ConfigurationService &service = window.engine().configuration();
+        const Alert alert = authoring::newAlert(u"A"_s);
+        QVERIFY(await(service.saveAlert(alert)) && window.open(u"alerts"_s));
+        auto *name = window.find<QLineEdit>("alertName");
+        QTest::keyClicks(name, u"1"_s);
+        window.page()->save();
+        QTest::keyClicks(name, u"2"_s);
+        QVERIFY(waitForIdle() && await(service.saveAlert(authoring::newAlert(u"Another"_s))));
+        QVERIFY(!warns(window));
+
+        QVERIFY(await(service.saveAlert(alert)) && warns(window));
+        QCOMPARE(name->text(), u"A12"_s);
+        QVERIFY(window.clickLink(u"Reload"_s) && !window.page()->isModified());
+        QCOMPARE(name->text(), u"A"_s);
+    }
+
+    void settings()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"settings"_s));
+        auto *blockSize = window.find<QSpinBox>("prunerBlockSize");
+        blockSize->setValue(100);
+        window.page()->save();
+        blockSize->setValue(200);
+        QVERIFY(!warns(window));
+        QVERIFY(await(window.engine().messages().setPrunerSettings({})) && warns(window));
+        QVERIFY(window.clickLink(u"Reload"_s) && !warns(window));
+        QCOMPARE(blockSize->value(), PrunerSettings().blockSize);
+
+        blockSize->setValue(300);
+        WorkspaceSettings theirs = window.engine().configuration().workspaceSettings();
+        theirs.environmentColor = u"#123456"_s;
+        QVERIFY(await(window.engine().configuration().saveWorkspaceSettings(theirs))
+                && warns(window));
+    }
+
+    void configurationMap()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"configurationMap"_s));
+        QJsonArray entries;
+        entries.append(QJsonArray{u"host"_s, u"mine"_s});
+        window.page()->recover({{u"entries"_s, entries}});
+        QVERIFY(!warns(window));
+        QVERIFY(await(
+            window.engine().configuration().saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}})));
+        QVERIFY(warns(window));
+    }
+
+    void resource()
+    {
+        ExampleWindow window;
+        ConfigurationService &service = window.engine().configuration();
+        const std::vector<LibraryResource> original = service.resources();
+        auto *dialog = new ResourceDialog(service, original.front(), &*window);
+        dialog->open();
+        std::vector<LibraryResource> theirs = original;
+        theirs.front().description = u"Theirs"_s;
+        QVERIFY(await(service.saveResources(theirs)));
+        dialog->accept();
+        QVERIFY(warns(window) && service.resources() == theirs);
+        dialog->accept();
+        QVERIFY(waitForIdle() && service.resources() == original);
+    }
+
+    void brokerSettings()
+    {
+        ExampleWindow window;
+        BrokerService &service = window.engine().services().broker;
+        checkDialog(
+            window, u"broker.settings"_s, {},
+            [&](int number) { return service.setSettings({.limits = {.maxMessages = number}}); },
+            [&] { return await(service.settings())->limits.maxMessages; });
+    }
+
+    void brokerDestination()
+    {
+        ExampleWindow window;
+        BrokerService &service = window.engine().services().broker;
+        const broker::DestinationName name{broker::DestinationKind::Queue, u"orders"_s};
+        checkDialog(
+            window, u"broker.editDestination"_s, u"destinations"_s,
+            [&](int number) { return service.saveDestination(name, {.maxNumMsgs = number}); },
+            [&] {
+                return findNamed(await(service.status())->destinations, name)->settings.maxNumMsgs;
+            });
+    }
+
+    void documentType()
+    {
+        ExampleWindow window;
+        PublisherService &service = window.engine().services().publisher;
+        checkDialog(
+            window, u"broker.editType"_s, u"types"_s,
+            [&](int number) {
+                return service.saveDocumentType({.name = u"Order"_s, .timeToLive = number});
+            },
+            [&] { return await(service.documentTypes())->front().timeToLive; });
+    }
+
+    void publisherConnection()
+    {
+        ExampleWindow window;
+        PublisherService &service = window.engine().services().publisher;
+        checkDialog(
+            window, u"broker.editConnection"_s, u"outbound"_s,
+            [&](int number) {
+                return service.saveConnection(
+                    {.name = publisher::localConnection, .batchSize = number});
+            },
+            [&] { return await(service.connections())->front().batchSize; });
+    }
+
+    void as4Settings()
+    {
+        ExampleWindow window;
+        As4Service &service = window.engine().services().as4;
+        checkDialog(
+            window, u"as4.settings"_s, {},
+            [&](int number) { return service.saveSettings({.retentionDays = number}); },
+            [&] { return await(service.configuration())->settings.retentionDays; });
+    }
+
+    void as4Policy()
+    {
+        ExampleWindow window;
+        As4Service &service = window.engine().services().as4;
+        checkDialog(
+            window, u"as4.editPolicy"_s, u"policies"_s,
+            [&](int number) {
+                return service.save({{.name = u"P"_s, .retry = {.count = number}}}, {});
+            },
+            [&] { return await(service.configuration())->policies.front().retry.count; });
+    }
+};
+
+MILLRACE_GUI_TEST(TestConflictingSaves)
+
+} // namespace tst_conflicting_saves
+
+#include "tst_conflicting_saves.moc"
