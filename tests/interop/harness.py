@@ -4,12 +4,13 @@
 A test script lists its Debian packages for packaging/interop.sh in a comment line that starts with
 "packages:", marks functions that take a Sandbox with @check, and ends with sys.exit(main(__doc__)).
 """
-import argparse, contextlib, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, time, traceback
+import argparse, contextlib, functools, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
 import xml.etree.ElementTree as ET
 
 TESTS = pathlib.Path(__file__).resolve().parent.parent
 sys.path.append(str(TESTS / "tools"))
 
+import rig
 from lifecycle import DESTINATION, SOURCE, use_connector
 from rig import Millrace, Tally
 
@@ -24,13 +25,7 @@ def check(function):
     return function
 
 
-def until(condition, what, seconds=90, pause=0.2):
-    """Polls `condition` and returns its first true result."""
-    deadline = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(pause)
-    return result
+until = functools.partial(rig.until, seconds=90, pause=0.2)    # Other programs can be slow to start.
 
 
 def expect(actual, expected):

@@ -9,12 +9,12 @@ window must keep its connection. The other --windows are killed and started agai
 Threads and connections are created on first use, so a run of only a few --minutes may not be flat.
 """
 import collections, concurrent.futures, contextlib, csv, http.client, itertools, os, pathlib, re, signal
-import socket, socketserver, sqlite3, statistics, struct, subprocess, sys, tempfile, threading, time
+import socket, socketserver, sqlite3, statistics, struct, sys, tempfile, threading, time
 
-from harness import QUEUED, check, expect, main, program, until
+from harness import QUEUED, check, expect, main, until
 from as4_partner import FRAGMENT, SPLIT, Partner
 from database_checks import MARK_EACH, UNREAD, Sqlite
-from rig import Mllp, accepted, adt, reserve_port
+from rig import Mllp, Window, accepted, adt, reserve_port
 
 TIMEOUT = 10    # Seconds that the engine waits for a peer's answer.
 PATIENCE = 300  # Seconds that the test waits for the engine, on a machine that may be busy.
@@ -267,38 +267,6 @@ class As4Route(Route):
         until(lambda: not self.sender.spool_files(), "an empty spool", PATIENCE)
 
 
-class Window:
-    """A UI that is attached to the engine of `box`."""
-
-    def __init__(self, box, name):
-        self.box, self.home = box, box.folder / name
-        self.home.mkdir()
-        box.callback(lambda: box.stop_peer(self.process))
-        self.start()
-
-    def start(self):
-        environment = {name: value for name, value in os.environ.items() if not re.fullmatch(r"XDG_\w+_HOME", name)}
-        with open(self.home.with_suffix(".log"), "ab") as log:
-            self.process = subprocess.Popen([self.box.options.millrace, "--data-dir", self.box.data], stdout=log, stderr=log,
-                                            env=environment | {"HOME": str(self.home), "QT_QPA_PLATFORM": "offscreen"},
-                                            start_new_session=True)
-        until(self.connections, "the window to attach", PATIENCE, pause=1)
-
-    def connections(self):
-        """Returns the inodes of its sockets that are connected to the engine."""
-        assert self.process.poll() is None, f"{self.home.name} exited with {self.process.returncode}"
-        lines = subprocess.check_output([program("ss"), "-xpH"], text=True).splitlines()
-
-        def column(process, index):
-            return {line.split()[index] for line in lines if f",pid={process.pid}," in line}
-        return column(self.process, 5) & column(self.box.engine.process, 7)
-
-    def restart(self):
-        assert self.connections(), f"{self.home.name} lost its connection"
-        self.box.stop_peer(self.process)
-        self.start()
-
-
 def usage(process):
     assert process.poll() is None, f"{process.args} exited with {process.returncode}"
     folder = pathlib.Path(f"/proc/{process.pid}")
@@ -319,7 +287,7 @@ def run_load(box, routes, windows):
     seconds, start, stop, samples = 60 * box.options.minutes, time.monotonic(), threading.Event(), []
     period = min(60, seconds / len(FAULTS))
     watched = {"engine": box.engine.process} | {"ui": window.process for window in windows[:1]}
-    connections = [window.connections() for window in windows[:1]]
+    connections = [window.connections(box.engine) for window in windows[:1]]
 
     def feed(route):
         while not stop.wait(route.interval):
@@ -341,7 +309,10 @@ def run_load(box, routes, windows):
     def restart_windows():
         while not stop.wait(3 * period):
             for window in windows[1:]:
-                window.restart()
+                assert window.connections(box.engine), f"{window.home.name} lost its connection"
+                window.kill()
+                window.start()
+                window.wait_for(box.engine)
 
     def measure():
         with tempfile.NamedTemporaryFile("w", buffering=1, prefix="millrace-soak-", suffix=".csv", delete=False) as file:
@@ -350,7 +321,7 @@ def run_load(box, routes, windows):
                 sample = {"seconds": round(time.monotonic() - start)}
                 for name, process in watched.items():
                     sample |= {f"{name}_{key}": value for key, value in usage(process).items()}
-                sample["reconnected"] = int(connections != [window.connections() for window in windows[:1]])
+                sample["reconnected"] = int(connections != [window.connections(box.engine) for window in windows[:1]])
                 for name, route in routes.items():
                     sample |= {f"{name}_submitted": route.submitted, f"{name}_arrived": route.count()}
                 csv.writer(file).writerows([sample.values()] if samples else [sample, sample.values()])
@@ -386,7 +357,12 @@ def soak(box):
     channels = [channel for route in routes.values() for channel in route.channels]
     box.serve(box.channel("ballast"), *channels, options=["--broker-port", "0"])
     fill_page_cache(box)
-    samples = run_load(box, routes, [Window(box, f"window{n + 1}") for n in range(box.options.windows)])
+    windows = []
+    for number in range(box.options.windows):
+        windows.append(window := Window(box.options.millrace, box.data, box.folder / f"window{number + 1}"))
+        box.callback(window.kill)
+        window.wait_for(box.engine)
+    samples = run_load(box, routes, windows)
     growing = growing_resources(samples)
     for name, route in routes.items():
         until(lambda: route.count() >= route.submitted, f"the messages of {name}", PATIENCE, pause=1)

@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Attacks the protocol of a running engine; see docs/attaching.md.
 
-    attach.py --millrace BIN [--fuzz-seconds N] [--seed N]
+    attach.py --millrace BIN [--fuzz-seconds N] [--kills N] [--seed N]
 
 The fuzzer mutates valid requests for all methods that keep to the workspace. It sends 2000, or
 goes on for the given time.
 """
-import argparse, json, os, pathlib, random, re, socket, subprocess, tempfile, time
+import argparse, contextlib, itertools, json, os, pathlib, random, re, socket, subprocess, tempfile, threading, time
 
-from rig import HERE, Millrace, Mllp, accepted, adt, load_channel, reserve_port
+from rig import HERE, Millrace, Mllp, Window, accepted, adt, load_channel, reserve_port, until
 
 
 class Client:
@@ -109,6 +109,46 @@ def check_killed_clients(engine, name, port):
     assert engine.statistics(name)["received"] == before + 30
 
 
+def check_killed_engine_and_window(binary, folder, rounds):
+    """Kills the engine and an attached window in turn, under load. The window must attach again."""
+    (data := folder / "killed").mkdir(0o700)
+    port, acknowledged, is_done = reserve_port(), [], threading.Event()
+    path, name = load_channel("development", folder, port)
+
+    def send():
+        while not is_done.wait(0.02):
+            with contextlib.suppress(OSError), contextlib.closing(Mllp(port)) as sender:
+                while not is_done.wait(0.005) and accepted(sender.send(adt(control := b"%d" % len(acknowledged))), control):
+                    acknowledged.append(control)
+
+    def flow():
+        window.wait_for(engine)
+        goal = len(acknowledged) + 20
+        until(lambda: len(acknowledged) >= goal, "acknowledgments")
+
+    engine, window = Millrace(binary, data, [path]), Window(binary, data, folder / "window")
+    (sending := threading.Thread(target=send)).start()
+    try:
+        for _ in range(rounds):
+            flow()
+            engine.process.kill()
+            engine.stop()
+            engine = Millrace(binary, data, [])
+            flow()
+            window.kill()
+            window.start()
+        flow()
+    finally:
+        is_done.set()
+        sending.join()
+        window.kill()
+        engine.stop()
+    stored = [re.search(r"ADT_A01\|(\d+)\|", json.dumps(message))[1].encode() for message in engine.messages(name)]
+    # A message that was stored but not acknowledged is sent again.
+    assert [control for control, _ in itertools.groupby(stored)] == acknowledged and len(stored) <= len(acknowledged) + rounds
+    print(f"{rounds} kills of each side: {len(acknowledged)} acknowledged, {len(stored)} stored, all in order")
+
+
 def channel_of(engine):
     client = Client(engine)
     client.call("session.subscribe")
@@ -194,6 +234,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--millrace", required=True)
     parser.add_argument("--fuzz-seconds", type=int, default=0)
+    parser.add_argument("--kills", type=int, default=1)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(dir="/tmp") as folder:    # A socket's path must be short.
@@ -215,6 +256,7 @@ def main():
         finally:
             engine.stop()
         assert engine.process.returncode == 0, engine.process.returncode
+        check_killed_engine_and_window(options.millrace, folder, options.kills)
 
 
 if __name__ == "__main__":

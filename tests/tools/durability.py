@@ -7,11 +7,11 @@
     on_postgres.py --millrace BIN durability.py --suite postgres
 """
 import argparse, base64, contextlib, copy, http.client, json, os, pathlib, re, select, shutil, socket
-import socketserver, sqlite3, subprocess, sys, tempfile, threading, time, traceback
+import socketserver, sqlite3, subprocess, sys, tempfile, threading, traceback
 import xml.etree.ElementTree as xml
 from unittest import mock
 
-from rig import HERE, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port
+from rig import HERE, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port, until
 
 CLASSES = {"File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP Sender": "TcpDispatcher",
            "Channel Reader": "VmReceiver", "Channel Writer": "VmDispatcher", "JavaScript Writer": "JavaScriptDispatcher"}
@@ -19,13 +19,6 @@ CLASSES = {"File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP 
 
 def controls(count):
     return [b"C%04d" % n for n in range(count)]
-
-
-def until(condition, what):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.1)
 
 
 def configure(connector, transport, settings):

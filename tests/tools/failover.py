@@ -27,17 +27,10 @@ import xml.etree.ElementTree as xml
 
 from on_postgres import Server, programs
 from queue_order import Peer, channel_file, message
-from rig import HERE, Mllp, accepted, reserve_port
+from rig import HERE, Mllp, accepted, reserve_port, until
 
 FAULTS = "kill", "isolate", "drop", "reset", "freeze"
 SENDERS, PROBE = 2, 99    # PROBE is the record number of messages that a replaced engine is offered.
-
-
-def until(condition, what):
-    deadline = time.monotonic() + 60
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.02)
 
 
 class Proxy(socketserver.ThreadingTCPServer):
@@ -144,6 +137,19 @@ class Luck(random.Random):
         return 0 if self.is_down else super().random()
 
 
+class SitePeer(Peer):
+    """Also keeps the positions in `taken` of what an engine sent after its fault."""
+
+    def __init__(self, site):
+        super().__init__(site.luck)
+        self.site, self.from_replaced = site, set()
+
+    def take(self, control, frame):
+        if int(frame.rpartition(b"ZEN|")[2]) != self.site.target.port:
+            self.from_replaced.add(len(self.taken))
+        super().take(control, frame)
+
+
 def use_jms(connector, kind, transport):
     properties = xml.parse(HERE.parent / "connectors" / "data" / f"{kind}.xml").getroot()
     properties.set("class", properties.tag)
@@ -159,8 +165,9 @@ def write_channels(folder, direct, relayed):
     """Returns the files of the channel that listens and of the one behind the broker, and the first one's name."""
     path, name = channel_file(folder, "${port}", direct.server_address[1], threads=1)
     front = xml.parse(path)
-    back = copy.deepcopy(front)
+    front.find("destinationConnectors//properties/template").text = "${message.encodedData}ZEN|${port}"
     front.find("deployScript").text = "globalMap.put('port', FileUtil.read('port'));"
+    back = copy.deepcopy(front)
     front.find(".//processingThreads").text = str(SENDERS + 2)    # One is free for the probe.
     to_broker = copy.deepcopy(front.find("destinationConnectors")[0])
     to_broker.find("name").text, to_broker.find("metaDataId").text = "Broker", "9"
@@ -181,7 +188,7 @@ class Site:
         (top / "spool").mkdir()
         self.server, self.chance, self.luck = server, random.Random(seed), Luck(seed)
         self.active, self.spare = Node(binary, top, "a", server), Node(binary, top, "b", server)
-        self.peers = {"queue": Peer(self.luck), "broker": Peer(self.luck)}
+        self.peers = {"queue": SitePeer(self), "broker": SitePeer(self)}
         self.files, self.channel = write_channels(top, *self.peers.values())
         self.senders = [Sender(self, key) for key in range(SENDERS)]
         self.target, self.is_done = self.active, False
@@ -269,16 +276,18 @@ class Site:
         for name, peer in self.peers.items():
             taken, highest, reordered, late = list(peer.taken), {}, 0, 0
             seen = set()
-            for control in taken:
+            for position, control in enumerate(taken):
                 key = control.split(b"N")[0]
                 if control < highest.get(key, b""):
-                    late += control in seen
-                    reordered += control not in seen
+                    # Only the database is fenced, so the old engine can finish a send.
+                    is_late_repeat = control in seen and position in peer.from_replaced
+                    late += is_late_repeat
+                    reordered += not is_late_repeat
                 highest[key] = max(control, highest.get(key, b""))
                 seen.add(control)
             lost = len(acknowledged - seen)
             print(f"through the {name}: {len(acknowledged)} acknowledged, {lost} lost, {reordered} reordered, "
-                  f"{len(taken) - len(seen)} repeated ({late} of them after a newer message)", flush=True)
+                  f"{len(taken) - len(seen)} repeated ({late} of them by the replaced engine, after a newer message)", flush=True)
             is_well &= not lost and not reordered
         code, stored = self.active.run("messages", "--channel", self.channel)
         assert code == 0 and min(acknowledged).decode() in stored, stored[-600:]

@@ -7,20 +7,12 @@
 The metrics are also checked with `promtool`, if that is on the PATH.
 """
 import argparse, contextlib, fcntl, http.client, json, os, pathlib, pty, re, shutil, socket, struct
-import subprocess, tempfile, termios, time, tty
+import subprocess, tempfile, termios, tty
 
-from rig import NOT_DEPLOYED, Millrace, Mllp, accepted, adt, load_channel, reserve_port
+from rig import NOT_DEPLOYED, Millrace, Mllp, accepted, adt, load_channel, reserve_port, until
 
 NAME = "load_development_8"
 CONTROLS = "\x1b]0;title\x07\u009b2J\u202e"
-
-
-def until(condition):
-    deadline = time.monotonic() + 60
-    while not (value := condition()):
-        assert time.monotonic() < deadline, "timed out"
-        time.sleep(0.02)
-    return value
 
 
 def write_channel(folder, port, *replacements):

@@ -32,6 +32,9 @@ class Peer(socketserver.ThreadingTCPServer):
         self.chance, self.lock, self.taken, self.failed = chance, threading.Lock(), [], 0
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
 
+    def take(self, control, frame):
+        self.taken.append(control)
+
     def handle_error(self, request, client_address):
         pass  # a connection that the engine ended
 
@@ -49,7 +52,7 @@ class PeerConnection(socketserver.StreamRequestHandler):
                     if fate < 0.2:
                         self.server.failed += 1
                     else:
-                        self.server.taken.append(control)
+                        self.server.take(control, frame)
                 if fate < 0.1:
                     return
                 reply = b"what?" if fate < 0.2 else b"MSH|^~\\&|PEER|FAC|APP|FAC|20260102||ACK|1|P|2.5\rMSA|AA|" + control + b"\r"

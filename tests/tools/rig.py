@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Shared helpers for the end-to-end tests: the engine process, ports and an MLLP client."""
-import json, pathlib, re, socket, subprocess, threading, time
+import json, os, pathlib, re, socket, subprocess, threading, time
 
 HERE = pathlib.Path(__file__).resolve().parent
 NOT_DEPLOYED = 3    # exit code of `millrace serve`
@@ -18,6 +18,15 @@ def reserve_port():
     reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     _reservations.append(reservation)
     return reservation.getsockname()[1]
+
+
+def until(condition, what="a condition", seconds=60, pause=0.1):
+    """Polls `condition` and returns its first true result."""
+    deadline = time.monotonic() + seconds
+    while not (result := condition()):
+        assert time.monotonic() < deadline, f"timed out waiting for {what}"
+        time.sleep(pause)
+    return result
 
 
 class StartupError(RuntimeError):
@@ -74,6 +83,37 @@ class Millrace:
         except subprocess.TimeoutExpired:
             self.process.kill()
         self.log.close()
+
+
+class Window:
+    """Runs the UI on the workspace `data`, without a display and with the new home folder `home`."""
+
+    def __init__(self, binary, data, home):
+        self.command, self.home = [binary, "--data-dir", data], home
+        home.mkdir()
+        self.start()
+
+    def start(self):
+        environment = {name: value for name, value in os.environ.items() if not re.fullmatch(r"XDG_\w+_HOME", name)}
+        with open(self.home.with_suffix(".log"), "ab") as log:
+            self.process = subprocess.Popen(self.command, stdout=log, stderr=log,
+                                            env=environment | {"HOME": str(self.home), "QT_QPA_PLATFORM": "offscreen"})
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+
+    def connections(self, engine):
+        """Returns the inodes of its sockets that are connected to `engine`, a Millrace."""
+        assert self.process.poll() is None, f"{self.home.name} exited with {self.process.returncode}"
+        lines = subprocess.check_output(["ss", "-xpH"], text=True).splitlines()
+
+        def column(process, index):
+            return {line.split()[index] for line in lines if f",pid={process.pid}," in line}
+        return column(self.process, 5) & column(engine.process, 7)
+
+    def wait_for(self, engine):
+        until(lambda: self.connections(engine), "the window to attach", 300, pause=0.5)
 
 
 def load_channel(mode, folder, port, connections=8):
