@@ -558,11 +558,6 @@ QString nameOf(Direction direction)
     return nameIn(directionNames, direction);
 }
 
-QString nameOf(Binding binding)
-{
-    return nameIn(bindingNames, binding);
-}
-
 QString nameOf(TransferState state)
 {
     return nameIn(transferStateNames, state);

@@ -34,7 +34,6 @@ bool needsChannel(const Profile &profile, const Policy &policy);
 
 /// Return names that do not change between versions, such as "outbound" or "WAITING_FOR_PULL".
 QString nameOf(Direction direction);
-QString nameOf(Binding binding);
 QString nameOf(TransferState state);
 QString nameOf(FragmentState state);
 /// Reverse nameOf(), ignoring case. The error lists the names.

@@ -71,21 +71,6 @@ std::optional<QString> TextReader::readLine()
     return m_failure ? std::nullopt : std::optional(line);
 }
 
-std::optional<QString> TextReader::read(qsizetype maxCount)
-{
-    skipLineFeed();
-    if (!hasNext())
-        return std::nullopt;
-    QString text;
-    while (text.size() < maxCount && hasNext()) {
-        const qsizetype length = std::min(maxCount - text.size(), m_text.size() - m_at);
-        Budget::charge(2 * length);
-        text += QStringView(m_text).sliced(m_at, length);
-        m_at += length;
-    }
-    return text;
-}
-
 qsizetype TextReader::skip(qsizetype count)
 {
     skipLineFeed();

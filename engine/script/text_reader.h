@@ -24,8 +24,6 @@ public:
     int read();
     /// Returns the next line without its LF, CR or CRLF, or std::nullopt at the end.
     std::optional<QString> readLine();
-    /// Returns up to `maxCount` code units, or std::nullopt at the end.
-    std::optional<QString> read(qsizetype maxCount);
     /// Skips up to `count` code units and returns the number skipped.
     qsizetype skip(qsizetype count);
     /// Marks the position for reset(). The mark stays valid for at least `limit` code units.

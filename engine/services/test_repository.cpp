@@ -2,7 +2,6 @@
 #include "engine/services/test_repository.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -48,16 +47,6 @@ Result<TestRepository::Files> TestRepository::read(const ChannelId &id) const
     for (auto file = object.begin(); file != object.end(); ++file)
         files.insert(file.key(), QByteArray::fromBase64(file.value().toString().toLatin1()));
     return files;
-}
-
-TestRepository::Files TestRepository::files(const ChannelId &id) const
-{
-    const Result<Files> stored = read(id);
-    if (stored)
-        return *stored;
-    Log::error("engine", u"The tests of a channel can't be read"_s,
-               {{"channel", id}, Log::reason(stored.error())});
-    return {};
 }
 
 Result<void> TestRepository::modify(const ChannelId &id,

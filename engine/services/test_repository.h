@@ -27,8 +27,6 @@ public:
 
     /// Returns a channel's files.
     Result<Files> read(const ChannelId &id) const;
-    /// Like read(), but logs an error and then returns no files.
-    Files files(const ChannelId &id) const;
     /// Reads, changes and replaces a channel's files without another change in between. Stores
     /// nothing if `change` fails. Fails with Invalid if a path is absolute or leads out of the
     /// folder.

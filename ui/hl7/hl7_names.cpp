@@ -176,11 +176,6 @@ QString Hl7Names::segment(const QString &segment) const
     return versionAt(m_version).titles.value('S' + segment.toLatin1());
 }
 
-QString Hl7Names::dataType(const QString &type) const
-{
-    return versionAt(m_version).titles.value('T' + type.toLatin1());
-}
-
 Hl7Element Hl7Names::element(const QString &segment, int field, int component, int subcomponent,
                              const QString &valueType) const
 {

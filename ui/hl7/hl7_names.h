@@ -46,8 +46,6 @@ public:
     /// component of a primitive type is the field itself.
     Hl7Element element(const QString &segment, int field, int component = 0, int subcomponent = 0,
                        const QString &valueType = {}) const;
-    /// Returns a data type's name, such as "Extended Person Name" for "XPN".
-    QString dataType(const QString &type) const;
 
 private:
     qsizetype m_version; ///< An index into the table of versions.

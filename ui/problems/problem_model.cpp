@@ -97,12 +97,6 @@ int ProblemModel::rowOfKey(quintptr key) const
     return found == m_groups.end() ? -1 : int(found - m_groups.begin());
 }
 
-QModelIndex ProblemModel::indexOf(const ChannelId &id) const
-{
-    const int row = rowOf(id);
-    return row < 0 ? QModelIndex() : index(row, 0);
-}
-
 ChannelId ProblemModel::channelAt(const QModelIndex &index) const
 {
     if (!index.isValid())

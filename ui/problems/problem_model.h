@@ -30,8 +30,6 @@ public:
     {
         return index.isValid() && index.internalId() == 0;
     }
-    /// Returns the channel's row, or an invalid index if it has no problems.
-    QModelIndex indexOf(const ChannelId &id) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &index) const override;

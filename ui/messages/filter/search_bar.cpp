@@ -176,11 +176,6 @@ void SearchBar::showResult(const QString &text)
     m_text->setVisible(!text.isEmpty());
 }
 
-bool SearchBar::isLive() const
-{
-    return m_live->isChecked();
-}
-
 void SearchBar::showProblem(const QString &problem)
 {
     m_problem->setText(problem);

@@ -30,7 +30,6 @@ public:
     void showProgress(const QString &text, int percent);
     /// Replaces the progress display with `text`, which may be empty.
     void showResult(const QString &text);
-    bool isLive() const;
     /// Opens the row in which the user names and saves the current filter.
     void beginSaving();
 
