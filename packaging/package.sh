@@ -45,7 +45,7 @@ for package in libcli11-dev libvalijson-dev nlohmann-json3-dev; do
 done
 
 say "Packaging $build"
-(cd "$work" && MILLRACE_BUILD=$build debian/rules binary >/dev/null)
+(cd "$work" && MILLRACE_BUILD=$build DEB_RULES_REQUIRES_ROOT=no debian/rules binary >/dev/null)
 rm -f build/millrace{,-server}_*.deb
 mv build/debian/*.deb build/
 rm -rf build/debian
