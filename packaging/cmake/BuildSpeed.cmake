@@ -57,6 +57,8 @@ endfunction()
 function(millrace_precompile target)
     if(MILLRACE_PCH)
         target_precompile_headers(${target} REUSE_FROM ${MILLRACE_PCH})
+        # CMake compiles programs with -fPIE, which does not match the header's -fPIC.
+        target_compile_options(${target} PRIVATE $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-fPIC>)
         # Sources include their own moc output, which leaves this file empty.
         set_source_files_properties(
             "${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp"
