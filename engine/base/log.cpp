@@ -23,6 +23,7 @@
 #include <deque>
 #include <mutex>
 #include <poll.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace millrace {
@@ -115,9 +116,19 @@ bool isStderrWritable()
     return ::poll(&output, 1, 0) > 0 && output.revents == POLLOUT;
 }
 
+// See $JOURNAL_STREAM in systemd.exec(5).
+bool isStderrJournal()
+{
+    struct stat stream = {};
+    return ::fstat(STDERR_FILENO, &stream) == 0
+        && qEnvironmentVariable("JOURNAL_STREAM")
+        == u"%1:%2"_s.arg(stream.st_dev).arg(stream.st_ino);
+}
+
 // Never destroyed, so that threads can log during shutdown.
 struct Sinks
 {
+    const bool writesToJournal = isStderrJournal();
     std::mutex mutex;
     std::atomic<LogLevel> level = LogLevel::Info;
     std::atomic<Log::ConfidentialFields> confidentialFields = Log::ConfidentialFields::Withheld;
@@ -199,7 +210,10 @@ void Log::write(LogLevel level, const char *logger, const QString &text,
     const spdlog::details::log_msg message(
         logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
     if (s.console->should_log(message.level) && isStderrWritable()) {
-        s.console->log(message);
+        // The journal removes this prefix and takes it as the priority; see sd-daemon(3).
+        const char *priority = level == LogLevel::Error ? "<3>" : "<4>";
+        const QByteArray line = s.writesToJournal ? priority + bytes : bytes;
+        s.console->log({logger, message.level, {line.constData(), size_t(line.size())}});
         s.console->flush();
     }
     const std::lock_guard lock(s.mutex);

@@ -8,6 +8,7 @@ The metrics are also checked with `promtool`, if that is on the PATH.
 """
 import argparse, contextlib, fcntl, http.client, json, os, pathlib, pty, re, shutil, socket, struct
 import subprocess, tempfile, termios, tty
+from unittest import mock
 
 from rig import NOT_DEPLOYED, Millrace, Mllp, accepted, adt, load_channel, reserve_port, until
 
@@ -201,6 +202,18 @@ def logs_json(binary, folder):
     assert b"text or json" in run(binary, folder, "serve", "--log-format", "xml", code=2).stderr
 
 
+def gives_the_journal_priorities(binary, folder):
+    channel = write_channel(folder, reserve_port(), ("<deployScript>", "<deployScript>logger.error('a'); logger.warn('b');"))
+    (stream := folder / "stderr").touch()
+    # A process also inherits the variable if its output goes elsewhere.
+    for inode, expected in (stream.stat().st_ino, {"<3>", "<4>"}), (0, set()):
+        with mock.patch.dict(os.environ, JOURNAL_STREAM=f"{stream.stat().st_dev}:{inode}"):
+            with serving(binary, folder, "--deploy", channel) as engine:
+                assert engine.stdout.readline() == "ready\n"
+        assert set(re.findall(r"(?m)^<\d>", stream.read_text())) == expected
+    assert "<3>" not in (folder / "data" / "millrace.log").read_text()
+
+
 def prints_tables(binary, folder):
     def table(*arguments):
         text = on_terminal(binary, folder, *arguments)
@@ -281,7 +294,7 @@ def shows_progress(binary, folder):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--millrace", required=True)
-    tests = {test.__name__: test for test in (notifies_systemd, serves_metrics, logs_json, prints_tables, shows_progress)}
+    tests = {test.__name__: test for test in (notifies_systemd, serves_metrics, logs_json, gives_the_journal_priorities, prints_tables, shows_progress)}
     parser.add_argument("--only", choices=tests)
     arguments = parser.parse_args()
     for name in [arguments.only] if arguments.only else tests:
