@@ -5395,10 +5395,6 @@
         <translation>Das AS4-Beispiel konnte nicht gestartet werden.</translation>
     </message>
     <message>
-        <source>The folder %1 can&apos;t be created.</source>
-        <translation>Der Ordner %1 lässt sich nicht anlegen.</translation>
-    </message>
-    <message>
         <source>Starting the AS4 example…</source>
         <translation>Das AS4-Beispiel wird gestartet…</translation>
     </message>
@@ -7067,10 +7063,6 @@
     <message>
         <source>The channel was not created.</source>
         <translation>Der Kanal wurde nicht angelegt.</translation>
-    </message>
-    <message>
-        <source>The folder %1 can&apos;t be created.</source>
-        <translation>Der Ordner %1 lässt sich nicht anlegen.</translation>
     </message>
     <message>
         <source>The channel could not be created.</source>
@@ -11575,6 +11567,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Keep the edits and %1</source>
         <translation>Änderungen behalten und %1</translation>
     </message>
+    <message>
+        <source>&amp;Tutorial</source>
+        <translation>&amp;Tutorial</translation>
+    </message>
+    <message>
+        <source>Build your first channel in ten minutes</source>
+        <translation>In zehn Minuten zum ersten Kanal</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MapsPage</name>
@@ -15669,6 +15669,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>AS4</source>
         <translation>AS4</translation>
+    </message>
+    <message>
+        <source>Tutorial</source>
+        <translation>Tutorial</translation>
     </message>
 </context>
 <context>

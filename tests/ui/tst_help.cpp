@@ -149,6 +149,17 @@ private Q_SLOTS:
         QVERIFY(images >= 10);
     }
 
+    void theTutorialIsReadableBesideAnotherPage()
+    {
+        ExampleWindow window({1280, 720});
+        QVERIFY(window.open(u"start"_s) && window.clickLink(u"Tutorial"_s));
+        auto *view = window.find<HelpView>("helpText");
+        QCOMPARE(view->position().file, u"guide/tutorial.md"_s);
+        QVERIFY(view->width() < window.page()->width());
+        QVERIFY(window.press(Qt::Key_Backslash, Qt::ControlModifier));
+        QCOMPARE(view->width(), window.find("helpPage")->width());
+    }
+
     void searchesAllTopics()
     {
         ExampleWindow window;

@@ -21,6 +21,8 @@ namespace millrace::ui {
 
 namespace {
 
+constexpr double sideWidth = 250;
+
 enum HelpRole { FileRole = Qt::UserRole + 1, AnchorRole, ExcerptRole };
 
 // Paints a section's title above an excerpt.
@@ -69,15 +71,15 @@ QString excerptAround(const QString &text, const QString &word)
 HelpPage::HelpPage(QWidget *parent) : Page(parent)
 {
     setObjectName(u"helpPage"_s);
-    auto *splitter = new QSplitter(this);
-    splitter->addWidget(makeSide());
-    m_view = new HelpView(m_library, splitter);
-    splitter->setChildrenCollapsible(false);
-    splitter->setStretchFactor(1, 1);
-    splitter->setSizes({scaled(250, this), scaled(700, this)});
+    m_splitter = new QSplitter(this);
+    m_splitter->addWidget(makeSide());
+    m_view = new HelpView(m_library, m_splitter);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setStretchFactor(1, 1);
+    m_splitter->setSizes({scaled(sideWidth, this), scaled(700, this)});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(splitter);
+    layout->addWidget(m_splitter);
     setFocusProxy(m_view);
     listTopics();
 
@@ -105,6 +107,18 @@ HelpPage::HelpPage(QWidget *parent) : Page(parent)
         if (item)
             follow({item->data(FileRole).toString(), item->data(AnchorRole).toString()});
     });
+}
+
+// Beside another page, the text needs the whole width.
+void HelpPage::resizeEvent(QResizeEvent *event)
+{
+    Page::resizeEvent(event);
+    const bool isNarrow = width() < scaled(3 * sideWidth, this);
+    if (isNarrow == (m_splitter->orientation() == Qt::Vertical))
+        return;
+    m_splitter->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
+    const int side = scaled(isNarrow ? sideWidth / 2 : sideWidth, this);
+    m_splitter->setSizes({side, (isNarrow ? height() : width()) - side});
 }
 
 QWidget *HelpPage::makeSide()

@@ -7,6 +7,7 @@
 
 class QLabel;
 class QListWidget;
+class QSplitter;
 class QTreeWidget;
 
 namespace millrace::ui {
@@ -28,6 +29,9 @@ public:
     QString title() const override { return tr("Help"); }
     QString iconName() const override { return u"info"_s; }
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     QWidget *makeSide();
     void listTopics();
@@ -35,6 +39,7 @@ private:
     void follow(const HelpLink &link);
 
     const HelpLibrary m_library;
+    QSplitter *m_splitter = nullptr;
     FilterEdit *m_search = nullptr;
     QTreeWidget *m_topics = nullptr;
     QListWidget *m_results = nullptr;

@@ -28,6 +28,7 @@
 #include "ui/shell/window_menus.h"
 #include "ui/shell/workspace_commands.h"
 #include "ui/shell/workspace_pane.h"
+#include "ui/start/start_page.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/engine_path.h"
@@ -271,6 +272,9 @@ void MainWindow::makeCommands()
     m_registry->add(u"help.contents"_s,
                     {tr("&Documentation"), {}, {}, tr("Browse and search the documentation")},
                     [this] { navigateTo(contextHelp(nullptr)); });
+    m_registry->add(u"help.tutorial"_s,
+                    {tr("&Tutorial"), {}, {}, tr("Build your first channel in ten minutes")},
+                    [this] { navigateTo(StartPage::tutorial()); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
                     [this] { navigateTo(startPageTarget); });
     auto *as4Example = new As4Example(m_services, *m_notice, this);

@@ -47,8 +47,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
              "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
              "window.nextPane", "window.previousPane"});
     addMenu(tr("&Help"),
-            {"help.context", "help.contents", "help.scriptReference", "-", "help.start",
-             "help.as4Example", "help.about"});
+            {"help.context", "help.contents", "help.tutorial", "help.scriptReference", "-",
+             "help.start", "help.as4Example", "help.about"});
     makeToolBar();
     connect(&registry, &CommandRegistry::pageCommandsChanged, this, &WindowMenus::fillPageMenu);
     fillPageMenu();

@@ -82,7 +82,9 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     auto *layout = new QVBoxLayout(column);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_title);
+    auto *titleRow = new QHBoxLayout;
+    titleRow->addWidget(m_title, 1);
+    layout->addLayout(titleRow);
     layout->addSpacing(scaled(4, this));
     QLabel *lead = secondary(
         tr("The engine is running, so a channel can receive messages as soon as it is deployed."),
@@ -105,10 +107,18 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
         tr("You can also drop channel and message files anywhere on this window."), column));
     hint->addStretch();
     layout->addLayout(hint);
+    auto *learn = new LinkButton(tr("Tutorial"), column);
+    connect(learn, &LinkButton::clicked, this, [this] { Q_EMIT navigationRequested(tutorial()); });
+    titleRow->addWidget(learn);
     scroll->setWidget(page);
 
     connect(&channels, &ChannelList::listChanged, this, &StartPage::refresh);
     refresh();
+}
+
+NavigationTarget StartPage::tutorial()
+{
+    return {u"help"_s, {}, {u"guide/tutorial.md"_s}};
 }
 
 QWidget *StartPage::makeChoices()

@@ -37,6 +37,9 @@ public:
     QString title() const override;
     QString iconName() const override;
 
+    /// Returns where the Help page has the tutorial.
+    static NavigationTarget tutorial();
+
 Q_SIGNALS:
     /// `folder` is for the files that the example writes, or empty if it writes none.
     void exampleRequested(millrace::ui::Example example, const QString &folder);
