@@ -71,6 +71,11 @@ public:
     /// Suggests a listener port: the lowest one from `first` that is free on the engine's loopback
     /// interface, or 65535 if there is none. The port is not reserved.
     virtual QFuture<int> findFreePort(int first) = 0;
+    /// Creates a folder for a connector, with its parents, on the engine's machine. Fails with Io.
+    virtual QFuture<Result<void>> createFolder(const QString &path) = 0;
+    /// Creates a file on the engine's machine, so that a File Reader never sees a part of it. Fails
+    /// with Io, also if the file exists.
+    virtual QFuture<Result<void>> createFile(const QString &path, const QByteArray &content) = 0;
 
     /// Imports an OIE export: channels, groups, alerts, code templates or libraries, a
     /// configuration map, global scripts or a backup. Items with the same ID are replaced. Fails

@@ -164,6 +164,14 @@ public:
         request.fallback = first;
         return request;
     }
+    QFuture<Result<void>> createFolder(const QString &path) override
+    {
+        return call(__func__, path);
+    }
+    QFuture<Result<void>> createFile(const QString &path, const QByteArray &content) override
+    {
+        return call(__func__, path, content);
+    }
     QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override
     {
         return call(__func__, xml);

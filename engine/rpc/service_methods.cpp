@@ -189,6 +189,8 @@ Methods serviceMethods(const EngineServices &services)
     channels.add("checkDestinations", &ChannelService::checkDestinations);
     channels.add("runConnectorAction", &ChannelService::runConnectorAction);
     channels.add("findFreePort", &ChannelService::findFreePort);
+    channels.add("createFolder", &ChannelService::createFolder);
+    channels.add("createFile", &ChannelService::createFile);
     channels.add("importXml", &ChannelService::importXml, Everything);
     channels.add("importUntrusted", &ChannelService::importUntrusted, Everything);
     channels.add("exportChannel", &ChannelService::exportChannel);

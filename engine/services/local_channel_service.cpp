@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_channel_service.h"
 
+#include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/connector_actions.h"
@@ -13,6 +14,8 @@
 #include "engine/services/request_runner.h"
 #include "engine/services/status_reporter.h"
 #include "engine/services/workspace_files.h"
+#include <QFileInfo>
+#include <QTemporaryFile>
 
 #include <set>
 
@@ -177,6 +180,26 @@ QFuture<int> LocalChannelService::findFreePort(int first)
            && (taken.contains(port) || !Socket::listenOn(u"127.0.0.1"_s, quint16(port))))
         ++port;
     return readyFuture(port);
+}
+
+QFuture<Result<void>> LocalChannelService::createFolder(const QString &path)
+{
+    return m_runner.runAudited({u"Create folder"_s, {{u"path"_s, path}}},
+                               [path] { return createFolders(path, FileAccess::Default); });
+}
+
+QFuture<Result<void>> LocalChannelService::createFile(const QString &path,
+                                                      const QByteArray &content)
+{
+    const auto work = [path, content]() -> Result<void> {
+        QTemporaryFile file(QFileInfo(path).path() + u"/.XXXXXX"_s); // File Readers skip dot files.
+        if (!file.open() || file.write(content) != content.size() || !file.flush()
+            || !file.rename(path))
+            return Error{ErrorCode::Io, u"%1 can't be created: %2"_s.arg(path, file.errorString())};
+        file.setAutoRemove(false);
+        return {};
+    };
+    return m_runner.runAudited({u"Create file"_s, {{u"path"_s, path}}}, work);
 }
 
 QFuture<Result<ImportOutcome>> LocalChannelService::importXml(const QByteArray &xml)

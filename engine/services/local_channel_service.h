@@ -39,6 +39,8 @@ public:
     QFuture<Result<ActionOutcome>> runConnectorAction(const ChannelConfig &channel,
                                                       const ActionCall &call) override;
     QFuture<int> findFreePort(int first) override;
+    QFuture<Result<void>> createFolder(const QString &path) override;
+    QFuture<Result<void>> createFile(const QString &path, const QByteArray &content) override;
     QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override;
     QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
                                                    const ImportParts &accepted) override;

@@ -64,6 +64,25 @@ private Q_SLOTS:
         QCOMPARE(window.find<RowTable>("brokerMessages")->model()->rowCount(), 0);
     }
 
+    // The UI may be on another machine, or run as another user.
+    void theEngineCreatesTheFilesOfExamples()
+    {
+        ExampleWindow window;
+        const auto count = [&window](const QString &name) {
+            return std::ranges::count(*await(window.engine().services().monitor.serverEvents({})),
+                                      name, &ServerEvent::name);
+        };
+        QVERIFY(window.open(u"start"_s) && window.click(window.find("example2")));
+        QTRY_COMPARE_WITH_TIMEOUT(count(u"Create folder"_s), 1, pollTimeoutMs);
+        QVERIFY(window.run(u"help.as4Example"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(count(u"Create file"_s), 1, pollTimeoutMs);
+        QCOMPARE(count(u"Create folder"_s), 3);
+
+        const QString existing = window.workspace().file(u"existing"_s, "kept");
+        QVERIFY(!await(window.engine().channels().createFile(existing, "replaced")));
+        QCOMPARE(QFileInfo(existing).size(), 4);
+    }
+
     void readsTheReceiptOfATransfer()
     {
         ExampleWindow window({1280, 720});

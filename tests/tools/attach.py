@@ -9,11 +9,11 @@ goes on for the given time.
 """
 import argparse, contextlib, itertools, json, os, pathlib, random, re, socket, subprocess, tempfile, threading, time
 
-from rig import HERE, Millrace, Mllp, Window, accepted, adt, load_channel, reserve_port, until
+from rig import HERE, PROTOCOL, Millrace, Mllp, Window, accepted, adt, load_channel, reserve_port, until
 
 
 class Client:
-    def __init__(self, engine, version=1):
+    def __init__(self, engine, version=PROTOCOL):
         self.socket = socket.socket(socket.AF_UNIX)
         self.socket.settimeout(120)
         self.socket.connect(str(socket_of(engine)))
@@ -49,9 +49,9 @@ def socket_of(engine):
 def check_malformed_requests(engine):
     client = Client(engine, version=None)
     assert client.call("monitor.queues")["error"]["code"] == -32600
-    assert "version 1 of the protocol" in client.call("session.open", 2)["error"]["message"]
+    assert f"version {PROTOCOL} of the protocol" in client.call("session.open", PROTOCOL + 1)["error"]["message"]
     assert "error" in client.call("monitor.queues")
-    client.call("session.open", 1)
+    client.call("session.open", PROTOCOL)
     for line, code in [(b"{", -32700), (b"", -32700), (b"\xff\x00", -32700), (b"[" * 100000, -32700), (b"[]", -32600),
                        (b'{"command": "status"}', -32600), (b'{"jsonrpc": "2.0", "id": {}, "method": "x"}', -32600),
                        (request("monitor.queues", 7), -32600), (request("nothing", []), -32601),
@@ -66,7 +66,7 @@ def check_malformed_requests(engine):
 def check_relay(engine):
     relay = subprocess.Popen([engine.binary, "relay", "--data-dir", engine.data], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     with relay:
-        relay.stdin.write(request("session.open", [1], "first") + b"\n")
+        relay.stdin.write(request("session.open", [PROTOCOL], "first") + b"\n")
         relay.stdin.flush()
         assert json.loads(relay.stdout.readline()) == {"jsonrpc": "2.0", "id": "first", "result": None}
     assert relay.returncode == 0
@@ -87,7 +87,7 @@ def check_other_user(engine):
         with socket.socket(socket.AF_UNIX) as connection:
             connection.connect(str(path))
             try:
-                connection.sendall(request("session.open", [1]) + b"\n")
+                connection.sendall(request("session.open", [PROTOCOL]) + b"\n")
                 os._exit(3 if connection.recv(1) else 42)
             except ConnectionError:
                 os._exit(42)
@@ -157,7 +157,7 @@ def channel_of(engine):
 
 # These reach files or the network, wait for long by design, or would end the session or the channel.
 NOT_FUZZED = re.compile(r"storage\.(backUp|restore|exportKey)|folder\.|testPeer\.|export(Messages|Events|SourceMessage)|importMessages"
-                        r"|sendTestEmail|checkDestinations|runConnectorAction|goOnline|broker\.setSettings|saveConnection"
+                        r"|createFolder|createFile|sendTestEmail|checkDestinations|runConnectorAction|goOnline|broker\.setSettings|saveConnection"
                         r"|saveChannel$|setPrunerSettings|removeChannel|saveResources|as4\.save$|publisher\.publish")
 ODD = [None, True, 0, -1, 1, 2, 7, 2**31 - 1, -2**31, 2**63 - 1, -2**63, 0.5, "", "x", "\0", "../x", "(", "%1", "a" * 5000, [], {}, [[]],
        [{}], [0], [-1], [""], {"base64": "/w=="}, {"utf16": "ANg="}, {"list": [None]}, {"headers": {"integer": 1}}]

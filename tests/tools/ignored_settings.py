@@ -3,7 +3,7 @@
 """Checks that the program ignores no channel setting, argument or member of a control request."""
 import argparse, json, os, pathlib, socket, subprocess, sys, tempfile, threading
 
-from rig import Millrace, Tally, adt, load_channel, reserve_port
+from rig import PROTOCOL, Millrace, Tally, adt, load_channel, reserve_port
 
 PLUGIN = ("<{0}><enabled>%s</enabled></{0}></pluginProperties>"
           .format("com.mirth.connect.plugins.ssl.model.SSLConnectorPluginProperties"))
@@ -34,7 +34,7 @@ class Session:
     def request(self, **members):
         with socket.socket(socket.AF_UNIX) as connection:
             connection.connect(str(next(p for p in self.folder.rglob("*") if p.is_socket())))
-            for method, params in ("session.open", [1]), ("command", {"channel": self.name, **members}):
+            for method, params in ("session.open", [PROTOCOL]), ("command", {"channel": self.name, **members}):
                 connection.sendall(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode() + b"\n")
                 response = json.loads(connection.makefile().readline())
             return response.get("error", {})

@@ -4,7 +4,6 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
-#include "ui/core/write_file.h"
 #include "ui/review/deploy_review.h"
 #include "ui/widgets/message_bar.h"
 
@@ -113,11 +112,11 @@ void As4Example::open()
         return;
     const QString outbox = folder() + u"/outbox"_s;
     const QString inbox = folder() + u"/inbox"_s;
-    if (!QDir().mkpath(outbox) || !QDir().mkpath(inbox))
-        return fail(tr("The folder %1 can't be created.").arg(folder()));
     m_bar.show(MessageBar::Kind::Info, tr("Starting the AS4 example…"));
 
     m_steps.emplace_back();
+    for (const QString &path : {outbox, inbox})
+        m_steps.push_back([this, path] { proceedAfter(m_services.channels.createFolder(path)); });
     const std::vector<CertificateInfo> certificates = m_services.configuration.certificates();
     for (const QString &alias : {exampleHospital, exampleArchive}) {
         if (std::ranges::count(certificates, alias, &CertificateInfo::alias) == 0)
@@ -147,8 +146,9 @@ void As4Example::open()
         m_steps.clear(); // The user can cancel a review, and then nothing follows.
         deploy([this, isNew] {
             Q_EMIT navigationRequested({u"as4"_s, {}, {u"transfers"_s}});
-            if (!isNew || sendFile())
-                showNotice();
+            showNotice();
+            if (isNew)
+                sendFile();
         });
     });
     proceed();
@@ -212,18 +212,16 @@ void As4Example::deploy(const std::function<void()> &next)
     });
 }
 
-// The file is written beside the outbox, so that the File Reader never sees a part of it.
-bool As4Example::sendFile()
+void As4Example::sendFile()
 {
-    const QString name = u"ecg-%1.csv"_s.arg(QDateTime::currentMSecsSinceEpoch());
-    const QDir directory(folder());
-    QString error = writeFile(directory.filePath(name), exampleMeasurements());
-    if (QFile file(directory.filePath(name));
-        error.isEmpty() && !file.rename(directory.filePath(u"outbox/"_s + name)))
-        error = file.errorString();
-    if (!error.isEmpty())
-        m_bar.show(MessageBar::Kind::Error, tr("The file was not sent."), error);
-    return error.isEmpty();
+    const QString path = folder()
+        + u"/outbox/ecg-%1.csv"_s.arg(QDateTime::currentMSecsSinceEpoch());
+    whenReady(this, m_services.channels.createFile(path, exampleMeasurements()),
+              [this](const Result<void> &created) {
+                  if (!created)
+                      m_bar.show(MessageBar::Kind::Error, tr("The file was not sent."),
+                                 created.error().message);
+              });
 }
 
 void As4Example::switchReceiver(ChannelAction action)

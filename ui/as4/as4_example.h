@@ -42,7 +42,7 @@ private:
     int portOf(const ChannelId &id) const;
     void addConfiguration(const as4::Configuration &existing);
     void deploy(const std::function<void()> &next);
-    bool sendFile();
+    void sendFile();
     void switchReceiver(ChannelAction action);
     void showNotice();
 

@@ -7,7 +7,6 @@
 #include "ui/document/channel_edits.h"
 #include "ui/review/deploy_review.h"
 
-#include <QDir>
 #include <QUuid>
 
 namespace millrace::ui {
@@ -30,14 +29,14 @@ ChannelMaker::ChannelMaker(ChannelService &channelService, DeploymentService &de
 
 void ChannelMaker::makeExample(Example example, const QString &folder)
 {
-    if (!createFolder(folder))
-        return;
-    if (example != Example::Broker)
-        return installExample(example, folder);
-    // A topic drops what is published before its first subscription exists.
-    prepareDocumentType([this, folder] {
-        prepareReceiver(exampleSubscriberId(), exampleSubscriberChannel(),
-                        [this, folder] { installExample(Example::Broker, folder); });
+    prepareFolder(folder, [this, example, folder] {
+        if (example != Example::Broker)
+            return installExample(example, folder);
+        // A topic drops what is published before its first subscription exists.
+        prepareDocumentType([this, folder] {
+            prepareReceiver(exampleSubscriberId(), exampleSubscriberChannel(),
+                            [this, folder] { installExample(Example::Broker, folder); });
+        });
     });
 }
 
@@ -119,19 +118,21 @@ void ChannelMaker::prepareReceiver(const ChannelId &id, const QByteArray &xml,
         next();
 }
 
-bool ChannelMaker::createFolder(const QString &folder)
+void ChannelMaker::prepareFolder(const QString &folder, const std::function<void()> &next)
 {
-    if (folder.isEmpty() || QDir().mkpath(folder))
-        return true;
-    Q_EMIT failed(tr("The channel was not created."),
-                  tr("The folder %1 can't be created.").arg(folder));
-    return false;
+    if (folder.isEmpty())
+        return next();
+    whenReady(this, m_channelService.createFolder(folder),
+              [this, next](const Result<void> &created) {
+                  if (created)
+                      next();
+                  else
+                      Q_EMIT failed(tr("The channel was not created."), created.error().message);
+              });
 }
 
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
 {
-    if (!createFolder(values.folder))
-        return;
     const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
     Result<ChannelConfig> channel = authoring::readChannelFile(fillTemplate(chosen, values));
     if (!channel) {
@@ -144,7 +145,7 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
     if (chosen.isBlank)
         openWhenStored(m_channelService.importXml(xml));
     else
-        make(xml);
+        prepareFolder(values.folder, [this, xml] { make(xml); });
 }
 
 void ChannelMaker::clone(const ChannelId &id)

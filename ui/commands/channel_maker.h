@@ -57,7 +57,7 @@ Q_SIGNALS:
     void failed(const QString &lead, const QString &reason);
 
 private:
-    bool createFolder(const QString &folder); ///< Emits failed() if it returns false.
+    void prepareFolder(const QString &folder, const std::function<void()> &next);
     /// Creates and deploys the channel that an example sends to, unless that is done.
     void prepareReceiver(const ChannelId &id, const QByteArray &xml,
                          const std::function<void()> &next);
