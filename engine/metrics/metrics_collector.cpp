@@ -60,11 +60,10 @@ void addChannelMetrics(MetricsText &text, const ChannelSnapshot &channel)
              qint64(!channel.storageProblem.isEmpty()));
     addMessageCounts(text, "millrace_channel_messages_total", "Lifetime statistics of the channel.",
                      labels, channel.statistics.lifetime);
-    if (channel.lastMessageDate > 0) {
-        text.add("millrace_channel_last_message_timestamp_seconds",
-                 "When the channel last received a message.", labels,
-                 double(channel.lastMessageDate) / 1000);
-    }
+    // Also if it is 0, so that an alert on its age notices a silent sender after a restart.
+    text.add("millrace_channel_last_message_timestamp_seconds",
+             "When the channel last received a message.", labels,
+             double(channel.lastMessageDate) / 1000);
 }
 
 void addConnectorMetrics(MetricsText &text, const MetricLabels &labels,

@@ -136,6 +136,7 @@ def serves_metrics(binary, folder):
             with socket.socket() as other:
                 assert other.connect_ex(("127.0.0.2", metrics_port)) != 0
 
+            assert re.search(r"last_message_timestamp_seconds{.*} 0\n", request("/metrics")[1])
             sender = Mllp(port)
             for control in b"SECRET1", b"SECRET2":
                 assert accepted(sender.send(adt(control)), control)
