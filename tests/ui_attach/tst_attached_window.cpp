@@ -7,10 +7,13 @@
 #include "tests/ui/workspace_fixture.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
+#include "ui/widgets/engine_path.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QInputDialog>
 #include <QSignalSpy>
+#include <QTimer>
 
 namespace tst_attached_window {
 
@@ -85,6 +88,20 @@ private Q_SLOTS:
         f.window.reset();
         f.remote.reset();
         QCOMPARE(f.workspace->channels().snapshots().at(0).state, ChannelState::Started);
+    }
+
+    void asksForAPathOnTheEnginesMachine()
+    {
+        Fixture f;
+        QString title;
+        QTimer::singleShot(0, &*f.window, [&] {
+            auto *dialog = f.window->findChild<QInputDialog *>();
+            title = dialog->windowTitle();
+            dialog->setTextValue(dialog->textValue() + u"/new "_s);
+            dialog->accept();
+        });
+        QCOMPARE(askForEngineFolder(&*f.window, {u"Back up"_s, u"/srv"_s}), u"/srv/new"_s);
+        QCOMPARE(title, u"Back up"_s);
     }
 
     void keepsEditsOnThisMachineWhileDisconnected()

@@ -264,11 +264,11 @@ void TransferView::exportSourceMessage()
 {
     const as4::TransferId id = m_detail.transfer.id;
     // The service refuses an existing file, so the dialog must not offer to replace one.
-    const QString path = askForEnginePath(this, [&] {
-        return QFileDialog::getSaveFileName(this, tr("Export source message"),
-                                            u"source-%1.mime"_s.arg(id), {}, nullptr,
-                                            QFileDialog::DontConfirmOverwrite);
-    });
+    const QString path = askForEnginePath(
+        this, {tr("Export source message")}, [&](const QString &title) {
+            return QFileDialog::getSaveFileName(this, title, u"source-%1.mime"_s.arg(id), {},
+                                                nullptr, QFileDialog::DontConfirmOverwrite);
+        });
     if (path.isEmpty())
         return;
     m_context.bar.show(MessageBar::Kind::Info, tr("Exporting to %1…").arg(path));

@@ -152,7 +152,7 @@ void LineField::choosePath(const QString &title)
         Q_EMIT left();
     };
     if (!engineHost(*this).isEmpty())
-        return take(askForEnginePath(this, {}));
+        return take(askForEnginePath(this, {title, m_line->text()}, {}));
     auto *dialog = new QFileDialog(this, title, m_line->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     const bool isFolder = spec().kind == PropertyKind::Folder;

@@ -13,7 +13,6 @@
 
 #include <QAction>
 #include <QBoxLayout>
-#include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
@@ -119,9 +118,7 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     column->addStretch();
 
     connect(choose, &QAction::triggered, this, [this] {
-        const QString folder = askForEnginePath(this, [&] {
-            return QFileDialog::getExistingDirectory(this, tr("Link a folder"), m_status.folder);
-        });
+        const QString folder = askForEngineFolder(this, {tr("Link a folder"), m_status.folder});
         if (!folder.isEmpty())
             link(folder);
     });

@@ -122,13 +122,12 @@ QWidget *EventsPage::makeFilterRow()
         connect(box, &QComboBox::currentIndexChanged, this, &EventsPage::search);
     connect(refresh, &QAction::triggered, this, &EventsPage::search);
     connect(m_export, &QAction::triggered, this, [this] {
-        const QString fileName = askForEnginePath(
-            this,
-            [&] {
-                return QFileDialog::getSaveFileName(this, tr("Export the matching events"),
-                                                    u"events.csv"_s, tr("CSV files (*.csv)"));
-            },
-            tr("An existing file is replaced."));
+        const PathQuestion question{.title = tr("Export the matching events"),
+                                    .warning = tr("An existing file is replaced.")};
+        const QString fileName = askForEnginePath(this, question, [this](const QString &caption) {
+            return QFileDialog::getSaveFileName(this, caption, u"events.csv"_s,
+                                                tr("CSV files (*.csv)"));
+        });
         if (!fileName.isEmpty())
             exportFile(fileName);
     });

@@ -11,7 +11,6 @@
 #include <QAction>
 #include <QCheckBox>
 #include <QDialogButtonBox>
-#include <QFileDialog>
 #include <QFormLayout>
 #include <QLineEdit>
 
@@ -62,9 +61,7 @@ ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResou
     form->addRow(m_buttons);
 
     connect(browse, &QAction::triggered, this, [this, browse] {
-        const QString folder = askForEnginePath(this, [&] {
-            return QFileDialog::getExistingDirectory(this, browse->text(), m_directory->text());
-        });
+        const QString folder = askForEngineFolder(this, {browse->text(), m_directory->text()});
         if (!folder.isEmpty())
             m_directory->setText(folder);
     });

@@ -116,9 +116,7 @@ void StoragePanel::exportKey(const QString &path)
 
 void StoragePanel::chooseBackup()
 {
-    const QString folder = askForEnginePath(this, [&] {
-        return QFileDialog::getExistingDirectory(this, tr("Choose where to put the backup"));
-    });
+    const QString folder = askForEngineFolder(this, {tr("Choose where to put the backup")});
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HH-mm-ss"_s);
     if (!folder.isEmpty())
         backUp(QDir(folder).filePath(u"millrace-"_s + time));
@@ -126,22 +124,19 @@ void StoragePanel::chooseBackup()
 
 void StoragePanel::chooseRestore()
 {
-    const QString backup = askForEnginePath(
-        this, [&] { return QFileDialog::getExistingDirectory(this, tr("Choose a backup")); });
+    const QString backup = askForEngineFolder(this, {tr("Choose a backup")});
     if (backup.isEmpty())
         return;
-    const QString folder = askForEnginePath(this, [&] {
-        return QFileDialog::getExistingDirectory(
-            this, tr("Choose an empty folder for the restored workspace"));
-    });
+    const QString folder = askForEngineFolder(
+        this, {tr("Choose an empty folder for the restored workspace")});
     if (!folder.isEmpty())
         restore(backup, folder);
 }
 
 void StoragePanel::chooseKeyFile()
 {
-    const QString path = askForEnginePath(this, [&] {
-        return QFileDialog::getSaveFileName(this, tr("Export key"), u"millrace.key"_s, {}, nullptr,
+    const QString path = askForEnginePath(this, {tr("Export key")}, [&](const QString &title) {
+        return QFileDialog::getSaveFileName(this, title, u"millrace.key"_s, {}, nullptr,
                                             QFileDialog::DontConfirmOverwrite);
     });
     if (!path.isEmpty())

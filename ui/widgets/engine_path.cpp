@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/engine_path.h"
 
+#include "ui/theme/fonts.h"
+
 #include <QCoreApplication>
+#include <QFileDialog>
 #include <QInputDialog>
 
 namespace millrace::ui {
@@ -24,20 +27,32 @@ QString engineHost(const QWidget &widget)
                                                     : engineHost(*widget.parentWidget());
 }
 
-QString askForEnginePath(QWidget *parent, const std::function<QString()> &browse,
-                         const QString &warning)
+QString askForEnginePath(QWidget *parent, const PathQuestion &question,
+                         const std::function<QString(const QString &)> &browse)
 {
     const QString host = engineHost(*parent);
     if (host.isEmpty())
-        return browse();
+        return browse(question.title);
     QString label = QCoreApplication::translate("EnginePath", "Absolute path on %1:").arg(host);
-    if (!warning.isEmpty())
-        label.prepend(warning + u'\n');
-    QString path;
-    do {
-        path = QInputDialog::getText(parent, host, label, QLineEdit::Normal, path).trimmed();
-    } while (!path.isEmpty() && !path.startsWith(u'/'));
-    return path;
+    if (!question.warning.isEmpty())
+        label.prepend(question.warning + u'\n');
+    QInputDialog dialog(parent);
+    dialog.setWindowTitle(question.title);
+    dialog.setLabelText(label);
+    dialog.setTextValue(question.current);
+    dialog.resize(scaled(560, parent), dialog.sizeHint().height());
+    while (dialog.exec() == QDialog::Accepted) {
+        if (const QString path = dialog.textValue().trimmed(); path.startsWith(u'/'))
+            return path;
+    }
+    return {};
+}
+
+QString askForEngineFolder(QWidget *parent, const PathQuestion &question)
+{
+    return askForEnginePath(parent, question, [&](const QString &title) {
+        return QFileDialog::getExistingDirectory(parent, title, question.current);
+    });
 }
 
 } // namespace millrace::ui

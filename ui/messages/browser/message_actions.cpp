@@ -112,20 +112,21 @@ void MessageActions::trigger(Command command)
 void MessageActions::browse(JobPanel::Job job, bool isFolder)
 {
     if (job == JobPanel::Job::Import) {
-        const QStringList files = askForEnginePath(m_browser, [this] {
-                                      return QFileDialog::getOpenFileNames(m_browser,
-                                                                           tr("Import messages"))
-                                          .join(QChar::Null);
-                                  }).split(QChar::Null, Qt::SkipEmptyParts);
+        const auto open = [this](const QString &title) {
+            return QFileDialog::getOpenFileNames(m_browser, title).join(QChar::Null);
+        };
+        const QStringList files = askForEnginePath(m_browser, {tr("Import messages")}, open)
+                                      .split(QChar::Null, Qt::SkipEmptyParts);
         if (!files.isEmpty())
             m_panel->setFiles(files);
         return;
     }
-    const QString path = askForEnginePath(m_browser, [&] {
-        return isFolder ? QFileDialog::getExistingDirectory(m_browser, tr("Export to a folder"))
-                        : QFileDialog::getSaveFileName(m_browser, tr("Export to a file"), {}, {},
-                                                       nullptr, QFileDialog::DontConfirmOverwrite);
-    });
+    const auto save = [this](const QString &title) {
+        return QFileDialog::getSaveFileName(m_browser, title, {}, {}, nullptr,
+                                            QFileDialog::DontConfirmOverwrite);
+    };
+    const QString path = isFolder ? askForEngineFolder(m_browser, {tr("Export to a folder")})
+                                  : askForEnginePath(m_browser, {tr("Export to a file")}, save);
     if (!path.isEmpty())
         m_panel->setPath(path);
 }
