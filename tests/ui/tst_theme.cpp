@@ -150,7 +150,8 @@ void tst_Theme::menusHaveTheirFrame()
     QFETCH(ThemeChoice, choice);
     Theme theme(*qApp);
     theme.setChoice(choice);
-    const Tokens &tokens = Tokens::of(QApplication::palette());
+    const QPalette palette = QApplication::palette();
+    const Tokens &tokens = Tokens::of(palette);
     QMenu menu;
     menu.addAction(u"Deploy"_s);
     QAction *separator = menu.addSeparator();
