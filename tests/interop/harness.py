@@ -4,7 +4,7 @@
 A test script lists its Debian packages for packaging/interop.sh in a comment line that starts with
 "packages:", marks functions that take a Sandbox with @check, and ends with sys.exit(main(__doc__)).
 """
-import argparse, contextlib, functools, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
+import argparse, contextlib, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
 import xml.etree.ElementTree as ET
 
 TESTS = pathlib.Path(__file__).resolve().parent.parent
@@ -25,7 +25,9 @@ def check(function):
     return function
 
 
-until = functools.partial(rig.until, seconds=90, pause=0.2)    # Other programs can be slow to start.
+def until(condition, what, seconds=90, pause=0.2):
+    """Like rig.until(), with more time for other programs."""
+    return rig.until(condition, what, seconds, pause)
 
 
 def expect(actual, expected):
