@@ -4,12 +4,26 @@
 #include "engine/base/budget.h"
 #include "engine/script/script_realm.h"
 
+#include <pthread.h>
+
 namespace millrace {
 
 namespace {
 
-// How much of the calling thread's stack a script may use. Deeper recursion throws a RangeError.
-constexpr qint64 stackBytes = 1 << 20;
+// Returns how much of this thread's stack scripts may use; native code needs the rest. A call takes
+// 1.7 KB with Debian 13's build of QuickJS, and OIE allows more than a thousand nested calls.
+qint64 stackBytes()
+{
+    thread_local const qint64 bytes = [] {
+        size_t size = 2 << 20;
+        if (pthread_attr_t attributes; pthread_getattr_np(pthread_self(), &attributes) == 0) {
+            pthread_attr_getstacksize(&attributes, &size);
+            pthread_attr_destroy(&attributes);
+        }
+        return qint64(std::min<size_t>(size / 2, 3 << 20));
+    }();
+    return bytes;
+}
 
 quintptr stackPosition()
 {
@@ -36,7 +50,7 @@ RealmLoan::~RealmLoan()
 
 RunControl::RunControl(const std::atomic<bool> *stop, std::chrono::milliseconds timeout)
     : m_outer(std::exchange(s_current, this)), m_stop(stop), m_timeout(timeout),
-      m_stackBase(stackPosition())
+      m_stackBase(m_outer ? m_outer->m_stackBase : stackPosition())
 {
     restart();
 }
@@ -96,7 +110,7 @@ void RunControl::setRealm(ScriptRealm *realm)
     if (!realm)
         return;
     JSRuntime *runtime = JS_GetRuntime(realm->context());
-    const qint64 left = stackBytes - qint64(m_stackBase - stackPosition());
+    const qint64 left = stackBytes() - qint64(m_stackBase - stackPosition());
     JS_UpdateStackTop(runtime);
     JS_SetMaxStackSize(runtime, size_t(std::max<qint64>(left, 1))); // Zero would mean no limit.
 }
