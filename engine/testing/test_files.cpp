@@ -252,7 +252,8 @@ private:
         QStringList found;
         for (const QJsonValue &item : parent[key].toArray())
             found += item.toString();
-        if (parent.contains(key) && parent[key] != QJsonArray::fromStringList(found))
+        // In Qt 6.8, an empty QJsonArray equals any value that is not an array.
+        if (parent.contains(key) && parent[key] != QJsonValue(QJsonArray::fromStringList(found)))
             fail(u"\"%1\" must be a list of texts"_s.arg(key));
         return found;
     }
