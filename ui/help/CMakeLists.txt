@@ -4,6 +4,8 @@ millrace_add_module(millrace_ui_help AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
+    PRIVATE_DEPENDS
+        Qt6::Svg
     SOURCES
         context_help.cpp
         help_library.cpp

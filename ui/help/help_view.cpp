@@ -7,7 +7,9 @@
 
 #include <QAbstractTextDocumentLayout>
 #include <QDesktopServices>
+#include <QPainter>
 #include <QScrollBar>
+#include <QSvgRenderer>
 #include <QTextBlock>
 #include <QTextTable>
 
@@ -24,6 +26,20 @@ constexpr qsizetype maxMarks = 500;
 bool isWebLink(const QString &reference)
 {
     return reference.startsWith(u"https://"_s) || reference.startsWith(u"http://"_s);
+}
+
+// Qt's image plugin for SVG is optional.
+QPixmap readHelpImage(const QString &path)
+{
+    if (!path.endsWith(u".svg"))
+        return QPixmap(path);
+    QSvgRenderer renderer(path);
+    QPixmap image(2 * renderer.defaultSize());
+    image.fill(Qt::white);
+    QPainter painter(&image);
+    renderer.render(&painter);
+    painter.end();
+    return image;
 }
 
 void styleTable(QTextTable &table, const QWidget &view)
@@ -163,7 +179,8 @@ void HelpView::fitImages(QTextDocument &text)
             if (!range.format.isImageFormat())
                 continue;
             QTextImageFormat format = range.format.toImageFormat();
-            const QPixmap image(m_library.imagePath(m_position.file, format.name()));
+            const QPixmap image = readHelpImage(
+                m_library.imagePath(m_position.file, format.name()));
             format.setWidth(std::min(m_imageWidth, image.width()));
             text.addResource(QTextDocument::ImageResource, QUrl(format.name()),
                              image.scaledToWidth(qRound(format.width() * devicePixelRatio()),
