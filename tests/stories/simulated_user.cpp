@@ -213,7 +213,13 @@ bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
             if (shownText(action) != left.first() || !action->isEnabled())
                 continue;
             left.removeFirst();
-            QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+            const QPoint at = menu->actionGeometry(action).center();
+            // In Qt 6.8, a click closes the menu unless the mouse has moved in it.
+            for (int step = 0; step < 10; ++step) {
+                QMouseEvent move(QEvent::MouseMove, at, menu->mapToGlobal(at), {}, {}, {});
+                QApplication::sendEvent(menu, &move);
+            }
+            QTest::mouseClick(menu, Qt::LeftButton, {}, at);
             return;
         }
     });

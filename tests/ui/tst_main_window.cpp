@@ -1062,7 +1062,7 @@ void tst_MainWindow::everythingHasAName()
             || qobject_cast<const QComboBox *>(widget)
             || qobject_cast<const QPlainTextEdit *>(widget);
         if (!isInteractive || widget->focusPolicy() == Qt::NoFocus
-            || widget->objectName().startsWith(u"qt_"_s))
+            || widget->objectName().startsWith(u"qt_"_s) || widget->inherits("QComboBoxListView"))
             continue;
         const QAccessibleInterface *face = QAccessible::queryAccessibleInterface(
             const_cast<QWidget *>(widget));

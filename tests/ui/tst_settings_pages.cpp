@@ -557,7 +557,8 @@ void tst_SettingsPages::everythingHasAName()
     for (const Page *page : {static_cast<Page *>(&map), static_cast<Page *>(&settings)}) {
         for (const QWidget *widget : page->findChildren<QWidget *>()) {
             const bool isInteractive = (widget->focusPolicy() & Qt::TabFocus)
-                && !widget->objectName().startsWith(QLatin1String("qt_"));
+                && !widget->objectName().startsWith(QLatin1String("qt_"))
+                && !widget->inherits("QComboBoxListView");
             const bool isNamed = !widget->accessibleName().isEmpty()
                 || qobject_cast<const QPushButton *>(widget);
             if (isInteractive && (widget->objectName().isEmpty() || !isNamed)
