@@ -148,6 +148,7 @@ private Q_SLOTS:
     void firstWindowFitsTheScreen()
     {
         Workspace workspace;
+        QSettings().setValue(u"window/geometry"_s, QByteArray("not for this screen"));
         MainWindow window(workspace.engine().services());
         const QSize available = window.screen()->availableSize();
         window.resize(available);

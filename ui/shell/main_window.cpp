@@ -821,9 +821,11 @@ void MainWindow::focusNextPane(int step)
 
 void MainWindow::restoreLayout()
 {
-    const QSettings settings;
-    if (!restoreGeometry(settings.value(geometryKey).toByteArray()))
+    QSettings settings;
+    if (!restoreGeometry(settings.value(geometryKey).toByteArray())) {
+        settings.remove(geometryKey); // It is from another screen; see showWithinScreen().
         resize(scaled(1440, this), scaled(900, this));
+    }
     if (!m_columns->restoreState(settings.value(columnsKey).toByteArray()))
         m_columns->setSizes({scaled(240, this), width() - scaled(240, this)});
     m_bottomHeight = settings.value(bottomHeightKey, scaled(260, this)).toInt();
