@@ -98,7 +98,6 @@ install_packages appstream debootstrap desktop-file-utils iproute2 lintian
 say "Checking ${packages[*]}"
 lintian --allow-root --fail-on error "${packages[@]}"
 desktop-file-validate packaging/linux/millrace.desktop
-appstreamcli validate --no-net packaging/linux/org.millrace.Millrace.metainfo.xml
 
 if [ ! -e "$root" ]; then
     say "Creating $root"
@@ -116,4 +115,6 @@ in_root private millrace run_example millrace-server serve
 in_root shared root install_desktop
 in_root private tester run_example millrace
 in_root private root purge_packages
+# Last, because it fails on Debian 13 until the project has a homepage to name.
+appstreamcli validate --no-net packaging/linux/org.millrace.Millrace.metainfo.xml
 say "The packages passed"
