@@ -297,6 +297,7 @@ class Site:
     def check_refusals(self, top):
         """A standby that could not take over must say so at once."""
         binary, url = self.active.binary, self.spare.url
+        self.spare.proxy.state = "open"
         for options, code, text in ((["--data-dir", top / "c"], 1, "needs a workspace on PostgreSQL"),
                                     (["--data-dir", top / "c", "--database", url], 1, "--key-file"),
                                     (self.active.workspace, 4, "in use")):
