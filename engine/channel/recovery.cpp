@@ -6,6 +6,7 @@
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/message_processor.h"
 #include "engine/channel/store_outage.h"
+#include "engine/channel/unfinished_message.h"
 
 #include <algorithm>
 #include <deque>
@@ -109,15 +110,11 @@ public:
             last = std::min({received, m_unfinished.id(), m_pending.id()});
             if (last == nothing)
                 break;
-            if (!m_parts.storage.messageRecovery) {
-                Log::info("channel",
-                          u"There are unfinished messages, but the storage mode does "
-                          "not recover them"_s,
-                          {{"channel", m_parts.config.name}, {"message", QString::number(last)}});
-                return {};
-            }
             beforeEach();
-            recover(last);
+            if (m_parts.storage.messageRecovery)
+                recover(last);
+            else if (last != received || m_parts.sourceSettings.respondAfterProcessing)
+                markInterrupted(last); // The source queue takes those that it has not begun.
         }
         if (m_attempted > 0) {
             Log::info("channel", u"Messages were recovered"_s,
@@ -177,11 +174,31 @@ private:
         }
         if (done)
             ++m_recovered;
-        else if (!m_halted.stop_requested())
+        else
+            logUnrecovered(id, done.error());
+    }
+
+    void markInterrupted(MessageId id)
+    {
+        const QString reason =
+            u"The message was interrupted by a crash or a halt, and the storage mode %1 keeps too "
+            "little to finish it. Check which destinations have it before you send it again."_s.arg(
+                storageModeName(m_parts.storage.mode));
+        ConnectorMessage source;
+        source.messageId = id;
+        const Result<void> marked = m_parts.storeOutage->outlast(
+            m_halted, [&] { return failUnfinished(m_parts, source, reason); });
+        if (!marked)
+            logUnrecovered(id, marked.error());
+    }
+
+    void logUnrecovered(MessageId id, const Error &error) const
+    {
+        if (!m_halted.stop_requested())
             Log::error("channel", u"A message could not be recovered"_s,
                        {{"channel", m_parts.config.name},
                         {"message", QString::number(id)},
-                        Log::reason(done.error())});
+                        Log::reason(error)});
     }
 
     Result<void> attempt(const ConnectorMessage &source,

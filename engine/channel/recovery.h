@@ -11,7 +11,8 @@ namespace millrace {
 
 /// Finishes the messages that a crash or halt left incomplete, lowest ID first. Channel::start()
 /// calls this before admitting new messages, which preserves their order. Blocks until done.
-/// `beforeEach` is called as each message is begun.
+/// `beforeEach` is called as each message is begun. In a storage mode without recovery, the
+/// messages are set to ERROR as interrupted.
 ///
 /// A message that cannot be recovered is logged and skipped. Waits out a database outage. Fails if
 /// halted or if the store cannot be read; the remaining messages wait for the next start.

@@ -219,6 +219,7 @@ private Q_SLOTS:
     void aHaltLeavesAllToTheNextStart();
     void modesWithoutRecoveryReportUnfinishedMessages_data();
     void modesWithoutRecoveryReportUnfinishedMessages();
+    void rawModeLeavesUntouchedMessagesToTheSourceQueue();
     void destinationsThatAreGoneAreLeftAlone();
 };
 
@@ -697,12 +698,34 @@ void TestRecovery::modesWithoutRecoveryReportUnfinishedMessages()
     CrashSite crash(h);
     crash.received("first");
     crash.unfinished("second", {{}});
-    const qint64 before = lastLogged();
     QVERIFY(h.deploy());
+    h.channel().stop();
+    QVERIFY(h.channel().start()); // Must not count them again.
     QCOMPARE(arrivals.list(), QByteArrayList());
-    QCOMPARE(logged(before, u"There are unfinished messages"_s).size(), 1);
-    QCOMPARE(h.load(1).connectorMessages[0].status, MessageStatus::Received);
-    QVERIFY(!h.load(2).processed);
+    for (const MessageId id : {1, 2}) {
+        const Message message = h.load(id);
+        QVERIFY(message.processed);
+        QCOMPARE(message.connectorMessages.back().status, MessageStatus::Error);
+        QVERIFY(message.connectorMessages.back().processingError.contains(u"interrupted"_s));
+    }
+    QCOMPARE(h.store().statistics(h.config.id).channel.current.error, 2);
+}
+
+void TestRecovery::rawModeLeavesUntouchedMessagesToTheSourceQueue()
+{
+    Arrivals arrivals;
+    PipelineHarness h;
+    h.config.storageMode = StorageMode::Raw;
+    h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing", "false");
+    h.addDestination(u"one"_s, arrivals.send());
+    CrashSite crash(h);
+    crash.received("first");
+    const MessageId begun = crash.unfinished("second", {{}});
+    crash.received("third");
+    QVERIFY(h.deploy());
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(arrivals.list(), (QByteArrayList{"first", "third"}));
+    QCOMPARE(h.load(begun).connectorMessages.back().status, MessageStatus::Error);
 }
 
 void TestRecovery::destinationsThatAreGoneAreLeftAlone()

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/unfinished_message.h"
+
+#include "engine/channel/error_events.h"
+
+namespace millrace {
+
+namespace {
+
+// Returns the connector messages at which the processing of `stored` stopped.
+std::vector<ConnectorMessage> unfinishedParts(const Message &stored)
+{
+    std::vector<ConnectorMessage> open = stored.connectorMessages;
+    std::erase_if(open, [](const ConnectorMessage &part) {
+        return part.status != MessageStatus::Received && part.status != MessageStatus::Pending;
+    });
+    if (open.empty() && !stored.connectorMessages.empty()) // It is the postprocessor.
+        open.push_back(stored.connectorMessages.front());
+    return open;
+}
+
+} // namespace
+
+Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage &message,
+                            const QString &reason)
+{
+    WriteBatch batch(parts.config.id, parts.storage, Transaction::Finish);
+    std::vector<ConnectorMessage> failing{message};
+    if (message.isSource()) {
+        const auto stored = parts.store->openReader()->load(parts.config.id, message.messageId);
+        if (!stored)
+            return stored.error();
+        failing = unfinishedParts(*stored);
+    }
+    // An earlier error explains more than `reason`, and has been counted already.
+    std::erase_if(failing,
+                  [](const ConnectorMessage &part) { return part.status == MessageStatus::Error; });
+    for (ConnectorMessage &part : failing) {
+        const MessageStatus previous = std::exchange(part.status, MessageStatus::Error);
+        part.setError(ErrorKind::Processing, reason);
+        batch.storeErrors(part, ErrorKind::Processing);
+        batch.updateStatus(part, previous);
+    }
+    if (message.isSource())
+        batch.markProcessed(message.messageId);
+    if (auto committed = parts.store->commit(std::move(batch), Durability::Durable); !committed)
+        return committed;
+    for (const ConnectorMessage &part : failing) {
+        logFailure(parts, part, reason);
+        publishError(parts, part,
+                     part.isSource() ? ErrorEventType::SourceConnector
+                                     : ErrorEventType::DestinationConnector,
+                     reason);
+    }
+    return {};
+}
+
+} // namespace millrace

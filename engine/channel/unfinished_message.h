@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/compiled_channel.h"
+
+namespace millrace {
+
+/// Gives up on a stored message that cannot be finished: sets it to ERROR with `reason`, and raises
+/// an error event. A source's connector message stands for the whole message, which then fails
+/// wherever its processing stopped.
+///
+/// Runs no script and no parser. Fails with the store's error. Thread-safe.
+Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage &message,
+                            const QString &reason);
+
+} // namespace millrace
