@@ -34,8 +34,14 @@ ExitCode backup(const CommandLine &line)
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    return printBackupReport(
-        resultWithProgress("Backing up", (*engine)->storage().backUp(pathOperand(line))));
+    const Result<BackupReport> report = resultWithProgress(
+        "Backing up", (*engine)->storage().backUp(pathOperand(line)));
+    if (report && report->includesKey) {
+        printError(u"warning: the backup contains its key, so whoever has it can read the messages "
+                   "and passwords. Move millrace.key out of it and keep that separately."_s,
+                   LogLevel::Warning);
+    }
+    return printBackupReport(report);
 }
 
 ExitCode restore(const CommandLine &line)

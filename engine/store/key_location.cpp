@@ -27,6 +27,12 @@ Result<SecretKey> readKeyFile(const QString &path)
     const Result<SecretKey> key = SecretKey::fromText(file.read(maxBytes));
     if (!key)
         return Error{key.error().code, u"%1: %2"_s.arg(path, key.error().message)};
+    // The group may read it: that is how a service shares a key, and how systemd's ACLs appear.
+    if (file.permissions().testFlag(QFile::ReadOther)) {
+        Log::warning("store",
+                     u"The key file is readable by all users; restrict it with chmod 600"_s,
+                     {{"file", path}});
+    }
     return key;
 }
 

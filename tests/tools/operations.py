@@ -286,6 +286,9 @@ def shows_progress(binary, folder):
             (folder, ("backup", folder / "backup"), "Backing up"),
             (folder / "copy", ("restore", folder / "backup"), "Restoring")):
         text = on_terminal(binary, top, *arguments, stream="stderr")
+        if arguments[0] == "backup":  # Its warning must come after the progress has been erased.
+            text, warning = text.split("millrace: warning: ")
+            assert warning.startswith("the backup contains its key"), warning
         assert re.search(expected, text) and text.endswith(erase + "\r") and "\n" not in text, repr(text)
     assert on_terminal(binary, folder, "check", stream="stderr", term="dumb") == ""
     piped = run(binary, folder, *export, folder / "b.xml")

@@ -304,6 +304,15 @@ def wrong_or_missing_key(w):
     assert w.deliver() == ({1, 2}, 0)
 
 
+def exposed_key_is_reported(w):
+    w.queue(1, ENCRYPTION)
+    assert b"contains its key" in w.run("backup", "with").stderr
+    key = (w.data / "millrace.key").rename(w.top / "key")
+    assert w.run("backup", "without", "--key-file", key).stderr == b""
+    key.chmod(0o644)
+    assert b"readable by all users" in w.run("check", "--key-file", key).stderr
+
+
 def backup_under_load(w):
     acknowledged, stop = [], threading.Event()
 
@@ -379,6 +388,7 @@ TESTS = {test.__name__: test for test in (
     lost_attachment,
     failed_extraction_is_stored_with_its_message,
     queue_waits_if_no_status_can_be_stored,
+    exposed_key_is_reported,
     zeroed_page_prevents_an_upgrade)}
 
 
