@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/key_location.h"
+#include "engine/store/log_damage.h"
 #include "engine/store/spool.h"
 
 #include <QDir>
@@ -45,6 +46,7 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
     const QString spool = QDir(folder.absolutePath()).filePath(QLatin1String(Spool::folderName));
     m_spool = resolvedAsFolder(QFile::encodeName(spool));
     m_sandbox.protect(spool);
+    m_sandbox.protect(damagedLogsFolder(folder.absoluteFilePath(u"millrace.db"_s)));
 }
 
 Result<void> ReservedFiles::check(const QByteArray &path) const

@@ -24,6 +24,7 @@ millrace_add_module(millrace_store
         journal_record.cpp
         key_location.cpp
         load_queries.cpp
+        log_damage.cpp
         memory_message_store.cpp
         message_matcher.cpp
         message_removal.cpp

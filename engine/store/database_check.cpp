@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/load_queries.h"
+#include "engine/store/log_damage.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_configuration_store.h"
 
@@ -53,6 +54,8 @@ private:
     {
         if (!m_connection.isSqlite())
             return {};
+        for (const QString &text : describeDamagedLogs(m_connection.name()))
+            m_report.addProblem(u"Database: "_s + text);
         Result<QSqlQuery> rows = m_connection.query(u"PRAGMA integrity_check"_s);
         if (!rows)
             return rows.error();

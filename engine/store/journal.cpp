@@ -25,7 +25,6 @@ constexpr std::chrono::milliseconds applyInterval{100};
 constexpr std::chrono::milliseconds applyRetryInterval{500};
 constexpr std::chrono::seconds idleFileLifetime{1};
 constexpr std::chrono::minutes pauseAfterFileFailure{1};
-constexpr char noRecord[] = "no record here.."; // Replaces the header of one.
 constexpr qint64 maxRecordBytes = journalBytes / 8;
 
 // Encrypted custom metadata is encoded only when it is applied, so the file would expose it.

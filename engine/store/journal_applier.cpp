@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/db/vfs_file.h"
 #include "engine/store/batch_handler.h"
+#include "engine/store/log_damage.h"
 
 #include <QFileInfo>
 
@@ -246,6 +247,10 @@ Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serve
                                              : JournalTail{{}, *position};
     if (!tail)
         return tail.error();
+    if (tail->isDamaged) {
+        if (auto kept = keepDamagedLog(connection.name(), journalPath(connection.name())); !kept)
+            return kept.error();
+    }
     records->insert(records->end(), tail->records.begin(), tail->records.end());
     if (!records->empty()) {
         auto batches = batchesOf(connection, *records, serverId, codec);

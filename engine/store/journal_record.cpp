@@ -212,6 +212,21 @@ QByteArrayView recordAt(QByteArrayView bytes, qint64 position)
         : QByteArrayView();
 }
 
+// Searches every offset, because the size of the unreadable record at `end` cannot be trusted.
+bool hasRecordBeyond(QByteArrayView ring, qint64 end)
+{
+    const QByteArrayView rest = ring.sliced(std::min<qint64>(end % journalBytes, ring.size()));
+    if (rest.startsWith(noRecord) || ring.startsWith(noRecord))
+        return false;
+    for (qsizetype offset = 0; offset + recordHeaderBytes <= ring.size(); ++offset) {
+        const qint64 position = qFromLittleEndian<qint64>(ring.data() + offset);
+        if (position > end && (offset == 0 || position % journalBytes == offset)
+            && !recordAt(ring.sliced(offset), position).isEmpty())
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 QString journalPath(const QString &database)
@@ -282,8 +297,10 @@ Result<JournalTail> readJournal(const QString &database, qint64 position)
             record = recordAt(ring, tail.end);
             tail.end += record.isEmpty() ? 0 : journalBytes - offset;
         }
-        if (record.isEmpty())
+        if (record.isEmpty()) {
+            tail.isDamaged = hasRecordBeyond(ring, tail.end);
             return tail;
+        }
         tail.records.push_back(record.toByteArray());
         tail.end += record.size();
     }

@@ -12,6 +12,8 @@
 namespace millrace {
 
 inline constexpr qint64 journalBytes = 4 << 20;
+/// Replaces the header of a record whose commit has failed, and so ends the journal on purpose.
+inline constexpr char noRecord[] = "no record here..";
 
 /// Returns the path of the journal of a SQLite database.
 QString journalPath(const QString &database);
@@ -29,6 +31,7 @@ struct JournalTail
 {
     std::vector<QByteArray> records;
     qint64 end = 0; ///< The position after the last one.
+    bool isDamaged = false; ///< Intact records lie beyond `end`, behind one that is not.
 };
 
 /// Reads records until one is missing, torn or from an earlier lap. A missing file has none. Fails

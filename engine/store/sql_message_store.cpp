@@ -12,6 +12,7 @@
 #include "engine/store/disk_reserve.h"
 #include "engine/store/journal.h"
 #include "engine/store/journal_applier.h"
+#include "engine/store/log_damage.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
 #include "engine/store/search_index.h"
@@ -82,8 +83,7 @@ struct InspectedDatabase
 // Uses a connection of its own, because a keyring must be called on the opening thread.
 Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
 {
-    const bool hadLog = QFileInfo::exists(QFileInfo(options.database).canonicalFilePath()
-                                          + u"-wal"_s);
+    const bool hadLog = QFileInfo::exists(writeAheadLogPath(options.database));
     const auto opened = SqlConnection::open(options.database, options.access);
     if (!opened)
         return opened.error();
@@ -101,15 +101,14 @@ Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
     return InspectedDatabase{codec, connection.isSqlite() && !hadLog && run && run->has_value()};
 }
 
-void reportLostLog(SqlMessageStore &store)
+void reportLogProblem(SqlMessageStore &store, const QString &name, EventLevel level,
+                      const QString &text)
 {
-    const QString text =
-        u"The database was not closed and its write-ahead log is missing. If it was copied from a running engine, it may lack recent messages; use \"millrace backup\" instead"_s;
     Log::warning("store", text, {{"database", store.database()}});
     ServerEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
-    event.name = u"Write-ahead log missing"_s;
-    event.level = EventLevel::Warning;
+    event.name = name;
+    event.level = level;
     event.attributes.insert(u"reason"_s, text);
     (void)store.eventStore().appendEvents({event}); // A read-only store can only log it.
 }
@@ -261,7 +260,18 @@ Result<std::optional<qint64>> positionBehindJournal(const QString &database, Sql
     if (!after)
         return after.error();
     // An engine that has moved on may have overwritten what was being looked for.
-    return journal->records.empty() && *after == *position ? std::nullopt : std::optional(*after);
+    const bool isApplied = journal->records.empty() && !journal->isDamaged;
+    return isApplied && *after == *position ? std::nullopt : std::optional(*after);
+}
+
+// Does what the next engine would do with the logs that a crash has left.
+Result<void> recoverForReader(const SqlStoreOptions &options, FolderLock &lock)
+{
+    lock.passOnAbandonment();
+    DiskReserve(workspaceFolderOf(options)).releaseIfLow();
+    const auto store = SqlMessageStore::open(
+        {options.database, DatabaseAccess::ReadWrite, options.key});
+    return store ? Result<void>() : store.error();
 }
 
 // Lets a reader in another process see all that has been committed so far. Each step of a running
@@ -282,13 +292,8 @@ Result<void> awaitJournal(const SqlStoreOptions &options)
         if (!*position || (positions.insert(**position).second && positions.size() == 3))
             return {};
         const auto lock = FolderLock::take(workspaceFolderOf(options));
-        if (lock) {
-            (*lock)->passOnAbandonment();
-            DiskReserve(workspaceFolderOf(options)).releaseIfLow();
-            const auto store = SqlMessageStore::open(
-                {options.database, DatabaseAccess::ReadWrite, options.key});
-            return store ? Result<void>() : store.error();
-        }
+        if (lock)
+            return recoverForReader(options, **lock);
         if (lock.error().code != ErrorCode::Busy)
             return Error{ErrorCode::Io,
                          u"The latest messages are still in %1, and can't be moved to the "
@@ -301,10 +306,25 @@ Result<void> awaitJournal(const SqlStoreOptions &options)
             journalPath(options.database))};
 }
 
+// SQLite overwrites what it cannot read of its log, and even commands that only read store events.
+Result<void> keepWriteAheadLogIfDamaged(const SqlStoreOptions &options)
+{
+    if (!isWriteAheadLogDamaged(options.database))
+        return {};
+    if (options.access == DatabaseAccess::ReadWrite)
+        return keepDamagedLog(options.database, writeAheadLogPath(options.database));
+    const auto lock = FolderLock::take(workspaceFolderOf(options));
+    if (!lock) // The log of a running engine can look damaged because it changes while it is read.
+        return {};
+    return recoverForReader(options, **lock);
+}
+
 } // namespace
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
 {
+    if (const Result<void> kept = keepWriteAheadLogIfDamaged(options); !kept)
+        return kept.error();
     const Result<InspectedDatabase> inspected = inspectDatabase(options);
     if (!inspected)
         return inspected.error();
@@ -362,8 +382,14 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
             return Result<void>();
         });
     }
-    if (inspected->hasLostLog)
-        reportLostLog(*store);
+    if (inspected->hasLostLog) {
+        reportLogProblem(*store, u"Write-ahead log missing"_s, EventLevel::Warning,
+                         u"The database was not closed and its write-ahead log is missing. If it "
+                         "was copied from a running engine, it may lack recent messages; use "
+                         "\"millrace backup\" instead"_s);
+    }
+    for (const QString &text : describeDamagedLogs(options.database))
+        reportLogProblem(*store, u"Messages may be lost"_s, EventLevel::Error, text);
     return store;
 }
 

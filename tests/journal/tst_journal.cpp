@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the journal in front of SQLite. While a BusyWriter exists, nothing can reach the database,
 // so whatever is committed then is only in the journal.
+#include "engine/base/durable_file.h"
 #include "engine/base/folder_lock.h"
 #include "engine/db/sql_connection.h"
 #include "engine/store/database_check.h"
 #include "engine/store/journal_record.h"
+#include "engine/store/log_damage.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/need.h"
 #include "tests/support/power_loss_vfs.h"
@@ -260,7 +262,9 @@ private Q_SLOTS:
                 damaged = whole;
                 damaged[at] = char(damaged[at] ^ 0x10);
                 QVERIFY(replaceJournal(at % 2 == 0 ? damaged : whole.first(at)));
-                QCOMPARE(need(readJournal(torn.database, 0)).records.size(), intact);
+                const JournalTail tail = need(readJournal(torn.database, 0));
+                QCOMPARE(tail.records.size(), intact);
+                QCOMPARE(tail.isDamaged, at % 2 == 0);
             }
         }
         // The intact records behind the torn one must not join those of the next run.
@@ -273,6 +277,55 @@ private Q_SLOTS:
         again.open();
         QCOMPARE(again.ids(), (std::vector<MessageId>{1, 2}));
         QCOMPARE(again.load(2).connectorMessages.size(), 1u);
+    }
+
+    void aDamagedLogIsKeptAndReported_data()
+    {
+        QTest::addColumn<QString>("suffix");
+        QTest::addColumn<int>("offset"); // From where the messages begin.
+        QTest::addColumn<bool>("isReadOnly");
+        for (const bool isReadOnly : {false, true}) {
+            QTest::addRow("journal %d", isReadOnly) << u"-redo"_s << 40 << isReadOnly;
+            QTest::addRow("salt %d", isReadOnly) << u"-wal"_s << 9 << isReadOnly;
+            QTest::addRow("checksum %d", isReadOnly) << u"-wal"_s << 17 << isReadOnly;
+            QTest::addRow("page %d", isReadOnly) << u"-wal"_s << 900 << isReadOnly;
+        }
+    }
+
+    void aDamagedLogIsKeptAndReported()
+    {
+        QFETCH(QString, suffix);
+        QFETCH(int, offset);
+        QFETCH(bool, isReadOnly);
+        const bool usesJournal = suffix == u"-redo";
+        PowerLossVfs disk;
+        Workspace workspace(usesJournal ? 0 : never);
+        std::optional<BusyWriter> busy;
+        if (usesJournal)
+            busy.emplace(*workspace.store);
+        const qsizetype at = contentOf(workspace.database + suffix).size() + offset;
+        for (MessageId id = 1; id <= 3; ++id)
+            QVERIFY_OK(workspace.commit({batchesOf(id).front()}));
+        const auto problemsWith = [&](Workspace &crashed, const QByteArray &log) {
+            need(writeFileAtomically(crashed.database + suffix, log, FileAccess::Default));
+            crashed.open(0, isReadOnly ? DatabaseAccess::ReadOnly : DatabaseAccess::ReadWrite);
+            return need(checkDatabase(crashed.database, crashed.store->key(),
+                                      crashed.store->spool(), [] { return Result<void>(); }))
+                .problems;
+        };
+        QByteArray log = contentOf(workspace.database + suffix);
+
+        Workspace torn(disk, workspace, Lost::Nothing);
+        QCOMPARE(problemsWith(torn, log.first(at)), QStringList());
+
+        log[at] = char(log[at] ^ 1);
+        Workspace damaged(disk, workspace, Lost::Nothing);
+        QCOMPARE(problemsWith(damaged, log).filter(u"may be missing"_s).size(), 1);
+        const QDir copies(damagedLogsFolder(damaged.database));
+        QCOMPARE(contentOf(copies.filePath(copies.entryList(QDir::Files).first())), log);
+        const auto events = need(damaged.store->eventStore().events({EventLevel::Error}));
+        QCOMPARE(events.size(), 1u);
+        QCOMPARE(events.front().name, u"Messages may be lost"_s);
     }
 
     void readOnlyAccessRecoversOrWaits()
