@@ -36,21 +36,46 @@ RowIdentity selectorIdentity(SubscriptionId id)
     return RowIdentity::setting(u"broker.selector"_s, QString::number(id));
 }
 
+// Leaves out the defaults, so that they cannot be mistaken for a user's choice.
 QString settingsText(const DestinationSettings &settings)
 {
+    const SettingValues defaults = toValues(DestinationSettings());
     const SettingValues values = toValues(settings);
     QStringList pairs;
-    for (auto value = values.begin(); value != values.end(); ++value)
-        pairs << value.key() + u'=' + *value;
+    for (auto value = values.begin(); value != values.end(); ++value) {
+        if (*value != defaults[value.key()])
+            pairs << value.key() + u'=' + *value;
+    }
     return pairs.join(u' ');
 }
 
-Result<DestinationSettings> settingsFromText(const QString &text)
+// Version 1.0 set limits by itself. They also stayed when a user saved another setting.
+DestinationSettings withoutFormerDefaults(DestinationSettings settings, Origin origin)
+{
+    constexpr qint64 formerBytes = 10 << 20;
+    if (origin == Origin::System) {
+        if (settings.maxNumMsgs == 1000)
+            settings.maxNumMsgs = unlimited;
+        if (settings.maxTotalMsgBytes == formerBytes)
+            settings.maxTotalMsgBytes = unlimited;
+    } else if (settings.maxNumMsgs == 100'000 && settings.maxTotalMsgBytes == formerBytes
+               && settings.maxBytesPerMsg == formerBytes
+               && settings.limitBehavior == LimitBehavior::RejectNewest) {
+        settings.maxNumMsgs = settings.maxTotalMsgBytes = settings.maxBytesPerMsg = unlimited;
+    }
+    return settings;
+}
+
+Result<DestinationSettings> settingsFromText(const QString &text, Origin origin)
 {
     SettingValues values;
     for (const QString &pair : text.split(u' ', Qt::SkipEmptyParts))
         values.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1));
-    return withValues(DestinationSettings(), values);
+    const Result<DestinationSettings> settings = withValues(DestinationSettings(), values);
+    // Only version 1.0 wrote settings that have their default value.
+    if (settings && settingsText(*settings) != text)
+        return withoutFormerDefaults(*settings, origin);
+    return settings;
 }
 
 Result<void> raiseCounter(StatementCache &sql, qint64 counter, qint64 value)
@@ -251,12 +276,12 @@ Result<BrokerStore::Definitions> BrokerStore::loadDefinitions()
     });
     scan(u"SELECT id, kind, name, origin, settings FROM broker_destination"_s,
          [&](const QSqlQuery &row) -> Result<void> {
-             const Result<DestinationSettings> settings = settingsFromText(row.value(4).toString());
+             const auto origin = Origin(row.value(3).toInt());
+             const auto settings = settingsFromText(row.value(4).toString(), origin);
              if (!settings)
                  return Error{ErrorCode::Corrupt,
                               u"%1: %2"_s.arg(nameIn(row).address(), settings.error().message)};
-             loaded.destinations.push_back(
-                 {row.value(0).toInt(), nameIn(row), Origin(row.value(3).toInt()), *settings});
+             loaded.destinations.push_back({row.value(0).toInt(), nameIn(row), origin, *settings});
              return {};
          });
     scan(u"SELECT id, kind, destination, client_id, name, selector, is_shared, no_local, "

@@ -67,9 +67,7 @@ Result<void> Catalog::load(const BrokerStore::Definitions &definitions)
         add({deadMessagesId,
              {DestinationKind::Queue, deadMessageQueue},
              Origin::System,
-             {.maxNumMsgs = 1000,
-              .maxTotalMsgBytes = 10 << 20,
-              .limitBehavior = LimitBehavior::RemoveOldest,
+             {.limitBehavior = LimitBehavior::RemoveOldest,
               .maxNumProducers = unlimited,
               .maxRedeliveries = unlimited}});
     }
@@ -150,11 +148,7 @@ Result<Destination *> Catalog::use(const DestinationName &name, Timestamp now)
         if (m_destinations.size() >= maxDestinations)
             return Error{ErrorCode::Exhausted,
                          u"The broker already has %1 destinations"_s.arg(maxDestinations)};
-        found = &add(
-            {DestinationId(++m_lastId),
-             name,
-             Origin::Automatic,
-             {.maxNumMsgs = 100'000, .maxTotalMsgBytes = 10 << 20, .maxBytesPerMsg = 10 << 20}});
+        found = &add({DestinationId(++m_lastId), name, Origin::Automatic});
     }
     found->lastUsed = now;
     return found;

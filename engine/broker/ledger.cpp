@@ -469,7 +469,10 @@ void Ledger::addDeadCopy(Change &change, QByteArray encoded, QVariantMap propert
     }
     // If nothing can be removed, exceeding the limit is better than losing the message.
     (void)evict(change, dead, encoded.size());
-    add(change, dead, {encoded, header}, m_catalog.subscriptionsOf(dead));
+    // Even a non-persistent message is stored. In memory, dead ones would end up blocking
+    // producers.
+    add(change, dead, {encoded, {.isDurable = true, .priority = header.priority}},
+        m_catalog.subscriptionsOf(dead));
 }
 
 Result<void> Ledger::checkSpaceForDead(const Selection &selection, Disposal disposal)

@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
 """Tests `millrace broker` and `serve --broker-port`, with Qpid Proton as the client."""
-import json, socket, subprocess, sys
+import contextlib, json, sqlite3, socket, subprocess, sys
 
 import proton
 from proton.utils import BlockingConnection
 
 from harness import check, expect, main
+from amqp_peer import Client
 
 
 def run(box, *arguments, stdin=b""):
@@ -44,6 +45,49 @@ def two_channels_cannot_have_one_durable_subscription(box):
     code, output = run(box, "deploy", "--channel", "second")
     assert code != 0 and 'has the durable subscription "lab"' in output, output
     assert "topic://second" not in json.dumps(broker(box, "status"))
+
+
+@check
+def default_limits_discard_nothing(box):
+    broker(box, "settings", "maxMemoryBytes=300k")
+    box.serve(options=["--broker-port", "0"])
+    client = Client(int(broker(box, "status")["url"].rpartition(":")[2]))
+    box.callback(client.socket.close)
+    broker(box, "send", "queue://q", "-", stdin=b"kept")
+    broker(box, "purge", "queue://q", "keep")
+    # Together, these dead messages would also exceed the broker's memory.
+    ticks = client.sender("ticks")
+    for _ in range(11):
+        for delivery in [client.transfer(ticks, proton.Message("tick", expiry_time=1)) for _ in range(100)]:
+            expect(client.outcome(delivery), "accepted")
+        expect(client.bodies("ticks"), [])
+    first = broker(box, "browse", "queue://mq.sys.dmq")["messages"][0]
+    expect(broker(box, "show", "queue://mq.sys.dmq", str(first["number"]))["body"], "kept")
+
+    client.receiver("topic://large", name="away", durable=True, credit=0)
+    for address in "queue://large", "topic://large":
+        client.send(client.sender(address), "x" * (11 << 20))
+
+
+@check
+def default_limits_of_version_1_0_are_lifted(box):
+    def limits():
+        return {each["address"]: [int(each["settings"][key]) for key in ("maxNumMsgs", "maxTotalMsgBytes", "maxBytesPerMsg")]
+                for each in broker(box, "status")["destinations"]}
+
+    former, dead, none = [100000, 10 << 20, 10 << 20], [1000, 10 << 20, -1], [-1] * 3
+    broker(box, "send", "queue://used", "-", stdin=b"1")
+    for name in "saved", "chosen", "mq.sys.dmq":
+        broker(box, "save", "queue://" + name, "useDMQ=true")
+    text = ("consumerFlowLimit=1000 limitBehavior={3} maxBytesPerMsg={2} maxNumActiveConsumers=-1 maxNumBackupConsumers=0 "
+            "maxNumMsgs={0} maxNumProducers=100 maxRedeliveries=5 maxTotalMsgBytes={1} pause=NONE redeliveryDelay=0 useDMQ=true")
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        for name, *values in (("used", *former, "REJECT_NEWEST"), ("saved", *former, "REJECT_NEWEST"),
+                              ("chosen", *former, "FLOW_CONTROL"), ("mq.sys.dmq", *dead, "REMOVE_OLDEST")):
+            database.execute("UPDATE broker_destination SET settings = ? WHERE name = ?", (text.format(*values), name))
+    expect(limits(), {"queue://used": none, "queue://saved": none, "queue://chosen": former, "queue://mq.sys.dmq": none})
+    broker(box, "save", "queue://mq.sys.dmq", "maxNumMsgs=1000", "maxTotalMsgBytes=10m")
+    expect(limits()["queue://mq.sys.dmq"], dead)
 
 
 @check
