@@ -484,6 +484,7 @@ void CommandParser::addPublisherCommands()
         .option("--type", "NAME", "Only this document type")
         .option("--before", "ENTRY", "Only older entries")
         .option("--limit", "N", "The number of entries (default: 100)")
+        .flag("--resubmit-all", "Publish all parked documents again, in order")
         .mode("--show", "ENTRY", "Print the document of this entry", ExcludeIt)
         .mode("--resubmit", "ENTRY", "Publish the document of this entry again", ExcludeIt)
         .mode("--delete", "ENTRY", "Delete the document of this entry", ExcludeIt);

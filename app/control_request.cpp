@@ -198,6 +198,7 @@ std::map<QString, RequestMembers> membersByCommand()
          {"limit", int32}});
     for (const char *command : {"publisher-show", "publisher-resubmit", "publisher-delete"})
         add(command, {{"entry", int64, required}});
+    add("publisher-resubmit-all", {{"type", name}});
     add("record-event", {{"name", name, required}, {"attributes", isTextMap, required}});
     add("settings", {{"values", isTextMap, required}});
     add("pruner-settings",

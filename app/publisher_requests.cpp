@@ -15,6 +15,11 @@ QJsonValue publisherJson(const QByteArray &content)
     return QString::fromLatin1(content.toBase64());
 }
 
+QJsonValue publisherJson(qint64 count)
+{
+    return QJsonObject{{u"done"_s, count}};
+}
+
 QJsonValue publisherJson(const publisher::Receipt &receipt)
 {
     const bool isStored = receipt.route == publisher::Receipt::Route::OutboundStore;
@@ -192,6 +197,8 @@ void runPublisherRequest(PublisherService &service, const QJsonObject &request, 
         answer(service.auditContent(entry));
     } else if (action == u"resubmit") {
         answer(service.resubmit(entry));
+    } else if (action == u"resubmit-all") {
+        answer(service.resubmitAll(request[u"type"].toString()));
     } else if (action == u"delete") {
         answer(service.deleteAudited(entry));
     } else {

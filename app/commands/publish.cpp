@@ -213,6 +213,11 @@ ExitCode publishAudit(const CommandLine &line)
                                         {{option, "entry", PublisherOption::Number}});
         }
     }
+    if (line.has(u"--resubmit-all"_s)) {
+        if (line.has(u"--status"_s) || line.has(u"--before"_s) || line.has(u"--limit"_s))
+            return misused({ErrorCode::Invalid, u"--resubmit-all takes no filter but --type"_s});
+        return printPublisherAnswer(line, Run, u"resubmit-all"_s, {{"--type", "type"}});
+    }
     return printPublisherAnswer(line, ReadOnly, u"audit"_s,
                                 {{"--status", "status", PublisherOption::Text, auditStatusNames()},
                                  {"--type", "type"},

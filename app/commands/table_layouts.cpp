@@ -94,7 +94,7 @@ const std::vector<CommandTables> &commandTables()
             {"CONNECTION", "name"}, {"STATE", "state"}, {"STORED", "storedDocuments", Number},
             {"BYTES", "storedBytes", Number}, {"SENT", "sent", Number},
             {"LAST ERROR", "lastError"}}}}},
-        {"publish-audit", "--resubmit --delete", {}},
+        {"publish-audit", "--resubmit --resubmit-all --delete", {}},
         {"publish-audit", "", {{{
             {"ENTRY", "entry", Number}, {"TIME", "time", Time}, {"STATUS", "status"},
             {"TYPE", "type"}, {"CONNECTION", "connection"}, {"ERROR", "error"}}}}},

@@ -52,6 +52,10 @@ public:
     virtual QFuture<Result<QByteArray>> auditContent(qint64 entryId) = 0;
     /// Publishes the document of an entry again, with the same ID, behind all others.
     virtual QFuture<Result<publisher::Receipt>> resubmit(qint64 entryId) = 0;
+    /// Resubmits the parked documents of a type, or of all if `documentType` is empty, in the order
+    /// of publication. Returns their number. It stops at the first failure, whose entry the error
+    /// names, so that no document overtakes that one.
+    virtual QFuture<Result<qint64>> resubmitAll(const QString &documentType) = 0;
     /// Deletes the document of an entry, and records that.
     virtual QFuture<Result<void>> deleteAudited(qint64 entryId) = 0;
 };

@@ -281,4 +281,22 @@ Result<AuditRecord> DocumentStore::auditRecordWithContent(qint64 entryId)
     return found;
 }
 
+Result<std::vector<qint64>> DocumentStore::parkedEntries(const QString &documentType)
+{
+    std::vector<qint64> found;
+    // A document that was resubmitted and parked again has a new number, and keeps its ID.
+    const Result<void> visited = visitRows(
+        m_writers,
+        u"SELECT max(CASE WHEN content IS NOT NULL THEN id END), document_type FROM publish_audit"
+        " WHERE status = ? GROUP BY document_id, document_type ORDER BY min(number)"_s,
+        {storedStatuses[int(AuditStatus::TooManyTries)]}, [&](const QSqlQuery &row) {
+            if (!row.isNull(0)
+                && (documentType.isEmpty() || row.value(1).toString() == documentType))
+                found.push_back(row.value(0).toLongLong());
+        });
+    if (!visited)
+        return visited.error();
+    return found;
+}
+
 } // namespace millrace::publisher

@@ -101,6 +101,9 @@ public:
     /// Returns an entry without its error. Fails with NotFound unless it has content. A parked
     /// document has its message in `document.encoded`, which is empty if it is damaged.
     Result<AuditRecord> auditRecordWithContent(qint64 entryId);
+    /// Returns the entries that hold a parked document of `documentType`, or of any type if that is
+    /// empty, in the order in which the documents were first published.
+    Result<std::vector<qint64>> parkedEntries(const QString &documentType);
 
 private:
     Result<std::vector<Document>> select(const QString &condition, const QVariantList &values);

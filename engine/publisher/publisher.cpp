@@ -282,6 +282,28 @@ Result<Receipt> Publisher::resubmit(qint64 entryId, const Cancellation &cancella
     return (*target)->resubmit(std::move(document), entryId, cancellation);
 }
 
+Result<qint64> Publisher::resubmitAll(const QString &documentType, const Cancellation &cancellation)
+{
+    const Result<std::vector<qint64>> entries = m_store.parkedEntries(documentType);
+    if (!entries)
+        return entries.error();
+    qint64 count = 0;
+    for (const qint64 entry : *entries) {
+        const Result<Receipt> receipt = cancellation.isRequested()
+            ? Error{ErrorCode::Stopped, u"Publishing was interrupted"_s}
+            : resubmit(entry, cancellation);
+        if (!receipt) {
+            return Error{receipt.error().code,
+                         u"Resubmitted %1 of %2 documents, and stopped at entry %3: %4"_s.arg(count)
+                             .arg(entries->size())
+                             .arg(entry)
+                             .arg(receipt.error().message)};
+        }
+        ++count;
+    }
+    return count;
+}
+
 Result<void> Publisher::deleteAudited(qint64 entryId)
 {
     const std::lock_guard changing(m_auditMutex);

@@ -52,6 +52,7 @@ public:
     Result<std::vector<AuditEntry>> auditLog(const AuditQuery &query);
     Result<QByteArray> auditContent(qint64 entryId);
     Result<Receipt> resubmit(qint64 entryId, const Cancellation &cancellation = {});
+    Result<qint64> resubmitAll(const QString &documentType, const Cancellation &cancellation = {});
     Result<void> deleteAudited(qint64 entryId);
 
 private:

@@ -757,6 +757,10 @@ public:
     {
         return call(__func__, entryId);
     }
+    QFuture<Result<qint64>> resubmitAll(const QString &documentType) override
+    {
+        return call(__func__, documentType);
+    }
     QFuture<Result<void>> deleteAudited(qint64 entryId) override { return call(__func__, entryId); }
 };
 

@@ -350,6 +350,7 @@ Methods serviceMethods(const EngineServices &services)
     publisher.add("auditLog", &PublisherService::auditLog);
     publisher.add("auditContent", &PublisherService::auditContent);
     publisher.add("resubmit", &PublisherService::resubmit);
+    publisher.add("resubmitAll", &PublisherService::resubmitAll);
     publisher.add("deleteAudited", &PublisherService::deleteAudited);
 
     const Table as4{methods, services.as4, u"as4."_s};

@@ -127,6 +127,15 @@ QFuture<Result<publisher::Receipt>> LocalPublisherService::resubmit(qint64 entry
         [this, entryId] { return m_publisher.resubmit(entryId, {m_runner.shutdownToken()}); });
 }
 
+QFuture<Result<qint64>> LocalPublisherService::resubmitAll(const QString &documentType)
+{
+    return m_runner.change(
+        u"publisher audit log"_s, {u"Resubmit documents"_s, {{u"type"_s, documentType}}},
+        [this, documentType] {
+            return m_publisher.resubmitAll(documentType, {m_runner.shutdownToken()});
+        });
+}
+
 QFuture<Result<void>> LocalPublisherService::deleteAudited(qint64 entryId)
 {
     return m_runner.change(u"publisher audit log"_s,

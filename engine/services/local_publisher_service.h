@@ -38,6 +38,7 @@ public:
         const publisher::AuditQuery &query) override;
     QFuture<Result<QByteArray>> auditContent(qint64 entryId) override;
     QFuture<Result<publisher::Receipt>> resubmit(qint64 entryId) override;
+    QFuture<Result<qint64>> resubmitAll(const QString &documentType) override;
     QFuture<Result<void>> deleteAudited(qint64 entryId) override;
 
 private:

@@ -252,6 +252,20 @@ private Q_SLOTS:
         QCOMPARE(audited(AuditStatus::Resubmitted).size(), 1u);
     }
 
+    void resubmitsAllInTheOrderOfFirstPublication()
+    {
+        QVERIFY(storeDuringOutage(numbered(1, 3)));
+        m_broker->judgeWith([](const auto &, const auto &) { return Kind::Rejected; });
+        QVERIFY(drain());
+        QVERIFY_OK(m_publisher->resubmit(audited(AuditStatus::TooManyTries).back().id));
+        QVERIFY(drain());
+        m_broker->judgeWith({});
+        QCOMPARE(*m_publisher->resubmitAll(volatileType), 0);
+        QCOMPARE(*m_publisher->resubmitAll({}), 3);
+        QVERIFY(drain());
+        QCOMPARE(m_broker->record().bodies, numbered(1, 3));
+    }
+
     void documentThatBreaksTheConnectionIsParked()
     {
         QVERIFY(storeDuringOutage(numbered(1, 3)));

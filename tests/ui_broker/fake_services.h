@@ -200,6 +200,10 @@ public:
     {
         return note(u"resubmit %1"_s.arg(entryId), publisher::Receipt());
     }
+    Answer<qint64> resubmitAll(const QString &documentType) override
+    {
+        return note(u"resubmit all of '%1'"_s.arg(documentType), qint64(1));
+    }
     Answer<void> deleteAudited(qint64 entryId) override
     {
         return note(u"delete %1"_s.arg(entryId));

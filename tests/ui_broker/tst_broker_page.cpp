@@ -311,7 +311,10 @@ private Q_SLOTS:
         run("resubmit");
         run("deleteAudited");
         choose("Delete document");
-        QCOMPARE(m_publisher.calls, (QStringList{u"resubmit 2"_s, u"delete 2"_s}));
+        run("resubmitAll");
+        choose("Resubmit documents");
+        QCOMPARE(m_publisher.calls,
+                 (QStringList{u"resubmit 2"_s, u"delete 2"_s, u"resubmit all of ''"_s}));
     }
 
     void fitsHalfAWindowAndNamesItsControls_data()

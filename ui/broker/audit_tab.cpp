@@ -36,6 +36,7 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
       m_status(new QComboBox(this)), m_type(new FilterEdit(u"filter"_s, tr("Document type"), this))
 {
     m_resubmit = addCommand(u"resubmit"_s, tr("Resubmit"), u"reprocess"_s, [this] { resubmit(); });
+    addCommand(u"resubmitAll"_s, tr("Resubmit all"), u"send"_s, [this] { resubmitAll(); });
     m_delete = addCommand(u"deleteAudited"_s, tr("Delete document"), u"trash"_s,
                           [this] { deleteDocument(); });
     m_status->setAccessibleName(tr("Status"));
@@ -139,6 +140,24 @@ void AuditTab::resubmit()
         if (receipt)
             BrokerDialogs::showReceipt(context(), *receipt);
     });
+}
+
+void AuditTab::resubmitAll()
+{
+    const QString type = m_type->text().trimmed();
+    const auto proceed = [this, type] {
+        const auto resubmitted = context().publisher.resubmitAll(type);
+        await(resubmitted, tr("Not all documents were resubmitted."));
+        whenReady(this, resubmitted, [this](const Result<qint64> &count) {
+            if (count)
+                context().bar.show(MessageBar::Kind::Good,
+                                   tr("Documents resubmitted: %1").arg(*count));
+        });
+    };
+    confirm(type.isEmpty() ? tr("Resubmit all parked documents?")
+                           : tr("Resubmit all parked documents of the type %1?").arg(type),
+            tr("They are sent in their original order, after those that are waiting."),
+            tr("Resubmit documents"), proceed);
 }
 
 void AuditTab::deleteDocument()

@@ -26,6 +26,7 @@ private:
     void showContent();
     void updateCommands();
     void resubmit();
+    void resubmitAll();
     void deleteDocument();
 
     ContentList *m_list;
