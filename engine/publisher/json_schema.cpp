@@ -186,13 +186,42 @@ bool hasLongName(const JsonNode &node)
     return node.name.size() > maxNameBytes + 2 || std::ranges::any_of(node.children, hasLongName);
 }
 
+QString pointerSegment(QString name)
+{
+    return u'/' + name.replace(u'~', u"~0"_s).replace(u'/', u"~1"_s);
+}
+
+// Returns the pointer to a member whose name occurs twice in its object. The schema would see only
+// the last value, and a recipient may use the first (RFC 8259, section 4).
+std::optional<QString> repeatedMember(const JsonNode &node)
+{
+    const bool isObject = node.kind == JsonNode::Kind::Object;
+    std::set<QString> names;
+    for (size_t i = 0; i < node.children.size(); ++i) {
+        const JsonNode &child = node.children[i];
+        const QString name = isObject ? unquoteJson(child.name).value_or(QString()) : QString();
+        if (isObject && !names.insert(name).second)
+            return pointerSegment(name);
+        if (const std::optional<QString> below = repeatedMember(child))
+            return QString(pointerSegment(isObject ? name : QString::number(i)) + *below);
+    }
+    return std::nullopt;
+}
+
+Result<void> checkMemberNames(const JsonNode &root)
+{
+    if (hasLongName(root))
+        return Error{ErrorCode::Invalid, u"a name is longer than %1 bytes"_s.arg(maxNameBytes)};
+    if (const std::optional<QString> pointer = repeatedMember(root))
+        return Error{ErrorCode::Invalid, u"%1: The name occurs more than once."_s.arg(*pointer)};
+    return {};
+}
+
 QString jsonPointerOf(const std::vector<std::string> &context)
 {
     QString pointer;
-    for (size_t i = 1; i < context.size(); ++i) { // Each is "[name]", after "<root>".
-        QString name = QString::fromStdString(context[i]).mid(1).chopped(1);
-        pointer += u'/' + name.replace(u'~', u"~0"_s).replace(u'/', u"~1"_s);
-    }
+    for (size_t i = 1; i < context.size(); ++i) // Each is "[name]", after "<root>".
+        pointer += pointerSegment(QString::fromStdString(context[i]).mid(1).chopped(1));
     return pointer.isEmpty() ? u"/"_s : pointer;
 }
 
@@ -229,8 +258,8 @@ Result<void> JsonSchema::validate(const QByteArray &document) const
 {
     if (const Result<JsonNode> tree = parseJson(document); !tree)
         return tree.error();
-    else if (d && hasLongName(*tree))
-        return Error{ErrorCode::Invalid, u"a name is longer than %1 bytes"_s.arg(maxNameBytes)};
+    else if (const Result<void> names = d ? checkMemberNames(*tree) : Result<void>(); !names)
+        return names;
     if (!d)
         return {};
     valijson::ValidationResults results;
