@@ -9,6 +9,7 @@
 
 #include <array>
 #include <limits>
+#include <utility>
 
 namespace millrace::amqp {
 
@@ -214,9 +215,16 @@ AmqpMessage::BodyKind bodyKindOf(const MessageLayout &layout)
                                                           : AmqpMessage::BodyKind::None;
 }
 
-// JSON has no binary type, and Qt would read the bytes as UTF-8.
+// Writes as strings what Qt would alter: it reads bytes as UTF-8, rounds the largest integers, and
+// turns numbers that JSON lacks into null.
 QJsonValue printable(const QVariant &value)
 {
+    if (value.typeId() == QMetaType::Double && qIsNaN(value.toDouble()))
+        return QLatin1String("NaN");
+    if (value.typeId() == QMetaType::Double && qIsInf(value.toDouble()))
+        return QLatin1String(value.toDouble() > 0 ? "Infinity" : "-Infinity");
+    if (value.typeId() == QMetaType::ULongLong && !std::in_range<qint64>(value.toULongLong()))
+        return value.toString();
     if (value.typeId() == QMetaType::QByteArray)
         return QString::fromLatin1(value.toByteArray().toBase64());
     if (value.typeId() == QMetaType::QVariantList) {
@@ -248,7 +256,7 @@ Result<QByteArray> bodyOf(const MessageLayout &layout, AmqpMessage::BodyKind bod
             body.append(section->content);
             continue;
         }
-        const auto value = decodeValue(*section);
+        const auto value = decodeValue(*section, AmbiguousMaps::ListPairs);
         if (!value || ++printedSections > maxPrintedSections)
             return malformedSection(kind);
         const QByteArray json =

@@ -120,7 +120,26 @@ std::optional<QVariant> decodeScalar(const EncodedValue &value)
     return std::nullopt;
 }
 
-std::optional<QVariant> decodeNested(const EncodedValue &value, int depth, qsizetype &budget)
+QVariant mapFrom(const QVariantList &keysAndValues, AmbiguousMaps maps)
+{
+    QVariantMap map;
+    bool hasTextKeys = true;
+    for (qsizetype i = 0; i < keysAndValues.size(); i += 2) {
+        const QVariant &key = keysAndValues[i];
+        hasTextKeys &= key.typeId() == QMetaType::QByteArray ? key.toByteArray().isValidUtf8()
+                                                             : key.canConvert<QString>();
+        map.insert(key.toString(), keysAndValues[i + 1]);
+    }
+    if (maps == AmbiguousMaps::Merge || (hasTextKeys && 2 * map.size() == keysAndValues.size()))
+        return map;
+    QVariantList pairs;
+    for (qsizetype i = 0; i < keysAndValues.size(); i += 2)
+        pairs.append(QVariant(keysAndValues.mid(i, 2)));
+    return pairs;
+}
+
+std::optional<QVariant> decodeNested(const EncodedValue &value, AmbiguousMaps maps, int depth,
+                                     qsizetype &budget)
 {
     if (value.code < 0xc0 && !value.isList())
         return decodeScalar(value);
@@ -132,17 +151,12 @@ std::optional<QVariant> decodeNested(const EncodedValue &value, int depth, qsize
         return std::nullopt;
     QVariantList list;
     for (const EncodedValue &item : *items) {
-        const auto decoded = decodeNested(item, depth + 1, budget);
+        const auto decoded = decodeNested(item, maps, depth + 1, budget);
         if (!decoded)
             return std::nullopt;
         list.append(*decoded);
     }
-    if (!value.isMap())
-        return QVariant(list);
-    QVariantMap map;
-    for (qsizetype i = 0; i < list.size(); i += 2)
-        map.insert(list[i].toString(), list[i + 1]);
-    return QVariant(map);
+    return value.isMap() ? mapFrom(list, maps) : QVariant(list);
 }
 
 template<typename Number>
@@ -230,10 +244,10 @@ std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value)
     return items;
 }
 
-std::optional<QVariant> decodeValue(const EncodedValue &value)
+std::optional<QVariant> decodeValue(const EncodedValue &value, AmbiguousMaps maps)
 {
     qsizetype budget = maxValueCount;
-    return decodeNested(value, 0, budget);
+    return decodeNested(value, maps, 0, budget);
 }
 
 std::optional<QByteArray> encodeValue(const QVariant &value)

@@ -29,6 +29,12 @@ struct EncodedValue
     bool isMap() const { return code == 0xc1 || code == 0xd1; }
 };
 
+/// What becomes of a map whose keys do not survive as text, such as 1 together with "1".
+enum class AmbiguousMaps {
+    Merge, ///< Of the keys that have the same text, the last one counts.
+    ListPairs, ///< It becomes a list in which each item is a list of a key and its value.
+};
+
 /// Removes the first value from `rest`. Returns nothing if it is incomplete.
 std::optional<EncodedValue> takeValue(QByteArrayView &rest);
 /// Returns the items of a list or an array, or the alternating keys and values of a map. Null has
@@ -36,7 +42,8 @@ std::optional<EncodedValue> takeValue(QByteArrayView &rest);
 std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value);
 /// Decodes to the types that AmqpMessage lists, dropping descriptors. Returns nothing for malformed
 /// content, more than 32 levels or more than 100,000 values.
-std::optional<QVariant> decodeValue(const EncodedValue &value);
+std::optional<QVariant> decodeValue(const EncodedValue &value,
+                                    AmbiguousMaps maps = AmbiguousMaps::Merge);
 
 /// Returns nothing if `value` is or contains a type that AMQP lacks.
 std::optional<QByteArray> encodeValue(const QVariant &value);
