@@ -356,6 +356,10 @@ void Dispatcher::sendDirectly(size_t batchSize, const std::stop_token &stop)
         if (&outcomes[i] == &*failure || outcomes[i].kind == Outcome::Unknown)
             batch[i]->failure = failureText(outcomes[i]);
         divert(*batch[i]);
+        if (outcomes[i].kind == Outcome::Unknown && batch[i]->route == Route::Store) {
+            m_interrupted.insert(documents[i].number);
+            m_suspectThrough = documents[i].number;
+        }
     }
     m_progress.notify_all();
 }
@@ -416,11 +420,18 @@ void Dispatcher::drainBatch(const Connection &connection, const std::stop_token 
     m_suspectThrough = std::max(m_suspectThrough, batch[outcomes.size() - 1].number);
 
     // Some brokers refuse a document by dropping the connection. That is the document's fault only
-    // if it was sent alone and the broker is still there.
+    // if it was sent alone and the broker is still there. An earlier break then counts as well.
     const bool isReachable = connect(connection, stop);
-    if (failure->kind == Outcome::Rejected
-        || (failure->kind == Outcome::Unknown && outcomes.size() == 1 && isReachable)) {
-        ++m_page.front().attempts;
+    Document &failed = m_page.front();
+    if (failure->kind == Outcome::Rejected) {
+        ++failed.attempts;
+    } else if (failure->kind == Outcome::Unknown && isReachable && outcomes.size() == 1) {
+        failed.attempts += 1 + int(m_interrupted.erase(failed.number));
+    } else if (isReachable) {
+        for (size_t i = 0; i < outcomes.size(); ++i) {
+            if (outcomes[i].kind == Outcome::Unknown)
+                m_interrupted.insert(batch[i].number);
+        }
     }
     ++m_failures;
     if (failure->kind != Outcome::NotSent)
@@ -473,6 +484,7 @@ void Dispatcher::commitUntilStopped(StoreChanges changes, const std::stop_token 
         const auto document = std::ranges::find(m_page, number, &Document::number);
         release(*document);
         m_page.erase(document);
+        m_interrupted.erase(number);
     }
     if (changes.audited.empty())
         m_sent += std::ssize(changes.removed);

@@ -130,6 +130,8 @@ private:
     std::deque<Document> m_page; // The front of the store.
     int m_failures = 0; // Since a document last left the store.
     qint64 m_suspectThrough = 0; // Documents up to this number are sent one at a time.
+    // Documents that were under way when the connection broke, without using an attempt.
+    std::set<qint64> m_interrupted;
 
     std::jthread m_thread;
 };

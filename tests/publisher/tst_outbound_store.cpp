@@ -272,8 +272,13 @@ private Q_SLOTS:
         refuse("2", Kind::Unknown);
         QVERIFY(drain());
         QCOMPARE(m_broker->record().bodies, (QByteArrayList{"1", "3"}));
-        QCOMPARE(transmissionsOf("2"), 5); // The first failure could have been any document's.
+        QCOMPARE(transmissionsOf("2"), 4);
         QCOMPARE(audited(AuditStatus::TooManyTries).size(), 1u);
+
+        refuse("direct", Kind::Unknown);
+        QVERIFY_OK(publish("direct"));
+        QVERIFY(drain());
+        QCOMPARE(transmissionsOf("direct"), 4);
     }
 
     void refusedAndDamagedDocumentsAreParked()
