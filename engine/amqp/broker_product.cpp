@@ -17,7 +17,8 @@ BrokerProduct BrokerProduct::find(const QString &product, const QString &version
                 .escaped = "/",
                 .hasSelectors = false,
                 .hasDurableSubscriptions = false,
-                .acceptsForMissingQueues = true};
+                .acceptsForMissingQueues = true,
+                .rejectsWhenFull = true};
     }
     if (product == "RabbitMQ"_L1) {
         return {.name = u"RabbitMQ"_s,
@@ -27,7 +28,8 @@ BrokerProduct BrokerProduct::find(const QString &product, const QString &version
                 .hasSelectors = false,
                 .hasSubscriptions = false,
                 .hasDurableSubscriptions = false,
-                .releasesWithoutSubscribers = true};
+                .releasesWithoutSubscribers = true,
+                .rejectsWhenFull = true};
     }
     // Artemis agrees to the settlement mode "second", but then never settles.
     return {};

@@ -29,6 +29,7 @@ struct BrokerProduct
     bool hasDurableSubscriptions = true;
     bool acceptsForMissingQueues = false; ///< And discards those messages.
     bool releasesWithoutSubscribers = false;
+    bool rejectsWhenFull = false; ///< Without naming a condition.
 };
 
 } // namespace millrace::amqp

@@ -491,9 +491,12 @@ private:
             return SendOutcome{Kind::Accepted};
         if (state == PN_REJECTED) {
             pn_condition_t *condition = pn_disposition_condition(pn_delivery_remote(delivery));
-            return SendOutcome{Kind::Rejected,
-                               refusal(u"The broker rejected the message"_s, condition).message,
-                               pn_condition_get_name(condition)};
+            const Error error = refusal(u"The broker rejected the message"_s, condition);
+            const bool isTemporary = pn_condition_is_set(condition) ? error.code == ErrorCode::Io
+                                                                    : m_product.rejectsWhenFull;
+            if (isTemporary)
+                return SendOutcome{Kind::Released, error.message};
+            return SendOutcome{Kind::Rejected, error.message, pn_condition_get_name(condition)};
         }
         if (state == PN_RELEASED || state == PN_MODIFIED)
             return SendOutcome{Kind::Released, u"The broker did not take the message."_s};

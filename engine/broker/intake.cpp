@@ -185,7 +185,7 @@ Result<Submission> Intake::prepare(ProducerId id, const QByteArray &encoded)
 Result<Sequence> Intake::place(Change &change, const Submission &submission)
 {
     if (const qint64 limit = m_ledger.limits().maxMessageBytes; submission.encoded.size() > limit)
-        return Error{ErrorCode::Exhausted,
+        return Error{ErrorCode::Invalid,
                      u"The message exceeds maxMessageBytes, which is %1"_s.arg(limit)};
     const Timestamp now = m_ledger.now();
     const Result<Destination *> found = m_catalog.use(submission.destination, now);

@@ -23,6 +23,12 @@ Error limitError(const QString &owner, const char *setting, qint64 limit)
         u"%1: the message exceeds %2, which is %3"_s.arg(owner, QLatin1String(setting)).arg(limit)};
 }
 
+// Unlike a full destination, this does not pass, so a producer must not wait for it.
+Error sizeError(const QString &owner, const char *setting, qint64 limit)
+{
+    return {ErrorCode::Invalid, limitError(owner, setting, limit).message};
+}
+
 // Producers can override the broker's settings with these properties.
 bool flagOr(const AmqpMessage &message, const char *property, bool otherwise)
 {
@@ -166,8 +172,13 @@ Result<void> Ledger::makeSpace(Change &change, Destination &destination, qint64 
 {
     const DestinationSettings &settings = destination.settings;
     if (exceeds(size, settings.maxBytesPerMsg))
-        return limitError(destination.name.address(), "maxBytesPerMsg", settings.maxBytesPerMsg);
+        return sizeError(destination.name.address(), "maxBytesPerMsg", settings.maxBytesPerMsg);
+    if (exceeds(size, settings.maxTotalMsgBytes)
+        && settings.limitBehavior != LimitBehavior::FlowControl)
+        return sizeError(destination.name.address(), "maxTotalMsgBytes", settings.maxTotalMsgBytes);
     const QString broker = u"The broker"_s;
+    if (exceeds(size, limits().maxBytes))
+        return sizeError(broker, "maxBytes", limits().maxBytes);
     if (exceeds(m_messages + 1, limits().maxMessages))
         return limitError(broker, "maxMessages", limits().maxMessages);
     if (exceeds(m_bytes + size, limits().maxBytes))

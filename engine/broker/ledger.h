@@ -88,7 +88,7 @@ public:
     void save(Change &change, Subscription &subscription);
 
     /// Checks the limits for a new message, and removes others if that is the limit behavior. Fails
-    /// with Exhausted, and has then changed nothing.
+    /// with Exhausted, or with Invalid if it can never fit, and has then changed nothing.
     Result<void> makeSpace(Change &change, Destination &destination, qint64 size);
     /// Numbers a message and adds it to each of `targets`.
     Sequence add(Change &change, Destination &destination, const Arrival &arrival,

@@ -25,6 +25,12 @@ def deliver(box, content):
     return lines(box, "publish", "--type", "order", "--to", "lab", "-", stdin=content)[0]
 
 
+def delivered(box):
+    client = Client(int(lines(box, "broker", "status")[0]["url"].rpartition(":")[2]))
+    with contextlib.closing(client):
+        return client.bodies("client.lab")
+
+
 @check
 def documents_survive_an_outage_a_kill_and_a_backup(box):
     lines(box, "broker", "settings", "port=0")
@@ -84,9 +90,7 @@ def kills_during_a_drain_lose_and_repeat_nothing(box):
 
     box.serve(options=["--broker-port", "0"])
     until(lambda: stored() == 0, "the end of the drain")
-    client = Client(int(lines(box, "broker", "status")[0]["url"].rpartition(":")[2]))
-    expect(client.bodies("client.lab"), texts)
-    client.close()
+    expect(delivered(box), texts)
 
 
 @check
@@ -97,6 +101,51 @@ def paused_destination_does_not_block_publishers(box):
     expect(deliver(box, b"1")["route"], "outbound-store")
     lines(box, "broker", "resume", "queue://client.lab")
     until(lambda: lines(box, "outbound-store")[0]["sent"] == 1, "the drain")
+
+
+@check
+def full_destination_uses_no_attempts(box):
+    lines(box, "document-types", "--save", "order", "--format", "text")
+    box.serve(options=["--broker-port", "0"])
+    lines(box, "broker", "save", "queue://client.lab", "maxNumMsgs=1")
+    lines(box, "publish", "--type", "order", "--to", "lab", *box.files("123"))
+    until(lambda: len(lines(box, "publish-audit", "--status", "FAILED")) >= 2, "a refusal during the drain")
+    expect({entry["attempt"] for entry in lines(box, "publish-audit")}, {0})
+    lines(box, "broker", "save", "queue://client.lab", "maxNumMsgs=3")
+    until(lambda: lines(box, "outbound-store")[0]["sent"] == 3, "the drain")
+    expect(delivered(box), list("123"))
+
+
+@check
+def resubmits_parked_documents_in_order(box):
+    box.serve(options=["--broker-port", "0"])
+    lines(box, "broker", "save", "queue://client.lab", "maxTotalMsgBytes=1")
+    lines(box, "broker", "offline")
+    for name, texts in ("order", "123"), ("result", "45"):
+        lines(box, "document-types", "--save", name, "--format", "text")
+        lines(box, "publish", "--type", name, "--to", "lab", *box.files(texts))
+    box.engine.stop()
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        database.execute("UPDATE outbound_document SET attempts = 3")    # Saves the pauses between them.
+    box.serve(options=["--broker-port", "0"])
+    until(lambda: len(lines(box, "publish-audit", "--status", "STATUS_TOO_MANY_TRIES")) == 5, "parked documents")
+    lines(box, "broker", "save", "queue://client.lab", "maxTotalMsgBytes=1m")
+    for arguments in ["--limit", "1"], ["--delete", "1"]:
+        expect(run(box, "publish-audit", "--resubmit-all", *arguments)[0], 2)
+    for arguments, count in (["--type", "result"], 2), ([], 3), ([], 0):
+        expect(lines(box, "publish-audit", "--resubmit-all", *arguments), [{"done": count}])
+    until(lambda: lines(box, "outbound-store")[0]["sent"] == 5, "the drain")
+    expect(delivered(box), list("45123"))
+
+
+@check
+def repeated_name_does_not_pass_a_schema(box):
+    lines(box, "broker", "settings", "port=0")
+    lines(box, "document-types", "--save", "order", "--format", "json", "--schema", "-",
+          stdin=b'{"properties": {"qty": {"type": "integer"}}}')
+    for document, place in (b'{"qty":"a","qty":1}', "/qty:"), (rb'{"a":[{"b":1},{"b":1,"\u0062":2}]}', "/a/1/b:"):
+        code, output = run(box, "publish", "--type", "order", "-", stdin=document)
+        assert code == 1 and place in output, output
 
 
 @check
