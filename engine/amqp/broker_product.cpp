@@ -5,11 +5,12 @@
 
 namespace millrace::amqp {
 
-BrokerProduct BrokerProduct::find(const QString &product, const QString &version)
+BrokerProduct BrokerProduct::find(const Announcement &announced)
 {
+    const QString &product = announced.product;
     if (product == "Millrace"_L1)
         return {.confirmsSettlement = true};
-    if (product == "RabbitMQ"_L1 && version.startsWith("3."_L1)) {
+    if (product == "RabbitMQ"_L1 && announced.version.startsWith("3."_L1)) {
         // Any other form of address would create a queue that is not durable.
         return {.name = u"RabbitMQ 3"_s,
                 .queuePrefix = "/amq/queue/",
@@ -32,7 +33,10 @@ BrokerProduct BrokerProduct::find(const QString &product, const QString &version
                 .rejectsWhenFull = true};
     }
     // Artemis agrees to the settlement mode "second", but then never settles.
-    return {};
+    // ActiveMQ Classic takes every address without its topic prefix for a queue.
+    return {.queuePrefix = announced.queuePrefix.toUtf8(),
+            .topicPrefix = announced.topicPrefix.toUtf8(),
+            .takesPrefixedNames = true};
 }
 
 Result<QByteArray> BrokerProduct::addressOf(const broker::DestinationName &destination,
@@ -47,6 +51,10 @@ Result<QByteArray> BrokerProduct::addressOf(const broker::DestinationName &desti
                      "and receive from that."_s.arg(name)};
     }
     QByteArray text = destination.name.toUtf8();
+    for (const QByteArray &prefix : {queuePrefix, topicPrefix}) {
+        if (takesPrefixedNames && !prefix.isEmpty() && text.startsWith(prefix))
+            return text;
+    }
     if (!escaped)
         text = text.toPercentEncoding();
     for (const char character : QByteArrayView(escaped))

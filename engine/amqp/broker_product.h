@@ -12,14 +12,24 @@ struct BrokerProduct
 {
     enum class Use { Sending, Receiving };
 
-    /// Returns the entry for the `product` and `version` properties of a broker's open frame.
-    static BrokerProduct find(const QString &product, const QString &version);
+    /// The properties of a broker's open frame. Those that it lacks are empty.
+    struct Announcement
+    {
+        QString product;
+        QString version;
+        QString queuePrefix;
+        QString topicPrefix;
+    };
+
+    /// Returns the entry for a broker.
+    static BrokerProduct find(const Announcement &announced);
     /// Fails with Invalid if the broker cannot use `destination` that way.
     Result<QByteArray> addressOf(const broker::DestinationName &destination, Use use) const;
 
     QString name = QStringLiteral("The broker"); ///< To start a sentence.
     QByteArray queuePrefix = {};
     QByteArray topicPrefix = {};
+    bool takesPrefixedNames = false; ///< A name that has either prefix is an address already.
     /// The characters of a name that an address has in percent-encoded form. If null, all but the
     /// unreserved ones of RFC 3986.
     const char *escaped = "";

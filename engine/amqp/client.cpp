@@ -188,7 +188,8 @@ public:
         const auto property = [properties = pn_connection_remote_properties(connection)](auto key) {
             return seekEntry(properties, key) ? currentText(properties) : QString();
         };
-        m_product = BrokerProduct::find(property("product"_L1), property("version"_L1));
+        m_product = BrokerProduct::find({property("product"_L1), property("version"_L1),
+                                         property("queue-prefix"_L1), property("topic-prefix"_L1)});
         m_session = pn_session(connection);
         pn_session_open(m_session);
         // A broker refuses a connection by opening and then closing it.

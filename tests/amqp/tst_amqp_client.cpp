@@ -210,8 +210,8 @@ private Q_SLOTS:
     void addressesFollowTheProduct()
     {
         using Use = BrokerProduct::Use;
-        const BrokerProduct three = BrokerProduct::find(u"RabbitMQ"_s, u"3.10.8"_s);
-        const BrokerProduct four = BrokerProduct::find(u"RabbitMQ"_s, u"4.1.0"_s);
+        const BrokerProduct three = BrokerProduct::find({u"RabbitMQ"_s, u"3.10.8"_s, {}, {}});
+        const BrokerProduct four = BrokerProduct::find({u"RabbitMQ"_s, u"4.1.0"_s, {}, {}});
         QCOMPARE(valueOf(three.addressOf(queue("a/b c"), Use::Sending)), "/amq/queue/a%2Fb c");
         QCOMPARE(valueOf(four.addressOf(queue("a/b c"), Use::Sending)), "/queues/a%2Fb%20c");
         QCOMPARE(valueOf(BrokerProduct().addressOf(queue("a/b c"), Use::Sending)), "a/b c");
