@@ -5,6 +5,7 @@
 #include "engine/base/byte_source.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/shared_properties.h"
@@ -174,21 +175,36 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
     if (!received)
         return failed(received.error());
     context().connectionChanged(ConnectionState::Receiving, {});
-    const Result<void> stored = store(received->encoded);
+    const bool isStored = storeWithRetries(received->encoded, stop);
     // Nothing is rejected, because a broker may discard such a message. A stop waits for this.
     const Result<void> settled = m_client->settle(
-        received->delivery, stored ? amqp::Settlement::Accept : amqp::Settlement::Release, {},
+        received->delivery, isStored ? amqp::Settlement::Accept : amqp::Settlement::Release, {},
         context().haltToken());
-    if (!stored) {
-        const QString summary = u"The channel did not take a message, so the broker keeps it"_s;
-        report({stored.error().code, summary + u": "_s + stored.error().message}, summary);
+    if (!isStored)
         return false;
-    }
     if (!settled)
         return failed(settled.error());
     m_lastError.clear();
     context().connectionChanged(ConnectionState::Idle, {});
     return true;
+}
+
+// Other brokers may count each release, and discard the message at a limit. The embedded one does
+// not, and a message that it has back can be removed by an administrator.
+bool JmsListener::storeWithRetries(const QByteArray &encoded, const std::stop_token &stop)
+{
+    const bool isReleaseFree = m_options.url.isEmpty();
+    do {
+        const Result<void> stored = store(encoded);
+        if (stored)
+            return true;
+        const QString summary = u"The channel did not take a message, so the broker keeps it"_s;
+        report({stored.error().code, summary + u": "_s + stored.error().message}, summary);
+        if (isReleaseFree)
+            return false;
+        sleepUnlessStopped(m_settings.reconnectInterval, stop);
+    } while (!stop.stop_requested() && m_client->isConnected());
+    return false;
 }
 
 Result<void> JmsListener::store(const QByteArray &encoded)

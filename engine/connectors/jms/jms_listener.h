@@ -9,7 +9,7 @@
 namespace millrace {
 
 /// The JMS Listener source. Receives one message at a time over AMQP, and acknowledges it once the
-/// channel has stored it. A message that the channel does not take goes back to the broker.
+/// channel has stored it. A message that the channel does not take is tried again.
 class JmsListener : public SourceConnector
 {
 public:
@@ -35,6 +35,8 @@ private:
     Result<void> subscribe(const std::stop_token &stop);
     /// Subscribes if necessary. Returns false after a failure, which it has reported.
     bool receiveOne(const std::stop_token &stop);
+    /// Returns false if the message must go back to the broker. Reports each failure.
+    bool storeWithRetries(const QByteArray &encoded, const std::stop_token &stop);
     Result<void> store(const QByteArray &encoded);
     /// The connection log gets only `summary`, because `error` may quote a message.
     void report(const Error &error, const QString &summary);
