@@ -7,7 +7,7 @@
 #
 # Builds the dev preset unless MILLRACE names a program. Ends with "N passed, N failed", and exits
 # non-zero if a test fails. Debian enables some of the servers as services when it installs them,
-# so prefer a container.
+# so prefer a container. jms_outages also needs micromamba, to fetch RabbitMQ 4 from conda-forge.
 set -euo pipefail
 [ -z "${MILLRACE:-}" ] || MILLRACE=$(realpath "$MILLRACE")
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

@@ -2,15 +2,16 @@
 """Runs third-party AMQP brokers on loopback, with their data in a Sandbox.
 
 RabbitMq needs the package rabbitmq-server, or RABBITMQ_SERVER set to the start script of another
-version. Artemis needs Java and Maven. Both need python3-qpid-proton.
+version. RabbitMq4 uses the conda environment in RABBITMQ4_PREFIX, or creates one with micromamba.
+Artemis and ActiveMqClassic need Java and Maven. All need python3-qpid-proton.
 """
-import json, os, pathlib, re, subprocess, tarfile
+import json, os, pathlib, re, shutil, subprocess, tarfile
 import xml.etree.ElementTree as ET
 
 import proton
 from proton.utils import BlockingConnection
 
-from harness import program, until
+from harness import TESTS, maven_classpath, program, until
 from rig import reserve_port
 
 USER, PASSWORD = "ann", "marked-s3cret"
@@ -79,9 +80,12 @@ class Broker:
 
 
 class RabbitMq(Broker):
-    """`bindings` maps queues to topics. With a certificates.Certificate, it also serves `tls_url`."""
+    """`bindings` maps queues to topics, and `arguments` to their optional arguments.
 
-    def __init__(self, box, queues=(), bindings=None, certificate=None):
+    With a certificates.Certificate, it also serves `tls_url`.
+    """
+
+    def __init__(self, box, queues=(), bindings=None, certificate=None, arguments=None):
         super().__init__(box)
         folder, epmd, tls_port = self.folder, reserve_port(), reserve_port()
         self.tls_url = f"amqps://localhost:{tls_port}"
@@ -89,8 +93,8 @@ class RabbitMq(Broker):
             "vhosts": [{"name": "/"}],
             "users": [{"name": USER, "password": PASSWORD, "tags": ""}],
             "permissions": [{"user": USER, "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}],
-            "queues": [{"name": name, "vhost": "/", "durable": True, "auto_delete": False, "arguments": {}}
-                       for name in queues],
+            "queues": [{"name": name, "vhost": "/", "durable": True, "auto_delete": False,
+                        "arguments": (arguments or {}).get(name, {})} for name in queues],
             "bindings": [{"source": "amq.topic", "vhost": "/", "destination": queue, "destination_type": "queue",
                           "routing_key": topic, "arguments": {}} for queue, topic in (bindings or {}).items()]}))
         lines = [f"listeners.tcp.1 = 127.0.0.1:{self.port}", "distribution.listener.interface = 127.0.0.1",
@@ -100,20 +104,58 @@ class RabbitMq(Broker):
                       f"ssl_options.keyfile = {certificate.key}", "ssl_options.verify = verify_none"]
         (folder / "rabbitmq.conf").write_text("\n".join(lines) + "\n")
         (folder / "plugins").write_text("[rabbitmq_amqp1_0].\n")
-        # The script on the PATH would switch to the system's user and node.
-        self.command = [os.environ.get("RABBITMQ_SERVER", "/usr/lib/rabbitmq/bin/rabbitmq-server")]
+        script, name_server = self.programs()
+        self.command = [script]
         self.environment = {
+            "PATH": f"{os.path.dirname(name_server)}:{os.environ['PATH']}",
             "HOME": str(folder), "ERL_EPMD_PORT": str(epmd), "ERL_EPMD_ADDRESS": "127.0.0.1",
             "RABBITMQ_NODENAME": "test@localhost", "RABBITMQ_DIST_PORT": str(reserve_port()),
             "RABBITMQ_CONFIG_FILE": f"{folder}/rabbitmq.conf", "RABBITMQ_ENABLED_PLUGINS_FILE": f"{folder}/plugins",
             "RABBITMQ_MNESIA_BASE": f"{folder}/data", "RABBITMQ_LOG_BASE": f"{folder}/log",
             "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+sbwt none +sbwtdcpu none +sbwtdio none"}
         # Otherwise Erlang starts a name server that outlives the test.
-        box.peer(["epmd", "-address", "127.0.0.1", "-port", epmd], epmd)
+        box.peer([name_server, "-address", "127.0.0.1", "-port", epmd], epmd)
         self.start()
+
+    def programs(self):
+        """Returns the paths of the start script and of Erlang's name server."""
+        # The script on the PATH would switch to the system's user and node.
+        return os.environ.get("RABBITMQ_SERVER", "/usr/lib/rabbitmq/bin/rabbitmq-server"), program("epmd")
 
     def address(self, queue):
         return ("/amq/queue/" if self.properties["version"].startswith("3.") else "/queues/") + queue
+
+
+class RabbitMq4(RabbitMq):
+    """The build of conda-forge, because Debian 12 has only version 3."""
+    VERSION = "4.2.5"
+
+    def programs(self):
+        prefix = os.environ.get("RABBITMQ4_PREFIX")
+        if not prefix:
+            assert shutil.which("micromamba"), "RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX"
+            prefix = self.folder / "conda"
+            subprocess.run(["micromamba", "create", "-q", "-y", "-p", prefix, "-c", "conda-forge",
+                            f"rabbitmq-server={self.VERSION}"], check=True)
+        return f"{prefix}/lib/rabbitmq/sbin/rabbitmq-server", f"{prefix}/bin/epmd"
+
+
+class ActiveMqClassic(Broker):
+    """Keeps messages in memory. Its Java client takes from the topics and queues named in `observed`."""
+    ARTIFACTS = [*(f"org.apache.activemq:activemq-{part}:5.18.6" for part in ("amqp", "broker", "client", "openwire-legacy")),
+                 "jakarta.jms:jakarta.jms-api:2.0.3", "org.apache.qpid:proton-j:0.34.1",
+                 "org.fusesource.hawtbuf:hawtbuf:1.11", "org.slf4j:slf4j-api:2.0.13"]
+
+    def __init__(self, box, observed):
+        super().__init__(box)
+        self.environment = {}
+        self.command = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", maven_classpath(self.ARTIFACTS),
+                        TESTS / "interop/data/ClassicBroker.java", self.url, self.folder / "observed", ",".join(observed)]
+        self.start()
+
+    def observed(self):
+        """Returns "ADDRESS TEXT" for each message that the Java client has received."""
+        return (self.folder / "observed").read_text().splitlines()
 
 
 class Artemis(Broker):

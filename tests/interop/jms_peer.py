@@ -1,0 +1,97 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+# packages: python3-qpid-proton
+"""Tests the JMS connectors against a broker made of Qpid Proton that has the habits of other products.
+
+jms_outages.py has the products themselves.
+"""
+import json, sys, threading
+
+from proton import Message, symbol, ulong
+from proton.handlers import MessagingHandler
+from proton.reactor import Container
+
+from harness import check, expect, main, until
+from amqp_brokers import Broker
+from jms_channels import contents, listener, outcome, sender
+
+
+class ScriptedBroker(Broker, MessagingHandler):
+    """Delivers each of `bodies` only once, like a queue with a delivery limit. Announces prefixes."""
+
+    def __init__(self, box, bodies=()):
+        Broker.__init__(self, box)
+        MessagingHandler.__init__(self)
+        self.bodies, self.addresses, self.endings, self.is_listening = list(bodies), [], [], threading.Event()
+        threading.Thread(target=Container(self).run, daemon=True).start()
+        assert self.is_listening.wait(60)
+
+    def settings(self, destination, url=None):
+        return super().settings(destination, url) | {"username": "", "password": ""}
+
+    def on_start(self, event):
+        event.container.listen(self.url)
+        self.is_listening.set()
+
+    def on_connection_opening(self, event):
+        event.connection.properties = {symbol("queue-prefix"): "queue://", symbol("topic-prefix"): "topic://"}
+
+    def on_link_opening(self, event):
+        event.link.source.copy(event.link.remote_source)
+        event.link.target.copy(event.link.remote_target)
+        self.addresses.append(event.link.source.address or event.link.target.address)
+
+    def on_connection_closing(self, event):
+        self.endings.append("closed")
+
+    def on_disconnected(self, event):
+        self.endings.append("lost")
+
+    def on_sendable(self, event):
+        while self.bodies and event.sender.credit:
+            event.sender.send(Message(self.bodies.pop(0), durable=True))
+
+
+@check
+def listener_holds_what_the_channel_does_not_take(box):
+    broker = ScriptedBroker(box, ["1", "2", "3", "last"])
+    script = "$gc('n', ($gc('n') || 0) + 1); if ($gc('n') <= 3) throw 'not yet'; return reader.readLine();"
+    box.serve(box.channel("in", listener(broker, "in", processBatch=True), settings={"batchScript": script}))
+    until(lambda: "last" in contents(box, "in"), "the last message")
+    expect(contents(box, "in"), ["1", "2", "3", "last"])
+
+
+@check
+def listener_holds_an_oversized_message(box):
+    broker = ScriptedBroker(box, ["x" * 300_000, "next"])
+    box.serve(box.channel("in", listener(broker, "in", reconnectIntervalMillis=50)), options=["--max-frame-bytes", "1000"])
+    until(lambda: "cannot receive" in (box.data / "serve.log").read_text(), "the error")
+    box.engine.stop()
+    expect(until(lambda: broker.endings, "the end of the connection")[0], "closed")
+    expect(broker.bodies, ["next"])
+
+
+@check
+def addresses_have_the_announced_prefixes(box):
+    broker = ScriptedBroker(box)
+    senders = {"topic": sender(broker, "news", topic=True), "queue": sender(broker, "orders"),
+               "address": sender(broker, "topic://wards")}
+    box.serve(box.channel("in", listener(broker, "results", topic=True)),
+              *(box.channel(name, destination=connector) for name, connector in senders.items()))
+    until(lambda: broker.addresses, "the subscription")
+    expect([outcome(box, name)[0] for name in senders], ["SENT"] * 3)
+    expect(broker.addresses, ["topic://results", "topic://news", "queue://orders", "topic://wards"])
+
+
+@check
+def listener_keeps_values_that_json_lacks(box):
+    numbers = [float("nan"), float("-inf"), ulong(2**64 - 1), ulong(7)]
+    broker = ScriptedBroker(box, [{1: "a", "1": "b"}, {None: "a"}, {1: numbers}])
+    box.serve(box.channel("in", listener(broker, "in")))
+    box.wait_for("in", sent=3)
+    expect([json.loads(text) for text in contents(box, "in")],
+           [[[1, "a"], ["1", "b"]], [[None, "a"]], {"1": ["NaN", "-Infinity", str(2**64 - 1), 7]}])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
