@@ -132,6 +132,7 @@ public:
     ProtonClient(const ClientOptions &options, Socket socket, const SharedTls &tls,
                  const QString &host)
         : m_timeout(options.timeout), m_maxMessageBytes(options.maxMessageBytes),
+          m_isEmbedded(options.url.isEmpty()),
           m_transport(std::move(socket), Transport::Role::Client, tls, host)
     {
         pn_connection_t *connection = m_transport.connection();
@@ -188,7 +189,8 @@ public:
         const auto property = [properties = pn_connection_remote_properties(connection)](auto key) {
             return seekEntry(properties, key) ? currentText(properties) : QString();
         };
-        m_product = BrokerProduct::find(property("product"_L1), property("version"_L1));
+        m_product = BrokerProduct::find({property("product"_L1), property("version"_L1),
+                                         property("queue-prefix"_L1), property("topic-prefix"_L1)});
         m_session = pn_session(connection);
         pn_session_open(m_session);
         // A broker refuses a connection by opening and then closing it.
@@ -313,13 +315,16 @@ public:
         if (stop.stop_requested())
             return stoppedError();
         const int credit = inbox.prefetch - inbox.unsettled - pn_link_credit(link);
-        if (credit > 0)
+        if (credit > 0 && !inbox.blockage)
             pn_link_flow(link, credit);
         // After a failure, the broker delivers what is waiting here again.
-        const auto arrived = await(lock, stop, std::nullopt,
-                                   [&] { return !m_failure && !inbox.messages.empty(); });
+        const auto arrived = await(lock, stop, std::nullopt, [&] {
+            return !m_failure && (!inbox.messages.empty() || inbox.blockage);
+        });
         if (!arrived)
             return arrived.error();
+        if (inbox.messages.empty() && inbox.blockage)
+            return *inbox.blockage;
         Received message = std::move(inbox.messages.front());
         inbox.messages.pop_front();
         return message;
@@ -372,6 +377,7 @@ private:
         int unsettled = 0;
         QByteArray partial;
         std::deque<Received> messages;
+        std::optional<Error> blockage; // An oversized message follows `messages`.
     };
 
     struct Batch
@@ -491,9 +497,12 @@ private:
             return SendOutcome{Kind::Accepted};
         if (state == PN_REJECTED) {
             pn_condition_t *condition = pn_disposition_condition(pn_delivery_remote(delivery));
-            return SendOutcome{Kind::Rejected,
-                               refusal(u"The broker rejected the message"_s, condition).message,
-                               pn_condition_get_name(condition)};
+            const Error error = refusal(u"The broker rejected the message"_s, condition);
+            const bool isTemporary = pn_condition_is_set(condition) ? error.code == ErrorCode::Io
+                                                                    : m_product.rejectsWhenFull;
+            if (isTemporary)
+                return SendOutcome{Kind::Released, error.message};
+            return SendOutcome{Kind::Rejected, error.message, pn_condition_get_name(condition)};
         }
         if (state == PN_RELEASED || state == PN_MODIFIED)
             return SendOutcome{Kind::Released, u"The broker did not take the message."_s};
@@ -643,17 +652,26 @@ private:
             const qsizetype offset = inbox.partial.size();
             const size_t count = pn_delivery_pending(delivery);
             if (offset + qsizetype(count) > m_maxMessageBytes) {
-                return fail({ErrorCode::Io,
-                             u"A message exceeds the limit of %1 bytes."_s.arg(m_maxMessageBytes)});
+                inbox.blockage = Error{
+                    ErrorCode::Io,
+                    u"A message exceeds the limit of %1 bytes."_s.arg(m_maxMessageBytes)};
+                // After a few lost connections, the embedded broker keeps it as a dead message.
+                // Another may discard it, so there it stays unsettled.
+                if (m_isEmbedded)
+                    return fail(*inbox.blockage);
             }
             inbox.partial.resize(offset + qsizetype(count));
             pn_link_recv(link, inbox.partial.data() + offset, count);
+            if (inbox.blockage)
+                inbox.partial.clear();
             if (pn_delivery_partial(delivery))
                 return;
             pn_link_advance(link);
             // RabbitMQ 3 does not subtract the messages that are under way from new credit.
             if (++inbox.unsettled > 2 * inbox.prefetch)
                 return fail({ErrorCode::Io, u"The broker sent more messages than requested."_s});
+            if (inbox.blockage)
+                continue;
             m_unsettled[++m_lastId] = delivery;
             inbox.messages.push_back({m_lastId, std::exchange(inbox.partial, {})});
         }
@@ -661,6 +679,7 @@ private:
 
     const std::chrono::milliseconds m_timeout;
     const qint64 m_maxMessageBytes;
+    const bool m_isEmbedded;
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
     StopSignal m_wake;
