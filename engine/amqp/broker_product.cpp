@@ -9,7 +9,7 @@ BrokerProduct BrokerProduct::find(const Announcement &announced)
 {
     const QString &product = announced.product;
     if (product == "Millrace"_L1)
-        return {.confirmsSettlement = true};
+        return {.confirmsSettlement = true, .stopsAfterRefusal = true};
     if (product == "RabbitMQ"_L1 && announced.version.startsWith("3."_L1)) {
         // Any other form of address would create a queue that is not durable.
         return {.name = u"RabbitMQ 3"_s,

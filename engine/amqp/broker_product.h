@@ -34,6 +34,7 @@ struct BrokerProduct
     /// unreserved ones of RFC 3986.
     const char *escaped = "";
     bool confirmsSettlement = false; ///< Supports the receiver settlement mode "second".
+    bool stopsAfterRefusal = false; ///< It honors the link property "x-ordered".
     bool hasSelectors = true;
     bool hasSubscriptions = true;
     bool hasDurableSubscriptions = true;

@@ -223,6 +223,7 @@ public:
             return attached.error();
         const LinkId id = addLink(link, destination.kind);
         m_links.at(id).creditTimeout = options.creditTimeout;
+        m_links.at(id).sendsSingly = options.isOrdered && !m_product.stopsAfterRefusal;
         return id;
     }
 
@@ -369,6 +370,7 @@ private:
         pn_link_t *link = nullptr;
         broker::DestinationKind kind = broker::DestinationKind::Queue;
         std::optional<std::chrono::milliseconds> creditTimeout = {};
+        bool sendsSingly = false; // Or the broker could refuse one message and take the next.
     };
 
     struct Inbox
@@ -511,7 +513,6 @@ private:
         return std::nullopt;
     }
 
-    // Collects outcomes and uses the available credit. Returns whether the batch is finished.
     void awaitCredit(Lock &lock, Batch &batch, const std::stop_token &stop)
     {
         const auto &sender = m_links.at(batch.messages[batch.next].sender);
@@ -527,6 +528,7 @@ private:
         }
     }
 
+    // Collects outcomes and uses the available credit. Returns whether the batch is finished.
     bool advance(Batch &batch, const std::stop_token &stop)
     {
         std::erase_if(batch.inFlight, [&](const std::pair<size_t, pn_delivery_t *> &sent) {
@@ -542,7 +544,10 @@ private:
         const auto hasMore = [&] { return !batch.isRefused && batch.next < batch.messages.size(); };
         while (hasMore() && !m_failure && !stop.stop_requested()) {
             const QByteArray &encoded = batch.messages[batch.next].encoded;
-            pn_link_t *link = m_links.at(batch.messages[batch.next].sender).link;
+            const OpenLink &sender = m_links.at(batch.messages[batch.next].sender);
+            if (sender.sendsSingly && !batch.inFlight.empty())
+                break;
+            pn_link_t *link = sender.link;
             const quint64 limit = pn_link_remote_max_message_size(link);
             if (limit > 0 && quint64(encoded.size()) > limit) {
                 batch.outcomes[batch.next++] = {

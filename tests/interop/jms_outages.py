@@ -5,18 +5,13 @@
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.
 """
-import contextlib, json, resource, shlex, sys, time
+import contextlib, resource, shlex, sys, time
 
 from harness import QUEUED, check, expect, main, until
 from amqp_brokers import PASSWORD, USER, ActiveMqClassic, RabbitMq4
-from jms_channels import contents, listener, received, sender
+from jms_channels import contents, lines, listener, received, sender
 
 TEXTS = ["1 Zoë", "2", "3"]
-
-
-def lines(box, *arguments, stdin=None):
-    output = box.engine.cli(*map(str, arguments), "--data-dir", str(box.data), stdin=stdin)
-    return [json.loads(line) for line in output.splitlines()]
 
 
 def serve(box, *channels):
@@ -43,7 +38,7 @@ def store_outage(box, channel):
 
 
 def publish(box, broker, *arguments):
-    lines(box, "publish-connections", "--save", "hub", "--url", broker.url, "--user", USER, "--batch-size", "1",
+    lines(box, "publish-connections", "--save", "hub", "--url", broker.url, "--user", USER,
           "--password-file", "-", stdin=PASSWORD.encode())
     lines(box, "document-types", "--save", "order", "--format", "text", "--connection", "hub")
     lines(box, "publish", "--type", "order", *arguments)

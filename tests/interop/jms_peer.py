@@ -1,19 +1,20 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
-"""Tests the JMS connectors against a broker made of Qpid Proton that has the habits of other products.
+"""Tests the JMS connectors and the publisher against a broker made of Qpid Proton that has the habits of other products.
 
 jms_outages.py has the products themselves.
 """
 import json, sys, threading
 
 from proton import Message, symbol, ulong
-from proton.handlers import MessagingHandler
+from proton.handlers import MessagingHandler, Release
 from proton.reactor import Container
 
 from harness import check, expect, main, until
 from amqp_brokers import Broker
-from jms_channels import contents, listener, outcome, sender
+from jms_channels import contents, lines, listener, outcome, sender
+from rig import reserve_port
 
 
 class ScriptedBroker(Broker, MessagingHandler):
@@ -50,6 +51,32 @@ class ScriptedBroker(Broker, MessagingHandler):
     def on_sendable(self, event):
         while self.bodies and event.sender.credit:
             event.sender.send(Message(self.bodies.pop(0), durable=True))
+
+
+class BrieflyFullBroker(ScriptedBroker):
+    """Refuses the first attempt at each of the bodies in `refused`, and takes whatever follows."""
+
+    def __init__(self, box, refused):
+        self.refused, self.taken = set(refused), []
+        super().__init__(box)
+
+    def on_message(self, event):
+        if event.message.body in self.refused:
+            self.refused.remove(event.message.body)
+            raise Release()
+        self.taken.append(event.message.body)
+
+
+@check
+def refused_document_is_not_overtaken(box):
+    broker = BrieflyFullBroker(box, ["2"])
+    box.serve()
+    lines(box, "publish-connections", "--save", "hub", "--url", f"amqp://127.0.0.1:{reserve_port()}")
+    lines(box, "document-types", "--save", "order", "--format", "text", "--connection", "hub")
+    lines(box, "publish", "--type", "order", *box.files("12345"))
+    lines(box, "publish-connections", "--save", "hub", "--url", broker.url)
+    until(lambda: len(broker.taken) >= 5, "the drain")
+    expect(broker.taken, list("12345"))
 
 
 @check
