@@ -256,7 +256,7 @@ Result<QByteArray> bodyOf(const MessageLayout &layout, AmqpMessage::BodyKind bod
             body.append(section->content);
             continue;
         }
-        const auto value = decodeValue(*section, AmbiguousMaps::ListPairs);
+        const auto value = decodeValue(*section, Decoding::KeepContent);
         if (!value || ++printedSections > maxPrintedSections)
             return malformedSection(kind);
         const QByteArray json =

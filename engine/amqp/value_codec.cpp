@@ -2,6 +2,7 @@
 #include "engine/amqp/value_codec.h"
 
 #include <QDateTime>
+#include <QStringDecoder>
 #include <QTimeZone>
 #include <QUuid>
 #include <QtEndian>
@@ -120,17 +121,47 @@ std::optional<QVariant> decodeScalar(const EncodedValue &value)
     return std::nullopt;
 }
 
-QVariant mapFrom(const QVariantList &keysAndValues, AmbiguousMaps maps)
+QVariant invalidText(QByteArrayView bytes)
+{
+    return QVariantMap{{QStringLiteral("invalidText"), bytes.toByteArray()}};
+}
+
+std::optional<QVariant> decodeScalarExactly(const EncodedValue &value)
+{
+    if (value.isString() || value.isSymbol()) {
+        if (!value.content.isValidUtf8())
+            return invalidText(value.content);
+        QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom);
+        return QVariant(QString(decoder.decode(value.content)));
+    }
+    if (value.code == 0x73) { // char
+        const auto character = char32_t(unsignedFrom(value.content));
+        if (character > QChar::LastValidCodePoint || QChar::isSurrogate(character))
+            return invalidText(value.content);
+        return QVariant(QStringView(QChar::fromUcs4(character)).toString());
+    }
+    if (value.code == 0x83) { // timestamp
+        constexpr qint64 startOfYear1 = -62'135'596'800'000;
+        constexpr qint64 startOfYear10000 = 253'402'300'800'000;
+        const qint64 time = signedFrom(value.content);
+        if (time < startOfYear1 || time >= startOfYear10000)
+            return QVariant(time);
+    }
+    return decodeScalar(value);
+}
+
+QVariant mapFrom(const QVariantList &keysAndValues, Decoding decoding)
 {
     QVariantMap map;
     bool hasTextKeys = true;
     for (qsizetype i = 0; i < keysAndValues.size(); i += 2) {
         const QVariant &key = keysAndValues[i];
-        hasTextKeys &= key.typeId() == QMetaType::QByteArray ? key.toByteArray().isValidUtf8()
-                                                             : key.canConvert<QString>();
+        hasTextKeys &= key.typeId() == QMetaType::QByteArray
+            ? key.toString().toUtf8() == key.toByteArray()
+            : key.canConvert<QString>();
         map.insert(key.toString(), keysAndValues[i + 1]);
     }
-    if (maps == AmbiguousMaps::Merge || (hasTextKeys && 2 * map.size() == keysAndValues.size()))
+    if (decoding == Decoding::KeepTypes || (hasTextKeys && 2 * map.size() == keysAndValues.size()))
         return map;
     QVariantList pairs;
     for (qsizetype i = 0; i < keysAndValues.size(); i += 2)
@@ -138,11 +169,11 @@ QVariant mapFrom(const QVariantList &keysAndValues, AmbiguousMaps maps)
     return pairs;
 }
 
-std::optional<QVariant> decodeNested(const EncodedValue &value, AmbiguousMaps maps, int depth,
+std::optional<QVariant> decodeNested(const EncodedValue &value, Decoding decoding, int depth,
                                      qsizetype &budget)
 {
     if (value.code < 0xc0 && !value.isList())
-        return decodeScalar(value);
+        return decoding == Decoding::KeepContent ? decodeScalarExactly(value) : decodeScalar(value);
     const auto items = itemsOf(value);
     if (!items || depth == maxValueDepth)
         return std::nullopt;
@@ -151,12 +182,12 @@ std::optional<QVariant> decodeNested(const EncodedValue &value, AmbiguousMaps ma
         return std::nullopt;
     QVariantList list;
     for (const EncodedValue &item : *items) {
-        const auto decoded = decodeNested(item, maps, depth + 1, budget);
+        const auto decoded = decodeNested(item, decoding, depth + 1, budget);
         if (!decoded)
             return std::nullopt;
         list.append(*decoded);
     }
-    return value.isMap() ? mapFrom(list, maps) : QVariant(list);
+    return value.isMap() ? mapFrom(list, decoding) : QVariant(list);
 }
 
 template<typename Number>
@@ -244,10 +275,10 @@ std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value)
     return items;
 }
 
-std::optional<QVariant> decodeValue(const EncodedValue &value, AmbiguousMaps maps)
+std::optional<QVariant> decodeValue(const EncodedValue &value, Decoding decoding)
 {
     qsizetype budget = maxValueCount;
-    return decodeNested(value, maps, 0, budget);
+    return decodeNested(value, decoding, 0, budget);
 }
 
 std::optional<QByteArray> encodeValue(const QVariant &value)

@@ -29,10 +29,13 @@ struct EncodedValue
     bool isMap() const { return code == 0xc1 || code == 0xd1; }
 };
 
-/// What becomes of a map whose keys do not survive as text, such as 1 together with "1".
-enum class AmbiguousMaps {
-    Merge, ///< Of the keys that have the same text, the last one counts.
-    ListPairs, ///< It becomes a list in which each item is a list of a key and its value.
+/// What becomes of a value that its usual Qt type cannot hold.
+enum class Decoding {
+    /// The nearest value of that type. Of map keys that have the same text, the last one counts.
+    KeepTypes,
+    /// A map with keys such as 1 and "1" becomes a list of pairs, text that is not Unicode a map
+    /// from "invalidText" to its bytes, and a time outside the years 1 to 9999 its milliseconds.
+    KeepContent,
 };
 
 /// Removes the first value from `rest`. Returns nothing if it is incomplete.
@@ -43,7 +46,7 @@ std::optional<std::vector<EncodedValue>> itemsOf(const EncodedValue &value);
 /// Decodes to the types that AmqpMessage lists, dropping descriptors. Returns nothing for malformed
 /// content, more than 32 levels or more than 100,000 values.
 std::optional<QVariant> decodeValue(const EncodedValue &value,
-                                    AmbiguousMaps maps = AmbiguousMaps::Merge);
+                                    Decoding decoding = Decoding::KeepTypes);
 
 /// Returns nothing if `value` is or contains a type that AMQP lacks.
 std::optional<QByteArray> encodeValue(const QVariant &value);

@@ -18,7 +18,10 @@ from rig import reserve_port
 
 
 class ScriptedBroker(Broker, MessagingHandler):
-    """Delivers each of `bodies` only once, like a queue with a delivery limit. Announces prefixes."""
+    """Delivers each of `bodies` only once, like a queue with a delivery limit. Announces prefixes.
+
+    A body of bytes is an encoded AMQP value.
+    """
 
     def __init__(self, box, bodies=()):
         Broker.__init__(self, box)
@@ -50,7 +53,10 @@ class ScriptedBroker(Broker, MessagingHandler):
 
     def on_sendable(self, event):
         while self.bodies and event.sender.credit:
-            event.sender.send(Message(self.bodies.pop(0), durable=True))
+            body = self.bodies.pop(0)
+            event.sender.delivery(event.sender.delivery_tag())
+            event.sender.stream(b"\x00\x53\x77" + body if isinstance(body, bytes) else Message(body, durable=True).encode())
+            event.sender.advance()
 
 
 class BrieflyFullBroker(ScriptedBroker):
@@ -118,6 +124,19 @@ def listener_keeps_values_that_json_lacks(box):
     box.wait_for("in", sent=3)
     expect([json.loads(text) for text in contents(box, "in")],
            [[[1, "a"], ["1", "b"]], [[None, "a"]], {"1": ["NaN", "-Infinity", str(2**64 - 1), 7]}])
+
+
+@check
+def listener_keeps_text_and_times_that_qt_would_alter(box):
+    cases = {"c0 05 01 a1 02 5aeb": [{"invalidText": "Wus="}],
+             "c1 05 02 a3 01 ff 41": [[{"invalidText": "/w=="}, True]],
+             "c0 0a 02 a1 05 efbbbf0061 a1 00": ["\ufeff\0a", ""],
+             "c1 08 02 a0 04 efbbbf61 41": [["77u/YQ==", True]],
+             "e0 0e 03 73 0000d800 0000feff 0001f600": [{"invalidText": "AADYAA=="}, "\ufeff", "😀"],
+             "e0 12 02 83 7fffffffffffffff 8000000000000001": [2**63 - 1, 1 - 2**63]}
+    box.serve(box.channel("in", listener(ScriptedBroker(box, map(bytes.fromhex, cases)), "in")))
+    box.wait_for("in", sent=len(cases))
+    expect([json.loads(text) for text in contents(box, "in")], list(cases.values()))
 
 
 if __name__ == "__main__":
