@@ -45,7 +45,7 @@ struct SenderOptions
     /// If set, the embedded broker drops a message whose ID it recently accepted under this name.
     QString deduplicationName = {};
     /// Asks the embedded broker to release all later messages of this client once it has refused
-    /// one.
+    /// one. With other products, Client::send() waits for each outcome instead.
     bool isOrdered = false;
     /// How long a message waits for credit before its outcome is Released. Unset means forever.
     std::optional<std::chrono::milliseconds> creditTimeout = {};
