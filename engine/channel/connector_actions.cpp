@@ -60,6 +60,8 @@ Result<ActionOutcome> runConnectorAction(const ChannelConfig &channel, const Act
             || !isShown(spec, type->properties, config->properties))
             continue;
         const Result<void> resolved = resolveSetting(spec, properties, configured, maps);
+        if (!resolved && isSecuritySetting(spec))
+            return resolved.error();
         if (!resolved && isNeededToConnect(spec))
             hints += u"\n"_s + resolved.error().message;
     }

@@ -12,6 +12,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
 
 #include <QDateTime>
@@ -230,7 +231,9 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
 {
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
     const OutgoingProperties &outgoing = m_destination.properties();
-    const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_parts)});
+    QStringList warnings;
+    const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_parts)},
+                                                          warnings);
     if (!properties)
         return properties;
     const auto toSent = [&outgoing, rendered = *properties] {
@@ -329,16 +332,20 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
         // This takes linear time. Interrupting it would make recovery send the message again.
         const Budget::Suspension suspension;
         const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-        const TemplateScope scope{&m_message, sharedMaps(m_parts)};
+        TemplateSeries templates({&m_message, sharedMaps(m_parts)});
         response = m_destination.responseTransformer().inbound().validateResponse(
             std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
             [this](const QString &key) {
                 return m_message.connectorMap.contains(key) ? m_message.connectorMap.value(key)
                                                             : m_message.channelMap.value(key);
             },
-            [&scope](const QString &text) {
-                return QString::fromUtf8(TemplateText(text.toUtf8()).render(scope));
-            });
+            std::bind_front(&TemplateSeries::expand, &templates));
+        if (templates.error()) {
+            response.status = MessageStatus::Error;
+            response.statusMessage =
+                u"The message was sent, but its response cannot be validated"_s;
+            response.error = response.statusMessage + u". "_s + templates.error()->message;
+        }
         if (response.status != MessageStatus::Sent)
             publishError(m_parts, m_message, ErrorEventType::ResponseValidation,
                          response.error.isEmpty() ? response.statusMessage : response.error);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/setting_variables.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/credentials.h"
 #include "engine/model/property_values.h"
@@ -97,15 +98,49 @@ void insertCredentials(PropertyTree &stored, const PropertyTree &current, Templa
     }
 }
 
-void bindSql(PropertyTree &properties, const QByteArray &key, const SqlTemplate &sql,
-             const TemplateScope &scope)
+Error refusedSetting(const PropertySpec &spec, const QString &problem)
 {
-    properties.set(key, sql.statement());
+    return {
+        ErrorCode::Invalid,
+        u"The message was not sent because of the setting \"%1\": %2."_s.arg(spec.label, problem)};
+}
+
+// In an address, text such as FHIR's $everything is not meant as a variable.
+QStringList unresolvedWarnings(const PropertySpec &spec, const RenderedText &rendered)
+{
+    QStringList warnings;
+    for (const QByteArray &reference :
+         isContentTarget(targetOf(spec)) ? rendered.unresolved : rendered.missingValues()) {
+        if (!hasAttachmentTokens(reference))
+            warnings += u"%1 has no value and was left as text in the setting \"%2\"."_s.arg(
+                QString::fromUtf8(reference), spec.label);
+    }
+    return warnings;
+}
+
+bool hasUnresolvedCredentials(const RenderedText &url)
+{
+    return std::ranges::any_of(url.missingValues(), [&url](const QByteArray &reference) {
+        return url.text.first(UrlLayout(url.text).host).contains(reference)
+            || maskedUrl(url.text).count(reference) < url.text.count(reference);
+    });
+}
+
+Result<void> bindSql(PropertyTree &properties, const PropertySpec &spec, const SqlTemplate &sql,
+                     const TemplateScope &scope, QStringList &warnings)
+{
+    const Result<std::vector<RenderedText>> values = sql.trace(scope);
+    if (!values)
+        return refusedSetting(spec, values.error().message);
+    properties.set(spec.key, sql.statement());
     properties.set(SqlTemplate::parametersKey, {});
     std::vector<PropertyTree> &parameters = properties.find(SqlTemplate::parametersKey)->children;
     parameters.clear();
-    for (const Value &value : sql.values(scope))
-        parameters.push_back({"string", {}, value.toText().toUtf8(), {}});
+    for (const RenderedText &value : *values) {
+        parameters.push_back({"string", {}, value.text, {}});
+        warnings += unresolvedWarnings(spec, value);
+    }
+    return {};
 }
 
 // Sent content keeps the variables that are resolved at the start. If the setting has become a
@@ -221,9 +256,8 @@ void OutgoingProperties::addTemplates(Setting &setting, const PropertyTree &elem
         addTemplates(setting, element.children[i], children);
         children.pop_back();
     }
-    TemplateText text(element.text);
-    if (text.hasReferences())
-        setting.templates.push_back({children, std::move(text)});
+    if (element.text.contains('$'))
+        setting.templates.push_back({children, TemplateText(element.text)});
 }
 
 void OutgoingProperties::addSql(const PropertySpec &spec, const QByteArray &text)
@@ -254,6 +288,9 @@ void OutgoingProperties::addUndeclaredPasswords(const PropertyTree &parent,
 Result<void> OutgoingProperties::checkSetting(const Setting &setting,
                                               const RenderedText &rendered) const
 {
+    if (setting.target == TemplateTarget::Url && hasUnresolvedCredentials(rendered)
+        && isShown(setting.spec, m_type.properties, m_configured))
+        return refusedSetting(setting.spec, u"a variable in its credentials is not set"_s);
     if (isContentTarget(setting.target) || rendered.data.empty())
         return {};
     QString problem;
@@ -265,20 +302,38 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
         problem = u"message data makes it empty or invalid"_s;
     if (problem.isEmpty() || !isShown(setting.spec, m_type.properties, m_configured))
         return {};
-    return Error{ErrorCode::Invalid,
-                 u"The message was not sent because of the setting \"%1\": %2."_s.arg(
-                     setting.spec.label, problem)};
+    return refusedSetting(setting.spec, problem);
 }
 
 Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
-                                                       const TemplateScope &scope) const
+                                                       const TemplateScope &scope,
+                                                       QStringList *warnings) const
 {
+    const auto isInUse = [&] { return isShown(setting.spec, m_type.properties, m_configured); };
     PropertyTree root = *m_configured.find(setting.spec.key);
     for (const Template &each : setting.templates) {
         PropertyTree *element = &root;
         for (const size_t child : each.children)
             element = &element->children[child];
-        RenderedText rendered = each.text.trace(scope);
+        const bool isCredential = isSecuritySetting(setting.spec)
+            || (isTableTarget(setting.target) && !each.children.empty()
+                && isCredentialEntry(root.children[each.children.front()]));
+        Result<RenderedText> traced = isCredential ? each.text.traceCredential(scope)
+                                                   : each.text.trace(scope);
+        if (!traced && isInUse())
+            return refusedSetting(setting.spec, traced.error().message);
+        if (!traced)
+            continue;
+        RenderedText &rendered = *traced;
+        const bool isInvalid = !each.text.problem().isEmpty();
+        if (warnings && !isCredential && (isInvalid || !rendered.unresolved.isEmpty())
+            && isInUse()) {
+            *warnings += unresolvedWarnings(setting.spec, rendered);
+            if (isInvalid)
+                *warnings +=
+                    u"The setting \"%1\" is not a valid template and was used as text."_s.arg(
+                        setting.spec.label);
+        }
         if (const Result<void> checked = checkSetting(setting, rendered); !checked)
             return checked.error();
         if (setting.target == TemplateTarget::Headers && !each.children.empty()
@@ -292,16 +347,20 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
     return root;
 }
 
-Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
-    const TemplateScope &scope) const
+Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(const TemplateScope &scope,
+                                                                       QStringList &warnings) const
 {
     const std::shared_ptr<PropertyTree> properties = m_spareTrees->take(m_configured);
     for (const Setting &setting : m_settings) {
-        if (setting.sql)
-            bindSql(*properties, setting.spec.key, *setting.sql, scope);
+        if (setting.sql) {
+            if (const auto bound = bindSql(*properties, setting.spec, *setting.sql, scope,
+                                           warnings);
+                !bound)
+                return bound.error();
+        }
         if (setting.templates.empty())
             continue;
-        Result<PropertyTree> element = renderSetting(setting, scope);
+        Result<PropertyTree> element = renderSetting(setting, scope, &warnings);
         if (!element)
             return element.error();
         *properties->find(setting.spec.key) = std::move(*element);
@@ -389,8 +448,11 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
 
 RenderedText OutgoingProperties::trace(const Setting &setting, const TemplateScope &scope) const
 {
-    return setting.templates.empty() ? RenderedText{m_configured.value(setting.spec.key)}
-                                     : setting.templates.front().text.trace(scope);
+    if (setting.templates.empty())
+        return {m_configured.value(setting.spec.key)};
+    // A template that fails matches no stored address. Rendering the setting reports why.
+    const Result<RenderedText> rendered = setting.templates.front().text.trace(scope);
+    return rendered ? *rendered : RenderedText();
 }
 
 bool OutgoingProperties::isOutdated(const Setting &setting, const PropertyTree &stored,
@@ -441,7 +503,8 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
         return stored.error();
     PropertyTree updated = *stored;
     if (usesOtherProtocol(*stored)) { // It has other options, so only the file itself is kept.
-        const auto fresh = render(scope);
+        QStringList warnings; // The message got its warnings when it was queued.
+        const auto fresh = render(scope, warnings);
         if (!fresh)
             return fresh.error();
         updated = **fresh;

@@ -20,9 +20,11 @@ class OutgoingProperties
 public:
     OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type);
 
-    /// Renders all templates. Fails with Invalid, naming the setting, if message data would become
-    /// syntax.
-    Result<std::shared_ptr<const PropertyTree>> render(const TemplateScope &scope) const;
+    /// Renders all templates, and adds a sentence to `warnings` for each reference that is left as
+    /// text. Fails with Invalid, naming the setting, if a template fails, a credential stays
+    /// unresolved or message data would become syntax.
+    Result<std::shared_ptr<const PropertyTree>> render(const TemplateScope &scope,
+                                                       QStringList &warnings) const;
     /// Returns the keys of the settings into which attachments may be reinserted.
     const std::vector<QByteArray> &contentKeys() const { return m_contentKeys; }
 
@@ -58,7 +60,7 @@ private:
     {
         PropertySpec spec;
         TemplateTarget target = TemplateTarget::Undeclared;
-        std::vector<Template> templates = {}; ///< Only the texts that have references.
+        std::vector<Template> templates = {}; ///< Only the texts that contain '$'.
         std::shared_ptr<const SqlTemplate> sql = {}; ///< Replaces `templates` for an SQL setting.
     };
 
@@ -67,7 +69,8 @@ private:
     void addSql(const PropertySpec &spec, const QByteArray &text);
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
     Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
-    Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope) const;
+    Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
+                                       QStringList *warnings = nullptr) const;
     RenderedText trace(const Setting &setting, const TemplateScope &scope) const;
     Result<PropertyTree> parse(const QByteArray &sent) const;
     bool isOutdated(const Setting &setting, const PropertyTree &stored,

@@ -2,6 +2,7 @@
 #include "engine/channel/response_selector.h"
 
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/spi/template_series.h"
 
 #include <array>
 
@@ -51,11 +52,13 @@ Result<std::optional<Response>> selectResponse(
         return std::optional<Response>();
 
     const auto acknowledge = [&](MessageStatus status, const ConnectorMessage &scopeMessage) {
-        const TemplateScope scope{&scopeMessage, sharedMaps(parts)};
+        TemplateSeries templates({&scopeMessage, sharedMaps(parts)});
         const QByteArray content = source.raw ? source.raw->data : QByteArray();
-        return parts.sourceInbound->acknowledge(content, status, [&scope](const QString &text) {
-            return QString::fromUtf8(TemplateText(text.toUtf8()).render(scope));
-        });
+        Result<std::optional<Response>> response = parts.sourceInbound->acknowledge(
+            content, status, std::bind_front(&TemplateSeries::expand, &templates));
+        if (templates.error())
+            response = *templates.error();
+        return response;
     };
     if (setting == beforeProcessing)
         return acknowledge(MessageStatus::Received, source);

@@ -15,10 +15,11 @@ bool containsVariable(const PropertyTree &element)
     return hasVariable(element.text) || std::ranges::any_of(element.children, containsVariable);
 }
 
-void resolveElement(PropertyTree &element, const TemplateScope &scope, QByteArrayList &missing)
+void resolveElement(PropertyTree &element, const PropertySpec &spec, const TemplateScope &scope,
+                    QStringList &problems)
 {
     for (PropertyTree &child : element.children)
-        resolveElement(child, scope, missing);
+        resolveElement(child, spec, scope, problems);
     if (!hasVariable(element.text))
         return;
     const TemplateText text(element.text);
@@ -29,11 +30,20 @@ void resolveElement(PropertyTree &element, const TemplateScope &scope, QByteArra
     // A password such as "pa$word##1" is not a template, and rendering would shorten it.
     if (setCount == 0 && !unset.isEmpty() && !element.text.contains('{'))
         return;
-    element.text = text.render(scope);
+    const Result<RenderedText> rendered = isSecuritySetting(spec) ? text.traceCredential(scope)
+                                                                  : text.trace(scope);
+    if (rendered)
+        element.text = rendered->text;
     for (const QByteArray &name : std::as_const(unset)) {
         if (element.text.contains(QByteArray("${" + name)))
-            missing.append(name);
+            problems +=
+                u"the variable \"%1\" is not set in the configuration map or a global map"_s.arg(
+                    QString::fromUtf8(name));
     }
+    if (!rendered)
+        problems += rendered.error().message;
+    else if (const QByteArrayList missing = rendered->missingValues(); !missing.isEmpty())
+        problems += u"%1 has no value"_s.arg(QString::fromUtf8(missing.first()));
 }
 
 } // namespace
@@ -61,21 +71,25 @@ ConnectorType typeForValidation(ConnectorType type, const PropertyTree &properti
     return type;
 }
 
+bool isSecuritySetting(const PropertySpec &spec)
+{
+    const TemplateTarget target = targetOf(spec);
+    return target == TemplateTarget::UserName || target == TemplateTarget::Password
+        || spec.group == PropertyGroup::Authentication || spec.group == PropertyGroup::Tls;
+}
+
 Result<void> resolveSetting(const PropertySpec &spec, PropertyTree &properties,
                             const ConnectorContext &context, const ScriptMaps &maps)
 {
     ConnectorMessage blank;
     blank.channelId = context.channelId();
     blank.channelName = context.channelName();
-    QByteArrayList missing;
+    QStringList problems;
     if (PropertyTree *element = properties.find(spec.key))
-        resolveElement(*element, {&blank, maps}, missing);
-    if (missing.isEmpty())
+        resolveElement(*element, spec, {&blank, maps}, problems);
+    if (problems.isEmpty())
         return {};
-    return Error{
-        ErrorCode::Invalid,
-        u"%1: the variable \"%2\" is not set in the configuration map or a global map."_s.arg(
-            spec.label, QString::fromUtf8(missing.first()))};
+    return Error{ErrorCode::Invalid, u"%1: %2."_s.arg(spec.label, problems.first())};
 }
 
 } // namespace millrace

@@ -16,8 +16,12 @@ QByteArrayList startVariableKeys(const ConnectorTypeInfo &type, const PropertyTr
 /// templates, whose values validation does not judge.
 ConnectorType typeForValidation(ConnectorType type, const PropertyTree &properties);
 
+/// Returns whether `spec` is a credential, or belongs to authentication or TLS.
+bool isSecuritySetting(const PropertySpec &spec);
+
 /// Resolves the setting `spec` in `properties` with `maps` and the channel of `context`. Fails with
-/// Invalid if a `${variable}` is not set. It then remains as written, but the others are resolved.
+/// Invalid if a `${variable}` is not set, which then remains as written while the others are
+/// resolved, or if the template fails.
 Result<void> resolveSetting(const PropertySpec &spec, PropertyTree &properties,
                             const ConnectorContext &context, const ScriptMaps &maps);
 

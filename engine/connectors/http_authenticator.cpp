@@ -2,6 +2,7 @@
 #include "engine/connectors/http_authenticator.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/connectors/http_authentication_properties.h"
 #include "engine/connectors/name_values.h"
 #include "engine/model/multi_map.h"
@@ -22,6 +23,18 @@ HttpVerdict challengeWith(const QByteArray &header)
     return verdict;
 }
 
+// Fails, and logs why, if a `${…}` stays unresolved. Nobody may then sign in through this setting.
+Result<QByteArray> renderSecuritySetting(const ConnectorContext &context, const TemplateText &text,
+                                         const ValueMap &variables)
+{
+    Result<QByteArray> rendered = context.render(text, TemplateTarget::Password, variables);
+    if (!rendered) {
+        Log::warning("connector", u"An authentication setting cannot be resolved"_s,
+                     {{"channel", context.channelName()}, Log::reason(rendered.error())});
+    }
+    return rendered;
+}
+
 // The realm and its users, which Basic and Digest share.
 class PasswordAuthenticator : public HttpAuthenticator
 {
@@ -36,16 +49,23 @@ public:
     }
 
 protected:
-    QByteArray render(const TemplateText &text, const ValueMap &variables) const
+    Result<QByteArray> render(const TemplateText &text, const ValueMap &variables) const
     {
-        return m_context.render(text, TemplateTarget::Content, variables).value();
+        return renderSecuritySetting(m_context, text, variables);
     }
 
-    QByteArray realm(const ValueMap &variables) const { return render(m_realm, variables); }
+    // A challenge needs some text even if the setting fails.
+    QByteArray challengeText(const TemplateText &text, const ValueMap &variables) const
+    {
+        const Result<QByteArray> rendered = render(text, variables);
+        return rendered ? *rendered : QByteArray();
+    }
+
+    QByteArray realm(const ValueMap &variables) const { return challengeText(m_realm, variables); }
 
     std::optional<QByteArray> passwordOf(const QByteArray &user, const ValueMap &variables) const
     {
-        if (user.trimmed().isEmpty())
+        if (user.trimmed().isEmpty() || !render(m_realm, variables))
             return std::nullopt;
         if (m_variable) {
             for (const auto &[name, password] :
@@ -56,17 +76,12 @@ protected:
             return std::nullopt;
         }
         for (const auto &[name, text] : m_users) {
-            if (render(name, variables) != user)
+            if (const Result<QByteArray> known = render(name, variables); !known || *known != user)
                 continue;
-            // An unset variable must not leave its own name, or nothing, as the password.
-            const QByteArray password = render(text, variables);
-            if (password.isEmpty() && text.hasReferences())
-                continue;
-            const auto isUnset = [&password](const QByteArray &variable) {
-                return password.contains("${" + variable);
-            };
-            if (std::ranges::none_of(text.variables(), isUnset))
-                return password;
+            // An unset $!{variable} must not leave nothing as the password.
+            const Result<QByteArray> password = render(text, variables);
+            if (password && !(password->isEmpty() && text.hasReferences()))
+                return *password;
         }
         return std::nullopt;
     }
@@ -129,7 +144,7 @@ public:
         const auto password = passwordOf(credentials.value("username"), variables);
         const QByteArray ownRealm = realm(variables);
         auto outcome = DigestVerifier::Outcome::Rejected;
-        if (password && credentials.value("realm") == ownRealm) {
+        if (password && credentials.value("realm") == ownRealm && render(m_opaque, variables)) {
             Result<QByteArray, HttpRefusal> body = QByteArray();
             if (credentials.value("qop") == "auth-int")
                 body = exchange.readBody(m_maxBodyBytes);
@@ -139,8 +154,8 @@ public:
         }
         if (outcome == DigestVerifier::Outcome::Accepted)
             return HttpVerdict{.isAccepted = true};
-        return challengeWith(
-            m_verifier.newChallenge(ownRealm, render(m_opaque, variables).trimmed(), outcome));
+        return challengeWith(m_verifier.newChallenge(
+            ownRealm, challengeText(m_opaque, variables).trimmed(), outcome));
     }
 
 private:
@@ -187,6 +202,9 @@ public:
         const Result<QByteArray> url = m_context.render(m_url, TemplateTarget::Url, variables);
         if (!name || !url)
             return HttpRefusal(400, name ? url.error() : name.error());
+        if (!renderSecuritySetting(m_context, m_name, variables)
+            || !renderSecuritySetting(m_context, m_url, variables))
+            return challengeWith("Bearer");
         HttpHeaders tokens = nameValues(
             variables.value(m_isInQuery ? u"parameters"_s : u"headers"_s));
         std::erase_if(tokens, [&](const auto &pair) {

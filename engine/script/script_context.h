@@ -97,10 +97,10 @@ public:
 using ScriptErrorReport = std::function<void(ErrorEventType type, const QString &error)>;
 
 /// Implements `replacer.replaceValues()`: expands `${...}` with `variables`, the shared maps in
-/// `maps`, and `message`, which may be null.
+/// `maps`, and `message`, which may be null. Fails if the template does.
 using ScriptReplacer =
-    std::function<QByteArray(const QByteArray &text, const ConnectorMessage *message,
-                             const ScriptMaps &maps, const ValueMap &variables)>;
+    std::function<Result<QByteArray>(const QByteArray &text, const ConnectorMessage *message,
+                                     const ScriptMaps &maps, const ValueMap &variables)>;
 
 /// Identifies an enabled destination, so that scripts can refer to it by name.
 struct DestinationName

@@ -186,7 +186,8 @@ public:
     virtual ~ScriptMail() = default;
 
     /// Returns a setting such as "smtpHost" with its variables resolved, or an empty string.
-    virtual QString smtpSetting(const QString &name) const = 0;
+    /// Fails if its template does, or if a credential stays unresolved.
+    virtual Result<QString> smtpSetting(const QString &name) const = 0;
 };
 
 /// Publishes documents, for the `publisher` object.

@@ -62,9 +62,18 @@ ConnectorMessage variables(const Alert &alert, const ErrorEvent &error, const QS
     return scope;
 }
 
+// A faulty template must not silence the alert, so the alert reports that fault. The reason may
+// quote the message, and the subject goes to the event log.
 QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope)
 {
-    return TemplateText(text.toUtf8()).render({&scope, {}});
+    const Result<QByteArray> rendered = TemplateText(text.toUtf8()).render({&scope, {}});
+    if (rendered)
+        return *rendered;
+    const QString name = scope.channelMap.value(u"alertName"_s).toText();
+    Log::error("alerts", u"The template of an alert failed"_s,
+               {{"alert", name}, Log::reason(rendered.error())});
+    return u"The alert \"%1\" was triggered, but its template failed. See the log."_s.arg(name)
+        .toUtf8();
 }
 
 } // namespace

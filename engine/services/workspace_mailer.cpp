@@ -2,7 +2,7 @@
 #include "engine/services/workspace_mailer.h"
 
 #include "engine/base/literals.h"
-#include "engine/channel/spi/template_text.h"
+#include "engine/channel/spi/template_series.h"
 #include "engine/net/smtp.h"
 #include "engine/services/workspace_repository.h"
 
@@ -12,17 +12,19 @@ Result<void> WorkspaceMailer::send(const QString &to, const QString &subject,
                                    const QByteArray &body) const
 {
     const WorkspaceSettings settings = m_workspace.settings();
-    return deliver(settings,
-                   {.from = resolved(settings.smtpFrom),
-                    .to = resolved(to),
+    TemplateSeries templates = newTemplates();
+    return deliver(settings, templates,
+                   {.from = templates.expand(settings.smtpFrom),
+                    .to = templates.expand(to),
                     .subject = subject,
                     .body = {withMailLineBreaks(body)}});
 }
 
 Result<void> WorkspaceMailer::sendTest(const WorkspaceSettings &settings) const
 {
-    const QString from = resolved(settings.smtpFrom);
-    return deliver(settings, testMail(from, from));
+    TemplateSeries templates = newTemplates();
+    const QString from = templates.expand(settings.smtpFrom);
+    return deliver(settings, templates, testMail(from, from));
 }
 
 void WorkspaceMailer::close()
@@ -30,34 +32,47 @@ void WorkspaceMailer::close()
     m_deadline = Clock::now() + std::chrono::seconds(5);
 }
 
-QString WorkspaceMailer::smtpSetting(const QString &name) const
+Result<QString> WorkspaceMailer::smtpSetting(const QString &name) const
 {
     for (const WorkspaceSetting &setting : workspaceSettingList()) {
-        if (setting.isSmtp() && setting.name == name)
-            return resolved(setting.text(m_workspace.settings()));
+        if (!setting.isSmtp() || setting.name != name)
+            continue;
+        const WorkspaceSettings settings = m_workspace.settings();
+        const bool isCredential = settings.smtpAuth
+            && (name == "smtpUsername"_L1 || name == "smtpPassword"_L1);
+        TemplateSeries templates = newTemplates();
+        const QString value = isCredential ? templates.expandCredential(setting.text(settings))
+                                           : templates.expand(setting.text(settings));
+        if (templates.error())
+            return *templates.error();
+        return value;
     }
-    return {};
+    return QString();
 }
 
-QString WorkspaceMailer::resolved(const QString &text) const
+TemplateSeries WorkspaceMailer::newTemplates() const
 {
-    ConnectorMessage noMessage;
     ScriptMaps maps;
     maps.global = &m_globalMap;
     maps.configuration = m_workspace.configurationValues().current();
-    return QString::fromUtf8(TemplateText(text.toUtf8()).render({&noMessage, maps}));
+    return TemplateSeries({&m_noMessage, maps});
 }
 
-Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, const Mail &mail) const
+Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, TemplateSeries &templates,
+                                      const Mail &mail) const
 {
     const Result<SmtpServer> server = SmtpServer::from(
-        {.host = resolved(settings.smtpHost),
-         .port = resolved(settings.smtpPort),
-         .timeout = resolved(settings.smtpTimeout),
+        {.host = templates.expand(settings.smtpHost),
+         .port = templates.expand(settings.smtpPort),
+         .timeout = templates.expand(settings.smtpTimeout),
          .security = settings.smtpSecure,
          .authenticates = settings.smtpAuth,
-         .user = resolved(settings.smtpUsername),
-         .password = resolved(settings.smtpPassword)});
+         .user = settings.smtpAuth ? templates.expandCredential(settings.smtpUsername) : QString(),
+         .password = settings.smtpAuth ? templates.expandCredential(settings.smtpPassword)
+                                       : QString()});
+    if (templates.error())
+        return Error{ErrorCode::Invalid,
+                     u"The email was not sent: "_s + templates.error()->message};
     if (!server)
         return Error{ErrorCode::Invalid, u"In the workspace settings, "_s + server.error().message};
     const Cancellation cancellation{.poll = [this] { return Clock::now() > m_deadline.load(); }};

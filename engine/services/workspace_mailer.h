@@ -9,6 +9,7 @@
 
 namespace millrace {
 
+class TemplateSeries;
 class WorkspaceRepository;
 struct Mail;
 
@@ -30,16 +31,19 @@ public:
     /// the engine from shutting down.
     void close();
 
-    QString smtpSetting(const QString &name) const override;
+    Result<QString> smtpSetting(const QString &name) const override;
 
 private:
     using Clock = std::chrono::steady_clock;
 
-    QString resolved(const QString &text) const;
-    Result<void> deliver(const WorkspaceSettings &settings, const Mail &mail) const;
+    TemplateSeries newTemplates() const;
+    /// Also fails if `templates` failed for the addresses of `mail`.
+    Result<void> deliver(const WorkspaceSettings &settings, TemplateSeries &templates,
+                         const Mail &mail) const;
 
     const WorkspaceRepository &m_workspace;
     SharedMap &m_globalMap;
+    const ConnectorMessage m_noMessage = {};
     std::atomic<Clock::time_point> m_deadline{Clock::time_point::max()};
 };
 

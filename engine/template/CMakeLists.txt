@@ -6,6 +6,7 @@ millrace_add_module(millrace_template
         millrace_xml
         millrace_model
     SOURCES
+        template_java_members.cpp
         template_methods.cpp
         template_operators.cpp
         template_parser.cpp

@@ -2,6 +2,7 @@
 #include "engine/template/template_methods.h"
 
 #include "engine/base/literals.h"
+#include "engine/template/template_java_members.h"
 #include "engine/template/template_string_methods.h"
 #include "engine/template/template_tools.h"
 
@@ -134,6 +135,12 @@ TemplateCall changeList(TemplateList &list, const QByteArray &method,
         const TemplateValue added = deepCopy(arguments[0]);
         items.insert(items.end(), added.list()->items.begin(), added.list()->items.end());
         return Done::done(!added.list()->items.empty());
+    }
+    if (method == "remove" && arguments.size() == 1 && !arguments[0].get<qint32>()) {
+        const qint32 found = listIndexOf(list, arguments[0]); // remove(Object)
+        if (found >= 0)
+            items.erase(items.begin() + found);
+        return Done::done(found >= 0);
     }
     const std::optional<qint64> index = wholeNumber(arguments, 0);
     if (!index
@@ -357,10 +364,8 @@ TemplateCall callByClass(const TemplateValue &receiver, const QByteArray &method
         : call;
 }
 
-} // namespace
-
-TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method,
-                        const TemplateArguments &arguments)
+TemplateCall callImplemented(const TemplateValue &receiver, const QByteArray &method,
+                             const TemplateArguments &arguments)
 {
     TemplateCall call = callByClass(receiver, method, arguments);
     return call.outcome == TemplateCall::Outcome::NoSuchMethod
@@ -368,18 +373,47 @@ TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method,
         : call;
 }
 
+TemplateCall unsupportedCall(const TemplateValue &receiver, const QByteArray &method,
+                             const TemplateArguments &arguments)
+{
+    QByteArrayList types;
+    for (const TemplateValue &argument : arguments)
+        types += argument.isNull() ? QByteArray("null") : argument.className();
+    return TemplateCall::unsupported(u"%1.%2(%3) is not supported in templates"_s.arg(
+        QString::fromUtf8(receiver.className()), QString::fromUtf8(method),
+        QString::fromUtf8(types.join(", "))));
+}
+
+} // namespace
+
+TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method,
+                        const TemplateArguments &arguments)
+{
+    TemplateCall call = callImplemented(receiver, method, arguments);
+    if (call.outcome != TemplateCall::Outcome::NoSuchMethod)
+        return call;
+    return javaHasMethod(receiver, method) ? unsupportedCall(receiver, method, arguments) : call;
+}
+
 TemplateCall readProperty(const TemplateValue &receiver, const QByteArray &name)
 {
     QByteArray capital = name;
     capital[0] = QChar::fromLatin1(name[0]).toUpper().toLatin1();
-    TemplateCall call = callMethod(receiver, "get" + capital, {});
+    TemplateCall call = callImplemented(receiver, "get" + capital, {});
     if (call.outcome != TemplateCall::Outcome::NoSuchMethod)
         return call;
     if (receiver.map() || receiver.object() || receiver.list())
-        call = callMethod(receiver, "get", {TemplateValue(name)});
+        call = callImplemented(receiver, "get", {TemplateValue(name)});
     if (call.outcome != TemplateCall::Outcome::NoSuchMethod)
         return call;
-    return callMethod(receiver, "is" + capital, {});
+    call = callImplemented(receiver, "is" + capital, {});
+    if (call.outcome != TemplateCall::Outcome::NoSuchMethod)
+        return call;
+    for (const QByteArray &getter : QByteArrayList{"get" + capital, "is" + capital}) {
+        if (javaHasMethod(receiver, getter))
+            return unsupportedCall(receiver, getter, {});
+    }
+    return call;
 }
 
 TemplateCall readIndex(const TemplateValue &receiver, const TemplateValue &index)

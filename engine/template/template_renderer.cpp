@@ -183,7 +183,7 @@ void TemplateRenderer::renderReference(const TemplateStatement &statement, QByte
         if (reference.isQuiet)
             substitute(out, reference.root, {});
         else
-            put(out, reference.written);
+            leaveAsText(out, reference.written);
     } else {
         substitute(out, reference.root, textOf(value));
     }
@@ -423,8 +423,14 @@ TemplateValue TemplateRenderer::joined(const TemplateValue &left, const QByteArr
                                        const TemplateValue &right, const QByteArray &rightWritten)
 {
     QByteArray text;
-    put(text, left.isNull() ? leftWritten.trimmed() : textOf(left));
-    put(text, right.isNull() ? rightWritten.trimmed() : textOf(right));
+    const auto append = [&](const TemplateValue &value, const QByteArray &written) {
+        if (value.isNull())
+            leaveAsText(text, written.trimmed());
+        else
+            put(text, textOf(value));
+    };
+    append(left, leftWritten);
+    append(right, rightWritten);
     return text;
 }
 
@@ -475,9 +481,9 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
 std::optional<TemplateValue> TemplateRenderer::finished(TemplateCall call, const QByteArray &what)
 {
     if (call.outcome == TemplateCall::Outcome::Failed)
-        fail(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
+        fail(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure), ErrorCode::Script);
     if (call.outcome == TemplateCall::Outcome::Unsupported)
-        exceed(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
+        fail(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
     if (call.outcome != TemplateCall::Outcome::Done)
         return std::nullopt;
     if (const auto *text = call.value.get<QByteArray>()) {
@@ -527,6 +533,12 @@ void TemplateRenderer::put(QByteArray &out, QByteArrayView text)
         out += text;
 }
 
+void TemplateRenderer::leaveAsText(QByteArray &out, const QByteArray &written)
+{
+    m_context.leftAsText(written);
+    put(out, written);
+}
+
 void TemplateRenderer::substitute(QByteArray &out, const QByteArray &name, QByteArrayView text)
 {
     if (&out == &m_output)
@@ -551,8 +563,7 @@ bool TemplateRenderer::spendBytes(qint64 bytes)
     return !hasFailed();
 }
 
-// Other failures leave the template as literal text, which must not be sent in place of a message
-// that was merely too large.
+// The limits of a template are part of the message's budget.
 void TemplateRenderer::exceed(const QString &why)
 {
     fail(why);
@@ -561,10 +572,10 @@ void TemplateRenderer::exceed(const QString &why)
     Budget::check();
 }
 
-void TemplateRenderer::fail(const QString &why)
+void TemplateRenderer::fail(const QString &why, ErrorCode code)
 {
     if (!m_error)
-        m_error = Error{ErrorCode::Invalid, why};
+        m_error = Error{code, why};
 }
 
 } // namespace millrace

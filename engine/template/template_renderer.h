@@ -21,8 +21,7 @@ public:
         : m_context(context), m_remaining(limits)
     {}
 
-    /// Returns the UTF-8 output. Fails with ErrorCode::Invalid if a method fails, the template
-    /// includes a file, or a limit is exceeded.
+    /// Returns the UTF-8 output. Fails like VelocityTemplate::render().
     Result<QByteArray> render(const TemplateTree &tree);
 
 private:
@@ -56,11 +55,12 @@ private:
     QByteArray textOf(const TemplateValue &value);
 
     void put(QByteArray &out, QByteArrayView text);
+    void leaveAsText(QByteArray &out, const QByteArray &written);
     void substitute(QByteArray &out, const QByteArray &name, QByteArrayView text);
     bool spend(qint64 steps);
     bool spendBytes(qint64 bytes);
     void exceed(const QString &why);
-    void fail(const QString &why);
+    void fail(const QString &why, ErrorCode code = ErrorCode::Invalid);
     bool hasFailed() const { return m_error.has_value(); }
 
     TemplateContext &m_context;

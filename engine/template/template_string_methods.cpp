@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/text/charset.h"
 #include "engine/text/java_regex.h"
 
 #include <QString>
@@ -88,6 +89,42 @@ QString trimmed(const QString &text)
     return QString(begin, end - begin);
 }
 
+// Like Character.isWhitespace(), which excludes the no-break spaces.
+bool isJavaWhitespace(QChar c)
+{
+    return (c.isSpace() && !QStringView(u"\x85\u00a0\u2007\u202f").contains(c))
+        || (c.unicode() >= 0x1c && c.unicode() <= 0x1f);
+}
+
+QString stripLeading(const QString &text)
+{
+    return text.sliced(std::ranges::find_if_not(text, isJavaWhitespace) - text.begin());
+}
+
+QString stripTrailing(QStringView text)
+{
+    while (!text.isEmpty() && isJavaWhitespace(text.back()))
+        text.chop(1);
+    return text.toString();
+}
+
+// In indexOf() and lastIndexOf(), a number is a code point.
+QString soughtText(const TemplateArguments &arguments)
+{
+    if (!arguments[0].isNumber())
+        return textAt(arguments, 0);
+    return QStringView(QChar::fromUcs4(char32_t(arguments[0].toLong()))).toString();
+}
+
+TemplateCall startsWith(const QString &text, const TemplateArguments &arguments)
+{
+    const std::optional<qint32> from = arguments.size() > 1 ? intAt(arguments, 1) : 0;
+    if (!from)
+        return {};
+    return done(*from >= 0 && *from <= text.size()
+                && QStringView(text).sliced(*from).startsWith(textAt(arguments, 0)));
+}
+
 TemplateCall substring(const QString &text, const TemplateArguments &arguments)
 {
     const std::optional<qint32> from = intAt(arguments, 0);
@@ -112,13 +149,14 @@ TemplateCall charAt(const QString &text, const TemplateArguments &arguments)
 TemplateCall indexOf(const QString &text, const TemplateArguments &arguments)
 {
     const std::optional<qint32> from = arguments.size() > 1 ? intAt(arguments, 1) : 0;
-    return from ? done(qint32(text.indexOf(textAt(arguments, 0), std::max(0, *from))))
+    return from ? done(qint32(text.indexOf(soughtText(arguments),
+                                           std::clamp<qsizetype>(*from, 0, text.size()))))
                 : TemplateCall();
 }
 
 TemplateCall lastIndexOf(const QString &text, const TemplateArguments &arguments)
 {
-    const QString sought = textAt(arguments, 0);
+    const QString sought = soughtText(arguments);
     const std::optional<qint32> from = arguments.size() > 1 ? intAt(arguments, 1)
                                                             : std::optional(qint32(text.size()));
     if (!from)
@@ -170,13 +208,17 @@ TemplateCall repeat(const QString &text, const TemplateArguments &arguments)
     return done(text.repeated(*count));
 }
 
-TemplateCall bytes(const QString &text)
+TemplateCall bytes(const QString &text, const TemplateArguments &arguments)
 {
+    const Result<Charset> charset = arguments.empty() ? Charset()
+                                                      : Charset::named(textAt(arguments, 0));
+    if (!charset)
+        return TemplateCall::failed(charset.error().message);
     Budget::charge(text.size() * qint64(sizeof(TemplateValue)));
     if (text.size() > maxParts)
         return tooLarge();
     auto list = std::make_shared<TemplateList>();
-    for (const char byte : text.toUtf8())
+    for (const char byte : charset->fromUtf8(text.toUtf8()))
         list->items.emplace_back(qint32(qint8(byte)));
     return done(std::move(list));
 }
@@ -225,20 +267,6 @@ TemplateCall join(const QString &, const TemplateArguments &arguments)
     return done(parts.join(separator));
 }
 
-TemplateCall stripLeading(const QString &text, const TemplateArguments &)
-{
-    return done(text.sliced(std::ranges::find_if_not(text, [](QChar c) { return c.isSpace(); })
-                            - text.begin()));
-}
-
-TemplateCall stripTrailing(const QString &text, const TemplateArguments &)
-{
-    QStringView kept = text;
-    while (!kept.isEmpty() && kept.back().isSpace())
-        kept.chop(1);
-    return done(kept.toString());
-}
-
 TemplateCall formatInScript(const QString &, const TemplateArguments &)
 {
     return TemplateCall::unsupported(u"not supported in templates; format the value in a script"_s);
@@ -258,20 +286,21 @@ using Arguments = const TemplateArguments &;
 constexpr Method methods[] = {
     {"length", 0, 0, [](Text t, Arguments) { return done(qint32(t.size())); }},
     {"isEmpty", 0, 0, [](Text t, Arguments) { return done(t.isEmpty()); }},
-    {"isBlank", 0, 0, [](Text t, Arguments) { return done(t.trimmed().isEmpty()); }},
+    {"isBlank", 0, 0, [](Text t, Arguments) { return done(stripLeading(t).isEmpty()); }},
     {"trim", 0, 0, [](Text t, Arguments) { return done(trimmed(t)); }},
-    {"strip", 0, 0, [](Text t, Arguments) { return done(t.trimmed()); }},
+    {"strip", 0, 0, [](Text t, Arguments) { return done(stripTrailing(stripLeading(t))); }},
     {"toUpperCase", 0, 0, [](Text t, Arguments) { return done(t.toUpper()); }},
     {"toLowerCase", 0, 0, [](Text t, Arguments) { return done(t.toLower()); }},
     {"hashCode", 0, 0, [](Text t, Arguments) { return done(javaHashCode(t)); }},
     {"intern", 0, 0, [](Text t, Arguments) { return done(t); }},
-    {"getBytes", 0, 0, [](Text t, Arguments) { return bytes(t); }},
+    {"getBytes", 0, 1, bytes},
     {"toCharArray", 0, 0, [](Text t, Arguments) { return characters(t); }},
     {"charAt", 1, 1, charAt},
     {"substring", 1, 2, substring},
     {"concat", 1, 1, [](Text t, Arguments a) { return done(QString(t + textAt(a, 0))); }},
     {"contains", 1, 1, [](Text t, Arguments a) { return done(t.contains(textAt(a, 0))); }},
-    {"startsWith", 1, 1, [](Text t, Arguments a) { return done(t.startsWith(textAt(a, 0))); }},
+    {"contentEquals", 1, 1, [](Text t, Arguments a) { return done(t == textAt(a, 0)); }},
+    {"startsWith", 1, 2, startsWith},
     {"endsWith", 1, 1, [](Text t, Arguments a) { return done(t.endsWith(textAt(a, 0))); }},
     {"equalsIgnoreCase", 1, 1,
      [](Text t, Arguments a) { return done(t.compare(textAt(a, 0), Qt::CaseInsensitive) == 0); }},
@@ -288,8 +317,8 @@ constexpr Method methods[] = {
     {"matches", 1, 1, matches},
     {"split", 1, 2, split},
     {"repeat", 1, 1, repeat},
-    {"stripLeading", 0, 0, stripLeading},
-    {"stripTrailing", 0, 0, stripTrailing},
+    {"stripLeading", 0, 0, [](Text t, Arguments) { return done(stripLeading(t)); }},
+    {"stripTrailing", 0, 0, [](Text t, Arguments) { return done(stripTrailing(t)); }},
     {"subSequence", 2, 2, substring},
     {"codePointAt", 1, 1, codePointAt},
     {"valueOf", 1, 1, [](Text, Arguments a) { return done(a[0].text()); }},
@@ -310,8 +339,11 @@ TemplateCall callString(const QByteArray &text, const QByteArray &method,
     const auto found = std::find_if(std::begin(methods), std::end(methods), isMatch);
     const bool hasNull = std::any_of(arguments.begin(), arguments.end(),
                                      [](const TemplateValue &v) { return v.isNull(); });
-    if (found == std::end(methods) || hasNull)
+    if (found == std::end(methods))
         return {};
+    if (hasNull)
+        return method == "equalsIgnoreCase" ? done(false)
+                                            : TemplateCall::failed(u"an argument is null"_s);
     const Budget::Scope scope; // The renderer charges the result.
     return found->call(QString::fromUtf8(text), arguments);
 }

@@ -112,9 +112,9 @@ private:
 /// Copies a list or map recursively. Returns any other value unchanged.
 TemplateValue deepCopy(const TemplateValue &value);
 
-/// The result of a method call. NoSuchMethod outputs the reference literally; Failed aborts the
-/// whole rendering with the reason in `failure`. Unsupported also fails the message, because OIE
-/// would have rendered the template.
+/// The result of a method call. NoSuchMethod outputs the reference literally; Failed and
+/// Unsupported abort the rendering with the reason in `failure`. Unsupported means that Java could
+/// have made the call.
 struct TemplateCall
 {
     enum class Outcome { NoSuchMethod, Done, Failed, Unsupported };

@@ -26,6 +26,8 @@ public:
     virtual void substituted(const QByteArray & /*name*/, qsizetype /*offset*/,
                              QByteArrayView /*text*/)
     {}
+    /// Reports that a reference has no value and is used as text, as it was `written`.
+    virtual void leftAsText(const QByteArray & /*written*/) {}
 };
 
 /// The budget of one rendering, which protects against endless loops and unbounded output.
@@ -43,9 +45,9 @@ public:
     /// Parses `text`. Fails with ErrorCode::Invalid, giving the line of the syntax error.
     static Result<VelocityTemplate> parse(const QByteArray &text);
 
-    /// Returns the output. Undefined references appear literally. Fails with ErrorCode::Invalid if
-    /// a method fails, macros nest too deeply, the template includes a file, or a limit is
-    /// exceeded.
+    /// Returns the output. Undefined references appear literally. Fails with ErrorCode::Script if
+    /// a method fails as it would in Java. Fails with Invalid if a method is not supported, macros
+    /// nest too deeply, the template includes a file, or a limit is exceeded.
     Result<QByteArray> render(TemplateContext &context, const TemplateLimits &limits = {}) const;
 
     /// Returns the distinct variables that the template outputs without setting them, in order of

@@ -17,7 +17,7 @@ RenderedText traced(const char *text, const char *a, const char *b)
     message.channelMap = {{u"a"_s, QString::fromUtf8(a)}, {u"b"_s, QString::fromUtf8(b)}};
     ScriptMaps maps;
     maps.configuration = std::make_shared<const ValueMap>(ValueMap{{u"up"_s, u"../out"_s}});
-    return TemplateText(QByteArray(text)).trace({&message, maps});
+    return TemplateText(QByteArray(text)).trace({&message, maps}).value();
 }
 
 class tst_RenderedText : public QObject

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/channel/outgoing_properties.h"
 #include "engine/channel/spi/template_text.h"
 #include "tests/support/test_main.h"
 
@@ -32,6 +33,7 @@ private Q_SLOTS:
     void uuidAndCountDiffer();
     void uuidIsOneInATemplate();
     void reportsProblem();
+    void warnsOfReferencesLeftAsText();
 };
 
 void TestTemplateText::renders_data()
@@ -108,7 +110,7 @@ void TestTemplateText::renders()
         {u"javaDate"_s, DateValue{0}},
         {u"reply"_s, Response{MessageStatus::Sent, "done", {}, {}, ResponseCheck::None}}};
     m.responseMap = {{u"key"_s, u"response"_s}};
-    QCOMPARE(TemplateText(text).render({&m, {}}), expected);
+    QCOMPARE(TemplateText(text).render({&m, {}}).value(), expected);
 }
 
 void TestTemplateText::bytesPassUnchanged()
@@ -119,21 +121,21 @@ void TestTemplateText::bytesPassUnchanged()
     every.replace('$', '.');
     ConnectorMessage m;
     m.encoded = Content{every, {}};
-    QCOMPARE(TemplateText(every).render({&m, {}}), every);
-    QCOMPARE(TemplateText("<${message.encodedData}>").render({&m, {}}), '<' + every + '>');
+    QCOMPARE(TemplateText(every).render({&m, {}}).value(), every);
+    QCOMPARE(TemplateText("<${message.encodedData}>").render({&m, {}}).value(), '<' + every + '>');
 }
 
 void TestTemplateText::uuidAndCountDiffer()
 {
     const TemplateText text("${UUID} ${COUNT}");
-    QVERIFY(text.render({}) != text.render({}));
-    QCOMPARE(TemplateText("${UUID}").render({}).size(), qsizetype(36));
+    QVERIFY(text.render({}).value() != text.render({}).value());
+    QCOMPARE(TemplateText("${UUID}").render({}).value().size(), qsizetype(36));
 }
 
 void TestTemplateText::uuidIsOneInATemplate() // As in OIE, only COUNT changes on each use.
 {
     const QByteArrayList parts =
-        TemplateText("${UUID} ${UUID} ${COUNT} ${COUNT}").render({}).split(' ');
+        TemplateText("${UUID} ${UUID} ${COUNT} ${COUNT}").render({}).value().split(' ');
     QCOMPARE(parts[0], parts[1]);
     QCOMPARE(parts[3].toInt(), parts[2].toInt() + 1);
 }
@@ -145,7 +147,35 @@ void TestTemplateText::reportsProblem()
     const TemplateText broken("$x #if($x)");
     QVERIFY(!broken.problem().isEmpty());
     QVERIFY(!broken.hasReferences());
-    QCOMPARE(broken.render({}), QByteArray("$x #if($x)"));
+    QCOMPARE(broken.render({}).value(), QByteArray("$x #if($x)"));
+}
+
+void TestTemplateText::warnsOfReferencesLeftAsText()
+{
+    ConnectorTypeInfo type;
+    PropertyTree configured;
+    const auto add = [&](const QByteArray &key, TemplateTarget target, const QByteArray &text) {
+        PropertySpec &spec = type.properties.emplace_back();
+        spec.key = key;
+        spec.label = QString::fromUtf8(key);
+        spec.use = PropertyUse::Template;
+        spec.target = target;
+        configured.set(key, text);
+    };
+    add("body", TemplateTarget::Content, "${a} ${a} $!{b} #if($c)#end ${DICOMMESSAGE} ${data}");
+    add("url", TemplateTarget::Url, "http://host/Patient/$everything");
+    add("password", TemplateTarget::Password, "pa$word");
+    add("query", TemplateTarget::Sql, "CALL f(${d})");
+    add("broken", TemplateTarget::Content, "${data");
+    ConnectorMessage message;
+    message.channelMap.insert(u"data"_s, u"${e}"_s);
+    QStringList warnings;
+    QVERIFY(OutgoingProperties(configured, type).render({&message, {}}, warnings));
+    QCOMPARE(
+        warnings,
+        (QStringList{u"${a} has no value and was left as text in the setting \"body\"."_s,
+                     u"${d} has no value and was left as text in the setting \"query\"."_s,
+                     u"The setting \"broken\" is not a valid template and was used as text."_s}));
 }
 
 MILLRACE_TEST(TestTemplateText)

@@ -97,8 +97,8 @@ private Q_SLOTS:
         f.pool.reset();
         f.message.channelMap = f.channelMap;
         const TemplateText text("$n $n.negate().toPlainString() $count.incrementAndGet()");
-        QCOMPARE(text.render({&f.message, f.context.maps}), "1.50 -1.50 5");
-        QCOMPARE(text.render({&f.message, f.context.maps}), "1.50 -1.50 6");
+        QCOMPARE(text.render({&f.message, f.context.maps}).value(), "1.50 -1.50 5");
+        QCOMPARE(text.render({&f.message, f.context.maps}).value(), "1.50 -1.50 6");
     }
 
     void decimalsAndSqlDatesKeepTheirKindInStoredMaps()
@@ -112,7 +112,7 @@ private Q_SLOTS:
                                 "$date.format('HHmm.SSS', $t) $date.format('MMdd', $l.get(1))");
         for (const ValueMap &map : {f.channelMap, *mapFromStored(mapToStored(f.channelMap))}) {
             f.message.channelMap = f.channelMap = map;
-            QCOMPARE(text.render({&f.message, f.context.maps}),
+            QCOMPARE(text.render({&f.message, f.context.maps}).value(),
                      "9.50 10.5 10.5 2020-01-02 03:04:05.6 2020-01-02 0304.600 0102");
         }
     }
@@ -127,7 +127,7 @@ private Q_SLOTS:
         const TemplateText text(
             "$message|$message.getMessageContent('PROCESSED_RAW').content|"
             "$message.response.contentType.name()|$message.responseData|$message.response.content");
-        QCOMPARE(text.render({&message, {}}),
+        QCOMPARE(text.render({&message, {}}).value(),
                  "message 7-1 (QUEUED)|a|RESPONSE|ERROR: c|<response>\n  <status>ERROR</status>\n  "
                  "<message>&lt;b&gt;</message>\n  <statusMessage>c</statusMessage>\n</response>");
     }

@@ -63,7 +63,7 @@ private:
     QHash<QByteArray, TemplateValue> m_values;
 };
 
-// What is rendered; the text itself where it can't be, as the pipeline has it.
+// What is rendered; the text itself where it can't be.
 QByteArray rendered(const QByteArray &text, const TemplateLimits &limits = {})
 {
     const Result<VelocityTemplate> parsed = VelocityTemplate::parse(text);
@@ -154,8 +154,7 @@ void TestVelocityTemplate::methods_data()
         "4 TEXT ex TexT 2");
     row("${str.equals(\"text\")} ${str.equals($nope)} ${jint.equals(7)} ${num.equals(5)}",
         "true false true false");
-    row("${str.noSuch()} ${num.foo()} ${str.substring()}",
-        "${str.noSuch()} ${num.foo()} ${str.substring()}");
+    row("${str.noSuch()} ${num.foo()}", "${str.noSuch()} ${num.foo()}");
     row("${str.class.name} ${str.getClass()} ${str.bytes.size()}",
         "java.lang.String class java.lang.String 4");
     row("${list.size()} ${list.get(0)} ${list[1]} ${list[-1]} ${map.key} ${map[\"key\"]} "

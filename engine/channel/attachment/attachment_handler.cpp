@@ -30,12 +30,6 @@ TemplateText typeTemplate(const QString &configured)
                                                        : configured.toUtf8());
 }
 
-QString renderedType(const TemplateText &type, const ConnectorMessage &source,
-                     const ScriptContext &context)
-{
-    return QString::fromUtf8(type.render({&source, context.maps}));
-}
-
 class NoHandler final : public AttachmentHandler
 {
 public:
@@ -59,7 +53,10 @@ public:
     {
         if (raw.content.isEmpty())
             return Extracted{};
-        Attachment whole{Attachment::newId(), renderedType(m_type, source, context), textOf(raw)};
+        const Result<QByteArray> type = m_type.render({&source, context.maps});
+        if (!type)
+            return type.error();
+        Attachment whole{Attachment::newId(), QString::fromUtf8(*type), textOf(raw)};
         QByteArray token = localAttachmentToken(whole.id);
         return Extracted{std::move(token), {std::move(whole)}};
     }
@@ -203,7 +200,10 @@ public:
         MatchedText content(raw.content);
         Extracted extracted;
         for (const Rule &rule : m_rules) {
-            if (auto applied = apply(rule, renderedType(rule.type, source, context), content,
+            const Result<QByteArray> type = rule.type.render({&source, context.maps});
+            if (!type)
+                return type.error();
+            if (auto applied = apply(rule, QString::fromUtf8(*type), content,
                                      extracted.attachments);
                 !applied)
                 return applied.error();

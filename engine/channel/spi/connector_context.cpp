@@ -29,10 +29,16 @@ Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTa
     message.channelId = m_channelId;
     message.channelName = m_channelName;
     message.sourceMap = sourceMap;
-    const RenderedText rendered = text.trace({&message, sharedMaps()});
-    if (const Result<void> checked = rendered.check(target); !checked)
+    const TemplateScope scope{&message, sharedMaps()};
+    const bool isCredential = target == TemplateTarget::UserName
+        || target == TemplateTarget::Password;
+    const Result<RenderedText> rendered = isCredential ? text.traceCredential(scope)
+                                                       : text.trace(scope);
+    if (!rendered)
+        return rendered.error();
+    if (const Result<void> checked = rendered->check(target); !checked)
         return checked.error();
-    return rendered.text;
+    return rendered->text;
 }
 
 QByteArray ConnectorContext::encode(const QByteArray &text, const Charset &charset,

@@ -134,8 +134,8 @@ public:
     /// Looks up `name` as `$(name)` does in scripts: in the response, connector, channel and source
     /// maps of `message`, then in the shared maps. Returns null if it is not found.
     Value variable(const ConnectorMessage &message, const QString &name) const;
-    /// Renders a source's template with `sourceMap` and the shared maps. Fails with Invalid if
-    /// the result is not safe to use as `target`.
+    /// Renders a source's template with `sourceMap` and the shared maps. Fails if the template
+    /// does, if the result is not safe to use as `target`, or if a credential stays unresolved.
     Result<QByteArray> render(const TemplateText &text, TemplateTarget target,
                               const ValueMap &sourceMap = {}) const;
 

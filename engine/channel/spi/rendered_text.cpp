@@ -224,6 +224,14 @@ Result<void> checkMailAddressData(const QByteArray &text, const DataSpans &spans
 
 } // namespace
 
+QByteArrayList RenderedText::missingValues() const
+{
+    QByteArrayList missing = unresolved;
+    missing.removeIf(
+        [](const QByteArray &written) { return !written.contains('{') && !written.contains('('); });
+    return missing;
+}
+
 Result<void> RenderedText::check(TemplateTarget target) const
 {
     using Target = TemplateTarget;

@@ -4,7 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/model/property_spec.h"
 
-#include <QByteArray>
+#include <QByteArrayList>
 
 #include <vector>
 
@@ -24,6 +24,12 @@ struct RenderedText
 
     QByteArray text;
     std::vector<Span> data = {}; ///< In ascending order.
+    /// The distinct references that had no value and were left as text, as they are written.
+    QByteArrayList unresolved = {};
+
+    /// Returns those of `unresolved` that cannot be meant as text: `${name}` and `$a.call()`, but
+    /// not the `$word` of `pa$word`.
+    QByteArrayList missingValues() const;
 
     /// Fails with Invalid if message data acts as syntax of `target`, alone or together with the
     /// text around it. The error does not quote the data. See docs/templates.md for the rules.

@@ -32,7 +32,7 @@ bool SqlTemplate::usesColumnOf(const ProcessedRows &rows) const
     });
 }
 
-ValueList SqlTemplate::values(const TemplateScope &scope, const ProcessedRows &rows) const
+Result<ValueList> SqlTemplate::values(const TemplateScope &scope, const ProcessedRows &rows) const
 {
     ValueList result;
     for (const Parameter &parameter : m_parameters) {
@@ -40,16 +40,39 @@ ValueList SqlTemplate::values(const TemplateScope &scope, const ProcessedRows &r
             result.push_back(*column);
             continue;
         }
-        const QByteArray text = parameter.text.render(scope);
-        if (text == parameter.reference && !m_hasWarned.exchange(true)) {
-            Log::warning("channel",
-                         u"An SQL variable is not set, so its name is used as the value"_s,
-                         {{"channel", scope.message ? scope.message->channelName : QString()},
-                          Log::confidential("variable", parameter.name)});
-        }
-        result.emplace_back(QString::fromUtf8(text.constData(), text.size()));
+        const Result<RenderedText> rendered = trace(parameter, scope);
+        if (!rendered)
+            return rendered.error();
+        result.emplace_back(QString::fromUtf8(rendered->text.constData(), rendered->text.size()));
     }
     return result;
+}
+
+Result<std::vector<RenderedText>> SqlTemplate::trace(const TemplateScope &scope) const
+{
+    std::vector<RenderedText> result;
+    for (const Parameter &parameter : m_parameters) {
+        Result<RenderedText> rendered = trace(parameter, scope);
+        if (!rendered)
+            return rendered.error();
+        result.push_back(std::move(*rendered));
+    }
+    return result;
+}
+
+Result<RenderedText> SqlTemplate::trace(const Parameter &parameter,
+                                        const TemplateScope &scope) const
+{
+    Result<RenderedText> rendered = parameter.text.trace(scope);
+    if (!rendered || rendered->text != parameter.reference || !rendered->data.empty())
+        return rendered;
+    rendered->unresolved = {parameter.reference}; // Even if Velocity cannot parse it.
+    if (!m_hasWarned.exchange(true)) {
+        Log::warning("channel", u"An SQL variable is not set, so its name is used as the value"_s,
+                     {{"channel", scope.message ? scope.message->channelName : QString()},
+                      Log::confidential("variable", parameter.name)});
+    }
+    return rendered;
 }
 
 } // namespace millrace

@@ -8,7 +8,7 @@
 namespace millrace {
 
 /// An SQL statement in which each `${…}` is a bound parameter, so that message data cannot act as
-/// SQL. Nothing else in it is a template. Cannot fail. Thread-safe.
+/// SQL. Nothing else in it is a template. Thread-safe.
 class SqlTemplate
 {
 public:
@@ -22,8 +22,11 @@ public:
     /// Returns whether a parameter names a column of `rows`.
     bool usesColumnOf(const ProcessedRows &rows) const;
     /// Returns the value of each parameter: the column that it names, or else its rendered text. As
-    /// in OIE, an unset variable yields its own reference; the first one is logged.
-    ValueList values(const TemplateScope &scope, const ProcessedRows &rows = {}) const;
+    /// in OIE, an unset variable yields its own reference; the first one is logged. Fails like
+    /// TemplateText::render().
+    Result<ValueList> values(const TemplateScope &scope, const ProcessedRows &rows) const;
+    /// Like values() without rows, with the details of TemplateText::trace().
+    Result<std::vector<RenderedText>> trace(const TemplateScope &scope) const;
 
 private:
     struct Parameter
@@ -32,6 +35,8 @@ private:
         QString name;
         TemplateText text;
     };
+
+    Result<RenderedText> trace(const Parameter &parameter, const TemplateScope &scope) const;
 
     QByteArray m_statement;
     std::vector<Parameter> m_parameters;

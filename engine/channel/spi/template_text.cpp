@@ -3,7 +3,6 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 #include "engine/channel/spi/template_values.h"
 #include "engine/template/template_tools.h"
 
@@ -80,7 +79,9 @@ public:
 class MessageContext final : public TemplateContext
 {
 public:
-    explicit MessageContext(const TemplateScope &scope) : m_scope(scope) {}
+    MessageContext(const TemplateScope &scope, const QByteArray &source)
+        : m_scope(scope), m_source(source)
+    {}
 
     std::optional<TemplateValue> find(const QByteArray &name) override
     {
@@ -120,7 +121,18 @@ public:
             m_data.push_back({offset, offset + text.size()});
     }
 
-    std::vector<RenderedText::Span> takeData() { return std::move(m_data); }
+    void leftAsText(const QByteArray &written) override
+    {
+        // A reference that #evaluate found may be message data, which must not be reported.
+        const QByteArray reference = m_source.contains(written) ? written : QByteArray("${...}");
+        if (!reference.isEmpty() && !m_unresolved.contains(reference))
+            m_unresolved += reference;
+    }
+
+    RenderedText finish(QByteArray text)
+    {
+        return {std::move(text), std::move(m_data), std::move(m_unresolved)};
+    }
 
 private:
     std::optional<TemplateValue> findOfMessage(const QByteArray &name) const
@@ -158,6 +170,8 @@ private:
     }
 
     const TemplateScope &m_scope;
+    const QByteArray &m_source;
+    QByteArrayList m_unresolved;
     ConfiguredTexts m_configured;
     std::vector<RenderedText::Span> m_data;
 };
@@ -178,6 +192,18 @@ TemplateLimits limitsFor(const ConnectorMessage *message)
     return limits;
 }
 
+// Finds what was meant as a reference but is not parsed as one, such as ${lab pw} or ${env:PW}.
+bool keepsPlaceholder(const QByteArray &source, const QByteArray &output)
+{
+    for (qsizetype begin = source.indexOf("${"); begin >= 0;
+         begin = source.indexOf("${", begin + 1)) {
+        const qsizetype end = source.indexOf('}', begin);
+        if (end >= 0 && output.contains(source.sliced(begin, end + 1 - begin)))
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 TemplateText::TemplateText(const QByteArray &text) : m_text(text)
@@ -191,20 +217,36 @@ TemplateText::TemplateText(const QByteArray &text) : m_text(text)
         m_problem = parsed.error().message;
 }
 
-RenderedText TemplateText::trace(const TemplateScope &scope) const
+Result<QByteArray> TemplateText::render(const TemplateScope &scope) const
+{
+    Result<RenderedText> rendered = trace(scope);
+    if (!rendered)
+        return rendered.error();
+    return std::move(rendered->text);
+}
+
+Result<RenderedText> TemplateText::trace(const TemplateScope &scope) const
 {
     if (!m_template)
-        return {m_text};
-    MessageContext context(scope);
+        return RenderedText{m_text};
+    MessageContext context(scope, m_text);
     Result<QByteArray> text = m_template->render(context, limitsFor(scope.message));
-    if (text)
-        return {std::move(*text), context.takeData()};
-    Log::debug("channel", u"A template failed and is used as literal text"_s,
-               {{"channel", scope.message ? scope.message->channelName : QString()},
-                {"connector", scope.message ? scope.message->connectorName : QString()},
-                {"message", QString::number(scope.message ? scope.message->messageId : 0)},
-                Log::reason(text.error())});
-    return {m_text};
+    if (!text)
+        return Error{text.error().code,
+                     u"A template cannot be rendered: "_s + text.error().message};
+    return context.finish(std::move(*text));
+}
+
+Result<RenderedText> TemplateText::traceCredential(const TemplateScope &scope) const
+{
+    Result<RenderedText> rendered = trace(scope);
+    if (!rendered) // The reason may quote an argument.
+        return Error{rendered.error().code,
+                     u"the template of a credential or security setting failed"_s};
+    if (!rendered->missingValues().isEmpty() || keepsPlaceholder(m_text, rendered->text))
+        return Error{ErrorCode::Invalid,
+                     u"a variable in a credential or security setting is not set"_s};
+    return rendered;
 }
 
 QByteArrayList TemplateText::variables() const
@@ -214,16 +256,22 @@ QByteArrayList TemplateText::variables() const
     ConnectorMessage anyMessage; // Only the set of names matters, not the values.
     anyMessage.encoded = Content();
     const TemplateScope scope{&anyMessage, {}};
-    MessageContext context(scope);
+    MessageContext context(scope, m_text);
     QByteArrayList names = m_template->references();
     names.removeIf([&](const QByteArray &name) { return context.find(name).has_value(); });
     return names;
 }
 
-QByteArray replaceValues(const QByteArray &text, const ConnectorMessage *message,
-                         const ScriptMaps &maps, const ValueMap &variables)
+Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
+                                 const ScriptMaps &maps, const ValueMap &variables)
 {
-    return TemplateText(text).render({message, maps, &variables});
+    Result<QByteArray> replaced = TemplateText(text).render({message, maps, &variables});
+    if (Budget *budget = Budget::current();
+        budget && !replaced && replaced.error().code != ErrorCode::Script) {
+        budget->fail(replaced.error().message);
+        Budget::check();
+    }
+    return replaced;
 }
 
 } // namespace millrace

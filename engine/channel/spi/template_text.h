@@ -25,7 +25,7 @@ struct TemplateScope
 ///
 /// Names resolve in the response, connector, channel, source, global channel, global and
 /// configuration maps, in that order, and to built-ins such as `message`, `date` and `UUID`. As in
-/// OIE, a text that cannot be parsed or rendered is used unchanged.
+/// OIE, a text that cannot be parsed is not a template and is used unchanged.
 ///
 /// Immutable, so it can be used from any thread.
 class TemplateText
@@ -38,10 +38,13 @@ public:
     bool hasReferences() const { return m_template.has_value(); }
     /// Returns the parse error, or an empty string.
     const QString &problem() const { return m_problem; }
-    /// Returns the rendered UTF-8 text, or the original text if rendering fails.
-    QByteArray render(const TemplateScope &scope) const { return trace(scope).text; }
-    /// Like render(), but also tells which parts are message data.
-    RenderedText trace(const TemplateScope &scope) const;
+    /// Returns the rendered UTF-8 text. Fails like VelocityTemplate::render().
+    Result<QByteArray> render(const TemplateScope &scope) const;
+    /// Like render(), but also tells which parts are message data and which had no value.
+    Result<RenderedText> trace(const TemplateScope &scope) const;
+    /// Like trace(), for a credential or security setting. Also fails, with Invalid, if a `${…}`
+    /// stays unresolved. That error does not quote the text.
+    Result<RenderedText> traceCredential(const TemplateScope &scope) const;
     /// Returns the referenced names that are not built in and so must come from a map.
     QByteArrayList variables() const;
 
@@ -51,8 +54,9 @@ private:
     QString m_problem;
 };
 
-/// Parses and renders `text`. This is the ScriptReplacer of all scripts.
-QByteArray replaceValues(const QByteArray &text, const ConnectorMessage *message,
-                         const ScriptMaps &maps, const ValueMap &variables);
+/// Parses and renders `text`. This is the ScriptReplacer of all scripts. A failure that Java would
+/// not have had also ends the current Budget, so that the script cannot catch it.
+Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
+                                 const ScriptMaps &maps, const ValueMap &variables);
 
 } // namespace millrace

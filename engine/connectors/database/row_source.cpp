@@ -23,6 +23,9 @@ public:
 
     Result<Rows> select(const std::stop_token &stop) override
     {
+        const Result<ValueList> values = m_select.values(scopeOf(nullptr), {});
+        if (!values)
+            return values.error();
         const Result<ScriptDatabase *> database = m_connection.open(m_properties, stop);
         if (!database)
             return database.error();
@@ -33,7 +36,7 @@ public:
                 : size_t(m_properties.number("fetchSize", 1000)));
         const QByteArray &sql = m_select.statement();
         auto result = (*database)->scan(
-            QString::fromUtf8(sql.constData(), sql.size()), m_select.values(scopeOf(nullptr)),
+            QString::fromUtf8(sql.constData(), sql.size()), *values,
             [spool](ValueList row) { return spool->append(std::move(row)); });
         if (!result) {
             close();
@@ -48,10 +51,12 @@ public:
 
     Result<void> update(const ProcessedRows &rows, ConnectorMessage *message) override
     {
-        const ValueList values = m_update.values(scopeOf(message), rows);
+        const Result<ValueList> values = m_update.values(scopeOf(message), rows);
+        if (!values)
+            return values.error();
         for (qint64 retries = m_properties.number("retryCount", 3);; --retries) {
             const Result<int> count = m_connection.update(m_properties, m_update.statement(),
-                                                          values, m_context.haltToken());
+                                                          *values, m_context.haltToken());
             if (count)
                 return {};
             if (retries <= 0 || count.error().code == ErrorCode::Stopped)

@@ -9,6 +9,7 @@
 #include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/model/setting_schema.h"
 #include "engine/net/files/remote_file_system.h"
 #include "engine/store/spool.h"
 
@@ -152,11 +153,13 @@ Result<RemoteLocation> renderLocation(const ConnectorContext &context, const QBy
 {
     PropertyTree rendered = context.config().properties;
     rendered.set("host", address);
-    for (const PropertySpec &spec : joinSpecs({schemeSpecs(), accountSpecs()})) {
+    const std::vector<PropertySpec> specs = joinSpecs({schemeSpecs(), accountSpecs()});
+    for (const PropertySpec &spec : specs) {
         PropertyTree *element = rendered.find(spec.key);
         if (!element || spec.use != PropertyUse::Template)
             continue;
-        if (const Result<void> done = renderTexts(context, *element, targetOf(spec)); !done)
+        const Result<void> done = renderTexts(context, *element, targetOf(spec));
+        if (!done && isShown(spec, specs, context.config().properties))
             return Error{done.error().code, spec.label + u": "_s + done.error().message};
     }
     const Result<SharedTls> tls = loadTls(context, TlsRole::Client);

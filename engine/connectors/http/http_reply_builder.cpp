@@ -2,6 +2,7 @@
 #include "engine/connectors/http/http_reply_builder.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/template_series.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/name_values.h"
 #include "engine/net/http_content.h"
@@ -46,20 +47,22 @@ Result<HttpReply> HttpReplyBuilder::build(const DispatchResult &result) const
     message.messageId = result.messageId;
     if (m_needsMessage && result.merged)
         message = result.merged();
-    const TemplateScope scope{&message, m_context.sharedMaps()};
+    TemplateSeries templates({&message, m_context.sharedMaps()});
 
     HttpReply reply;
-    reply.statusCode = replyStatusCode(m_statusCode.render(scope).trimmed(), result.response);
+    reply.statusCode = replyStatusCode(templates.render(m_statusCode).trimmed(), result.response);
     if (reply.statusCode < 200 || reply.statusCode > 999)
         return Error{ErrorCode::Invalid, u"the response status code is not from 200 to 999"_s};
     if (m_headersVariable)
         reply.headers = nameValues(m_context.variable(message, *m_headersVariable));
     for (const auto &[name, value] : m_headers)
-        reply.headers.emplace_back(name.render(scope).trimmed(), value.render(scope));
+        reply.headers.emplace_back(templates.render(name).trimmed(), templates.render(value));
 
     QByteArray typeText = hasHeader(reply.headers, "Content-Type")
         ? headerValue(reply.headers, "Content-Type")
-        : m_contentType.render(scope).trimmed();
+        : templates.render(m_contentType).trimmed();
+    if (templates.error())
+        return *templates.error();
     if (typeText.isEmpty())
         typeText = "text/plain";
     const QByteArray text = result.response ? result.response->message : QByteArray();

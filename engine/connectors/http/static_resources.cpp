@@ -65,9 +65,11 @@ Result<StaticResources> StaticResources::load(const ConnectorContext &context,
 {
     StaticResources all(context, charset);
     for (const PropertyTree &item : configuredResources(context.config().properties)) {
-        const QByteArray target =
-            context.render(TemplateText(item.value("contextPath")), TemplateTarget::Content)
-                .value();
+        const Result<QByteArray> rendered = context.render(TemplateText(item.value("contextPath")),
+                                                           TemplateTarget::Content);
+        if (!rendered)
+            return rendered.error();
+        const QByteArray &target = *rendered;
         const qsizetype mark = target.contains('?') ? target.indexOf('?') : target.size();
         const Result<HttpHeaders> parameters = decodedForm(target.mid(mark + 1), Charset());
         if (!parameters)

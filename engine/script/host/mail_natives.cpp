@@ -75,8 +75,10 @@ JSValue smtpSettingFunction(JSContext *context, JSValueConst, int, JSValueConst 
     if (!run || !js::toQString(context, argv[0], name)
         || !checkAccess(context, AccessKind::Network, u"the mail server"_s))
         return JS_EXCEPTION;
-    return js::newString(context,
-                         run->services.mail ? run->services.mail->smtpSetting(name) : QString());
+    const Result<QString> setting = run->services.mail ? run->services.mail->smtpSetting(name)
+                                                       : QString();
+    return setting ? js::newString(context, *setting)
+                   : throwJava(context, "java.lang.Exception", setting.error().message);
 }
 
 } // namespace

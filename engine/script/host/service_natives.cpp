@@ -387,7 +387,12 @@ JSValue replaceScriptValues(JSContext *context, JSValueConst, int, JSValueConst 
     ScriptMaps maps = c->maps;
     if (!JS_ToBool(context, argv[2]))
         maps.globalChannel = nullptr;
-    return js::newUtf8(context, c->replacer(text, message, maps, variables));
+    const Result<QByteArray> replaced = c->replacer(text, message, maps, variables);
+    if (!replaced) {
+        return throwJava(context, "org.apache.velocity.exception.MethodInvocationException",
+                         replaced.error().message);
+    }
+    return js::newUtf8(context, *replaced);
 }
 
 // runIds(): [server ID, channel ID], which a script cannot overwrite.

@@ -1,0 +1,94 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that a template which fails, or a credential that stays unresolved, is never used as text."""
+import base64, contextlib, http.client, json, pathlib, subprocess, sys
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
+from harness import QUEUED, check, expect, main
+from rig import reserve_port
+
+FAILING = "${message.rawData.substring(0,10)}"
+
+
+def writer(box, template, **settings):
+    return "File Writer", "FileDispatcher", {"host": box.folder, "outputPattern": "${channelName}.out", "template": template} | settings
+
+
+def listener(port, **settings):
+    return "HTTP Listener", "HttpReceiver", {"host": "127.0.0.1", "port": port} | settings
+
+
+def post(port, login=""):
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as client:
+        client.request("POST", "/", b"short", {"Authorization": "Basic " + base64.b64encode(login.encode()).decode()})
+        return client.getresponse().status
+
+
+def expect_errors(box, rows):
+    """Each row has a destination, a source step and a part of the expected error."""
+    box.serve(*(box.channel(f"c{n}", destination=destination, step=step) for n, (destination, step, _) in enumerate(rows)))
+    for n, (_, _, reason) in enumerate(rows):
+        box.send(f"c{n}", b"short")
+        stored = json.dumps(box.engine.messages(f"c{n}"))
+        assert '"ERROR"' in stored and reason in stored, f"row {n} lacks {reason}: {stored}"
+    expect(list(box.folder.glob("*.out")), [])
+
+
+@check
+def failed_and_missing_calls_are_errors(box):
+    sql = {"driver": "org.sqlite.JDBC", "url": f"jdbc:sqlite:{box.folder}/db", "query": f"SELECT {FAILING}"}
+    expect_errors(box, [
+        (writer(box, FAILING + "|${message.rawData}"), "1;", "out of bounds"),
+        (writer(box, "x", outputPattern=FAILING + ".out", **QUEUED), "1;", "out of bounds"),
+        (("Database Writer", "DatabaseDispatcher", sql), "1;", "out of bounds"),
+        (writer(box, "$message.rawData.concat($unset)"), "1;", "argument is null"),
+        (writer(box, "#if($message.rawData.regionMatches(0, 's', 0, 1))x#end"), "1;", "not supported"),
+        (writer(box, "$!message.receivedDate.timeZone"), "1;", "not supported"),
+        (writer(box, "#set($l = [1])$l.lastIndexOf(1)"), "1;", "not supported"),
+        (writer(box, "x"), f"replacer.replaceValues('{FAILING}', connectorMessage);", "out of bounds"),
+        (writer(box, "x"), "try { replacer.replaceValues('$UUID.lines()'); } catch (e) {}", "not supported")])
+
+
+@check
+def strings_behave_as_in_java(box):
+    template = "$v.getBytes('UTF-8').size() $v.startsWith('b',1) $v.contentEquals('abc') $v.indexOf(98) $n.isBlank() $n.strip().length() ${unset}"
+    box.serve(box.channel("c", destination=writer(box, template, password="${unused}"), step=r"$c('v', 'abc'); $c('n', '\u00a0');"))
+    box.send("c", b"x")
+    expect((box.folder / "c.out").read_text(), "3 true true 1 false 1 ${unset}")
+
+
+@check
+def unresolved_credentials_are_not_sent(box):
+    server = f"127.0.0.1:{reserve_port()}"
+    login = {"host": f"http://{server}/", "useAuthentication": True, "username": "u", "password": "p"}
+    header = ET.fromstring("<headers><entry><string>Authorization</string><list><string>Bearer ${t}</string></list></entry></headers>")
+    variants = [{"password": "${pw}"}, {"password": "${lab pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
+                {"host": f"http://u:${{pw}}@{server}/"}, {"host": f"http://{server}/?api_key=${{key}}"}]
+    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", "is not set") for each in variants])
+
+
+@check
+def unresolved_credentials_admit_nobody(box):
+    users = {"a": "${maps.get('lab.pw')}", "b": "$maps.get('lab.pw')", "c": "${UUID.substring(99)}", "d": "${lab pw}",
+             "e": "${env:PW}", "${user}": "p", "valid": "pa$word"}
+    entries = "".join(f"<entry><string>{user}</string><string>{password}</string></entry>" for user, password in users.items())
+    tag = "com.mirth.connect.plugins.httpauth.basic.BasicHttpAuthProperties"
+    plugin = f"<pluginProperties><{tag}><authType>BASIC</authType><realm>r</realm><credentials>{entries}</credentials></{tag}></pluginProperties>"
+    port = reserve_port()
+    box.serve(box.channel("c", listener(port, pluginProperties=ET.fromstring(plugin))))
+    expect([post(port, f"{user}:{password}") for user, password in users.items()], [401] * 6 + [200])
+
+
+@check
+def sources_report_failures(box):
+    port = reserve_port()
+    box.serve(box.channel("reply", listener(port, responseContentType="${UUID.substring(99)}")))
+    expect(post(port), 500)
+    box.engine.cli("--data-dir", str(box.data), "import", str(box.channel("start", listener(reserve_port(), contextPath="${maps.get('a')}"))))
+    done = subprocess.run([box.options.millrace, "--data-dir", box.data, "deploy", "--channel", "start"], capture_output=True, text=True, timeout=120)
+    assert done.returncode == 1 and "has no value" in done.stdout + done.stderr, done
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
