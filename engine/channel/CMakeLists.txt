@@ -18,6 +18,8 @@ millrace_add_module(millrace_channel
         attachment/attachment_tokens.cpp
         attachment/script_attachments.cpp
         attachment/streamed_content.cpp
+        attachment/token_text.cpp
+        attachment/token_trust.cpp
         attempt_journal.cpp
         batch.cpp
         channel.cpp

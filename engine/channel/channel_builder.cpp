@@ -131,6 +131,7 @@ private:
 
     void attachments()
     {
+        m_parts.tokenMakers = TokenMakers::of(m_parts.config, m_services);
         const ConnectorConfig &source = m_parts.config.source;
         if (source.properties.flag(streamingKey, false) && !m_parts.storage.storeAttachments) {
             m_report.error(

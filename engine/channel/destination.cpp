@@ -20,16 +20,18 @@ bool refersToAttachments(const PropertyTree &setting)
         || std::ranges::any_of(setting.children, refersToAttachments);
 }
 
-Result<void> reattachInSetting(PropertyTree &setting, Reattacher &reattacher, Reattach mode,
-                               Reattacher::Streamed streamed)
+Result<void> reattachInSetting(PropertyTree &setting, SpelledTokens byTemplate,
+                               Reattacher &reattacher, Reattach mode, Reattacher::Streamed streamed)
 {
     for (PropertyTree &child : setting.children) {
-        if (const Result<void> done = reattachInSetting(child, reattacher, mode, streamed); !done)
+        if (const Result<void> done = reattachInSetting(child, byTemplate, reattacher, mode,
+                                                        streamed);
+            !done)
             return done;
     }
     if (!hasAttachmentTokens(setting.text))
         return {};
-    auto content = reattacher.replaceTokens(setting.text, mode, streamed);
+    auto content = reattacher.replaceInSetting(setting, byTemplate, mode, streamed);
     if (!content)
         return content.error();
     setting.text = std::move(*content);
@@ -153,9 +155,15 @@ Result<std::optional<PropertyTree>> Destination::withAttachments(
             continue;
         if (!replaced)
             replaced = properties;
+        // SQL parameters come from the statement, which is another setting.
+        const PropertyTree *configured = path == SqlTemplate::parametersKey
+            ? &m_config.properties
+            : m_config.properties.find(path);
+        SpelledTokens byTemplate;
+        byTemplate.add(*configured);
         const bool streams = m_streamedKey && m_streamedKey(properties) == path;
         const Result<void> done = reattachInSetting(
-            *replaced->find(path), reattacher,
+            *replaced->find(path), byTemplate, reattacher,
             m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens,
             streams ? Reattacher::Streamed::Token : Reattacher::Streamed::Base64);
         if (!done)

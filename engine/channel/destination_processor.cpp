@@ -306,6 +306,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
         message.splitAtAttachments = [&reattacher](const QByteArray &text) {
             return Result<std::vector<Attachment>>(reattacher.split(text));
         };
+        message.vouchForTokens = [&reattacher](RawMessage &routed) { reattacher.vouchFor(routed); };
         Response sent = m_destination.connector().send(message, m_processing.stop);
         if (reattached)
             return sent;

@@ -162,6 +162,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.channelName = m_parts.config.name;
     m_source.connectorName = u"Source"_s;
     m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    recordReceivedTokens(raw, m_parts.tokenMakers);
     m_source.sourceMap = std::move(raw.sourceMap);
     if (raw.batch) {
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));
@@ -187,7 +188,8 @@ Result<void> MessageProcessor::create(RawMessage raw)
     }
     m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(destinations));
     if (raw.reprocessing) {
-        auto others = restoreAttachments(m_parts, raw.reprocessing->messageId, raw.content);
+        auto others = restoreAttachments(m_parts, raw.reprocessing->messageId, m_source.sourceMap,
+                                         raw.content);
         if (!others)
             return others.error();
         m_attachments = std::move(*others);

@@ -2,7 +2,7 @@
 #include "engine/channel/outgoing_properties.h"
 
 #include "engine/base/literals.h"
-#include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/attachment/token_trust.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/credentials.h"
@@ -118,6 +118,16 @@ QStringList unresolvedWarnings(const PropertySpec &spec, const RenderedText &ren
     return warnings;
 }
 
+bool needsAttachments(const QByteArray &text, const ConnectorMessage *message)
+{
+    const std::vector<AttachmentToken> tokens = tokensIn(text);
+    const QSet<QString> literal = message && !tokens.empty() ? literalTokensOf(*message)
+                                                             : QSet<QString>();
+    return std::ranges::any_of(tokens, [&literal](const AttachmentToken &token) {
+        return !literal.contains(token.text());
+    });
+}
+
 bool hasUnresolvedCredentials(const RenderedText &url)
 {
     return std::ranges::any_of(url.missingValues(), [&url](const QByteArray &reference) {
@@ -138,6 +148,7 @@ Result<void> bindSql(PropertyTree &properties, const PropertySpec &spec, const S
     parameters.clear();
     for (const RenderedText &value : *values) {
         parameters.push_back({"string", {}, value.text, {}});
+        markTemplateTokens(parameters.back(), value);
         warnings += unresolvedWarnings(spec, value);
     }
     return {};
@@ -285,8 +296,8 @@ void OutgoingProperties::addUndeclaredPasswords(const PropertyTree &parent,
     }
 }
 
-Result<void> OutgoingProperties::checkSetting(const Setting &setting,
-                                              const RenderedText &rendered) const
+Result<void> OutgoingProperties::checkSetting(const Setting &setting, const RenderedText &rendered,
+                                              const TemplateScope &scope) const
 {
     if (setting.target == TemplateTarget::Url && hasUnresolvedCredentials(rendered)
         && isShown(setting.spec, m_type.properties, m_configured))
@@ -296,7 +307,7 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
     QString problem;
     if (const Result<void> checked = rendered.check(setting.target); !checked)
         problem = checked.error().message;
-    else if (!isTableTarget(setting.target) && hasAttachmentTokens(rendered.text))
+    else if (!isTableTarget(setting.target) && needsAttachments(rendered.text, scope.message))
         problem = u"attachments can be inserted only into content"_s;
     else if (setting.spec.validate && setting.spec.validate(rendered.text))
         problem = u"message data makes it empty or invalid"_s;
@@ -334,14 +345,16 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                     u"The setting \"%1\" is not a valid template and was used as text."_s.arg(
                         setting.spec.label);
         }
-        if (const Result<void> checked = checkSetting(setting, rendered); !checked)
+        if (const Result<void> checked = checkSetting(setting, rendered, scope); !checked)
             return checked.error();
         if (setting.target == TemplateTarget::Headers && !each.children.empty()
             && isAddressEntry(root.children[each.children.front()])) {
             const Setting addresses{setting.spec, TemplateTarget::MailAddresses};
-            if (const Result<void> checked = checkSetting(addresses, rendered); !checked)
+            if (const Result<void> checked = checkSetting(addresses, rendered, scope); !checked)
                 return checked.error();
         }
+        if (isContentTarget(setting.target))
+            markTemplateTokens(*element, rendered);
         element->text = std::move(rendered.text);
     }
     return root;
@@ -509,8 +522,10 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
             return fresh.error();
         updated = **fresh;
         for (const Setting &setting : m_settings) {
-            if (isContentTarget(setting.target) || setting.target == TemplateTarget::FileName)
-                updated.set(setting.spec.key, stored->value(setting.spec.key));
+            if (!isContentTarget(setting.target) && setting.target != TemplateTarget::FileName)
+                continue;
+            if (const PropertyTree *kept = stored->find(setting.spec.key))
+                *updated.find(setting.spec.key) = *kept; // With the marks of its tokens.
         }
     }
     for (const Setting &setting : m_settings) {

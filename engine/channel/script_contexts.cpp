@@ -52,7 +52,7 @@ ScriptContext channelScriptContext(const CompiledChannel &parts)
     context.destinations = parts.destinationNames;
     context.services = parts.scriptServices;
     context.replacer = replaceValues;
-    context.attachments = std::make_shared<ChannelAttachments>(parts, nullptr);
+    context.attachments = std::make_shared<ChannelAttachments>(parts, nullptr, nullptr);
     context.report = [&parts](ErrorEventType type, const QString &error) {
         publishError(parts, type, error);
     };
@@ -94,7 +94,7 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
     context.fileDurability = processing.outputDurability;
-    context.attachments = std::make_shared<ChannelAttachments>(parts, &pending);
+    context.attachments = std::make_shared<ChannelAttachments>(parts, &message, &pending);
     context.report = [&parts, &message](ErrorEventType type, const QString &error) {
         publishError(parts, message, type, error);
     };
@@ -102,7 +102,7 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
         work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
-    context.router = [&parts, &pending, &processing, connector = message.metaDataId,
+    context.router = [&parts, &pending, &processing, &message,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
@@ -110,8 +110,9 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
             return routingFailed(*parts.scripts, processing.stop, settled.error());
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
-        raw.origin = MessageOrigin{parts.config.id,
-                                   parts.storage.enabled ? processing.messageId : 0, connector};
+        raw.origin = MessageOrigin{
+            parts.config.id, parts.storage.enabled ? processing.messageId : 0, message.metaDataId};
+        TokenTrust(parts, message).vouchFor(raw);
         return route(*parts.host, *parts.scripts, target, byId, std::move(raw));
     };
     return context;

@@ -62,13 +62,18 @@ Result<RawMessage> storedInput(MessageReader &reader, const Message &message,
     input.content = source.raw->data;
     input.sourceMap = source.sourceMap;
     input.sourceMap.remove(MapKey::destinationSet);
+    const QSet<QString> literal = literalTokensOf(source);
     qsizetype from = 0;
     while (const std::optional<AttachmentToken> token = findAttachmentToken(input.content, from)) {
         const Result<Attachment> attachment = token->isLocal()
             ? reader.attachment(message.channelId, message.messageId, token->id)
             : Error{ErrorCode::NotFound, {}};
-        if (!attachment && attachment.error().code == ErrorCode::NotFound)
-            return unusable(u"not stored with it"_s);
+        if (!attachment && attachment.error().code == ErrorCode::NotFound) {
+            if (!literal.contains(token->text()))
+                return unusable(u"not stored with it"_s);
+            from = token->start + token->size;
+            continue;
+        }
         if (!attachment)
             return attachment.error();
         if (attachment->streamed) { // The channel saw only its token.

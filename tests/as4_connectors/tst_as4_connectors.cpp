@@ -129,13 +129,14 @@ private Q_SLOTS:
         };
         const as4::Payload text = payload("application/fhir+json", "Müller");
         QCOMPARE(delivered({text}).content, "Müller");
+        QCOMPARE(delivered({payload("text/plain", "${ATTACH:c:1:id}")}).content,
+                 "${ATTACH:c:1:id}");
         QCOMPARE(delivered({text}).inputId, u"d"_s);
         QCOMPARE(delivered({text}, SmallText::AsAttachment).attachments.size(), 1u);
         QCOMPARE(delivered({text, text}).attachments.size(), 2u);
         for (const as4::Payload &other : {payload("image/png", "a"), payload("text/plain", "\xfc"),
                                           payload("text/plain; charset=ISO-8859-1", "a"),
-                                          payload("text/plain", QByteArray((1 << 20) + 1, 'a')),
-                                          payload("text/plain", "${ATTACH:channel:1:id}")}) {
+                                          payload("text/plain", QByteArray((1 << 20) + 1, 'a'))}) {
             const RawMessage message = delivered({other});
             QCOMPARE(message.attachments.size(), 1u);
             QCOMPARE(message.content, localAttachmentToken(message.attachments[0].id));

@@ -65,7 +65,8 @@ private Q_SLOTS:
         PipelineHarness h;
         ConnectorConfig &destination = h.addDestination(u"out"_s, acceptAll);
         destination.properties.set("destinationConnectorProperties/reattachAttachments", "true");
-        verifyRunsOut(h, QByteArray("${DICOMMESSAGE}").repeated(3000), 1);
+        destination.properties.set("template", QByteArray("${DICOMMESSAGE}").repeated(3000));
+        verifyRunsOut(h, QByteArray(45'000, 'a'), 1);
     }
 
     void onlyBacktrackingExhaustsAnAttachmentPattern()

@@ -18,29 +18,6 @@ namespace millrace {
 
 namespace {
 
-constexpr QByteArrayView tokenStart("${ATTACH:");
-constexpr QByteArrayView dicomToken("${DICOMMESSAGE}");
-constexpr qsizetype longestToken = 600; // Each of the two IDs has at most 255 characters.
-
-// Parses the text between "${ATTACH:" and "}".
-bool readToken(const QByteArray &inside, AttachmentToken &token)
-{
-    const QList<QByteArray> parts = inside.split(':');
-    if (parts.size() != 1 && parts.size() != 3)
-        return false;
-    for (const QByteArray &part : parts) {
-        if (part.isEmpty() || part.contains('$') || part.contains('{') || part.contains(' '))
-            return false;
-    }
-    token.id = QString::fromUtf8(parts.last());
-    if (parts.size() == 1)
-        return true;
-    bool isNumber = false;
-    token.channelId = QString::fromUtf8(parts[0]);
-    token.messageId = parts[1].toLongLong(&isNumber);
-    return isNumber;
-}
-
 Error missingAttachment()
 {
     return {ErrorCode::Corrupt, u"An attachment of the message is missing from the database"_s};
@@ -59,49 +36,46 @@ bool lacksPixelData(const QByteArray &base64)
 
 } // namespace
 
-QByteArray localAttachmentToken(const QString &id)
-{
-    return tokenStart.toByteArray() + id.toUtf8() + '}';
-}
-
-QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId,
-                                   const QString &id)
-{
-    return tokenStart.toByteArray() + channelId.toUtf8() + ':' + QByteArray::number(messageId) + ':'
-        + id.toUtf8() + '}';
-}
-
-std::optional<AttachmentToken> findAttachmentToken(const QByteArray &text, qsizetype from)
-{
-    for (qsizetype start = text.indexOf(tokenStart, from); start >= 0;
-         start = text.indexOf(tokenStart, start + 1)) {
-        const qsizetype inside = start + tokenStart.size();
-        const qsizetype size = QByteArrayView(text)
-                                   .sliced(inside, std::min(longestToken, text.size() - inside))
-                                   .indexOf('}');
-        AttachmentToken token{start, tokenStart.size() + size + 1, {}, 0, {}};
-        if (size > 0 && readToken(text.mid(inside, size), token))
-            return token;
-    }
-    return std::nullopt;
-}
-
-bool hasAttachmentTokens(const QByteArray &text)
-{
-    return text.contains(dicomToken) || findAttachmentToken(text).has_value();
-}
-
 Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach what,
                                              Streamed streamed)
 {
-    auto replaced = replaceAttachments(text, what, streamed);
-    if (!replaced || !m_message || what == Reattach::AbsoluteTokens || !text.contains(dicomToken))
-        return replaced;
-    const auto dicom = wholeDicom();
-    if (!dicom)
-        return dicom.error();
-    Budget::charge(replaced->count(dicomToken) * dicom->size());
-    replaced->replace(dicomToken, *dicom);
+    return replaceInSetting({{}, {}, text, {}}, {}, what, streamed);
+}
+
+// One pass, so that inserted content is never searched for tokens.
+Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting,
+                                                SpelledTokens byTemplate, Reattach what,
+                                                Streamed streamed)
+{
+    const QByteArray &text = setting.text;
+    const QSet<qsizetype> marked = templateTokensOf(setting);
+    // Without marks, the template built its tokens in variables, or version 1.0 rendered it.
+    if (!marked.isEmpty())
+        byTemplate = {};
+    QByteArray replaced;
+    qsizetype done = 0, index = 0;
+    for (const AttachmentToken &token : tokensIn(text)) {
+        const Result<bool> isValid = marked.contains(index++)
+                || m_trust.isGenuine(token, byTemplate)
+            ? true
+            : namesOwnAttachment(token);
+        if (!isValid)
+            return isValid.error();
+        if (!*isValid
+            || (token.isDicom() && (m_dicom == Dicom::Keep || what == Reattach::AbsoluteTokens)))
+            continue;
+        const Result<QByteArray> content = token.isDicom() ? wholeDicom()
+                                                           : replacement(token, what, streamed);
+        if (!content)
+            return content.error();
+        replaced += QByteArrayView(text).sliced(done, token.start - done);
+        Budget::charge(content->size());
+        replaced += *content;
+        done = token.start + token.size;
+    }
+    if (done == 0)
+        return text;
+    replaced += QByteArrayView(text).sliced(done);
     return replaced;
 }
 
@@ -131,14 +105,14 @@ Result<QByteArray> Reattacher::wholeDicom()
     const auto isDicom = [&dicom](const std::optional<Content> &content) {
         return content && content->dataType == dicom;
     };
-    const Content *header = isDicom(m_message->encoded) ? &*m_message->encoded
-        : isDicom(m_message->raw)                       ? &*m_message->raw
-                                                        : nullptr;
+    const Content *header = isDicom(m_message.encoded) ? &*m_message.encoded
+        : isDicom(m_message.raw)                       ? &*m_message.raw
+                                                       : nullptr;
     if (!header)
-        return m_message->raw ? m_message->raw->data : QByteArray();
+        return m_message.raw ? m_message.raw->data : QByteArray();
     if (!m_parts.storage.enabled)
         return header->data;
-    auto stored = reader().attachments(m_parts.config.id, m_messageId);
+    auto stored = reader().attachments(m_parts.config.id, m_message.messageId);
     if (!stored)
         return stored.error();
     std::erase_if(*stored, [&dicom](const AttachmentInfo &info) {
@@ -158,7 +132,7 @@ Result<QByteArray> Reattacher::wholeDicom()
         if (storesPixels && info.id.startsWith(u'F')
             && info.id.section(u'-', 0, 0).mid(1).toULongLong() > pieces.size())
             return missingAttachment(); // Fragments are numbered from 0.
-        auto attachment = reader().attachment(m_parts.config.id, m_messageId, info.id);
+        auto attachment = reader().attachment(m_parts.config.id, m_message.messageId, info.id);
         if (!attachment)
             return attachment.error();
         Budget::addInput(attachment->content.size());
@@ -180,33 +154,29 @@ MessageReader &Reattacher::reader()
     return *m_reader;
 }
 
-Result<QByteArray> Reattacher::replaceAttachments(const QByteArray &text, Reattach what,
-                                                  Streamed streamed)
+Result<bool> Reattacher::namesOwnAttachment(const AttachmentToken &token)
 {
-    QByteArray replaced;
-    qsizetype done = 0;
-    while (const std::optional<AttachmentToken> token = findAttachmentToken(text, done)) {
-        Result<QByteArray> content = replacement(*token, what, streamed);
-        if (!content)
-            return content.error();
-        replaced += QByteArrayView(text).sliced(done, token->start - done);
-        Budget::charge(content->size());
-        replaced += *content;
-        done = token->start + token->size;
+    if (!m_trust.namesThisMessage(token) || !m_parts.storage.enabled)
+        return false;
+    if (!m_own) {
+        auto stored = reader().attachments(m_parts.config.id, m_message.messageId);
+        if (!stored)
+            return stored.error();
+        m_own = std::move(*stored);
     }
-    if (done == 0)
-        return text;
-    replaced += QByteArrayView(text).sliced(done);
-    return replaced;
+    return std::ranges::find(*m_own, token.id, &AttachmentInfo::id) != m_own->end();
 }
 
 Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattach what,
                                            Streamed streamed)
 {
     const ChannelId &channelId = token.isLocal() ? m_parts.config.id : token.channelId;
-    const MessageId messageId = token.isLocal() ? m_messageId : token.messageId;
-    if (what == Reattach::AbsoluteTokens || (what == Reattach::LocalContents && !token.isLocal()))
-        return absoluteAttachmentToken(channelId, messageId, token.id);
+    const MessageId messageId = token.isLocal() ? m_message.messageId : token.messageId;
+    if (what == Reattach::AbsoluteTokens || (what == Reattach::LocalContents && !token.isLocal())) {
+        const QByteArray absolute = absoluteAttachmentToken(channelId, messageId, token.id);
+        m_madeAbsolute.insert(QString::fromUtf8(absolute));
+        return absolute;
+    }
     // In Disabled mode every message has ID 1, which may belong to an older, stored message.
     if (token.isLocal() && !m_parts.storage.enabled)
         return QByteArray();
@@ -239,7 +209,8 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
 }
 
 Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
-                                                   MessageId messageId, QByteArray &raw)
+                                                   MessageId messageId, const ValueMap &sourceMap,
+                                                   QByteArray &raw)
 {
     const std::unique_ptr<MessageReader> reader = parts.store->openReader();
     const Result<std::vector<AttachmentInfo>> stored = reader->attachments(parts.config.id,
@@ -261,7 +232,10 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
             return attachment.error();
         others.push_back(std::move(*attachment));
     }
-    Result<QByteArray> whole = Reattacher(parts, messageId)
+    ConnectorMessage original;
+    original.messageId = messageId;
+    original.sourceMap = sourceMap;
+    Result<QByteArray> whole = Reattacher(parts, original, Reattacher::Dicom::Keep)
                                    .replaceTokens(raw, Reattach::LocalContents,
                                                   Reattacher::Streamed::Token);
     if (!whole)

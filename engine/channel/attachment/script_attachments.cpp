@@ -68,7 +68,9 @@ Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QBy
 {
     if (const auto settled = waitForAll(); !settled)
         return settled.error();
-    return Reattacher(m_parts, messageId).replaceTokens(text, what);
+    ConnectorMessage message = m_message ? *m_message : ConnectorMessage();
+    message.messageId = messageId;
+    return Reattacher(m_parts, message, Reattacher::Dicom::Keep).replaceTokens(text, what);
 }
 
 } // namespace millrace

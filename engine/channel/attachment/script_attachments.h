@@ -15,10 +15,11 @@ struct CompiledChannel;
 class ChannelAttachments final : public ScriptAttachments
 {
 public:
-    /// `pending` holds the current message's commits, which are awaited before reading. It is null
-    /// for scripts without a message. `parts` must outlive this object.
-    ChannelAttachments(const CompiledChannel &parts, PendingCommits *pending)
-        : m_parts(parts), m_pending(pending)
+    /// `pending` holds the commits of `message`, which are awaited before reading. Both are null
+    /// for scripts without a message. The arguments must outlive this object.
+    ChannelAttachments(const CompiledChannel &parts, const ConnectorMessage *message,
+                       PendingCommits *pending)
+        : m_parts(parts), m_message(message), m_pending(pending)
     {}
 
     Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId,
@@ -36,6 +37,7 @@ private:
     MessageReader &reader();
 
     const CompiledChannel &m_parts;
+    const ConnectorMessage *const m_message;
     PendingCommits *const m_pending;
     std::unique_ptr<MessageReader> m_reader;
 };

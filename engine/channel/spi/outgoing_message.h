@@ -32,6 +32,9 @@ struct OutgoingMessage
     /// channel then supplies the response.
     std::function<Result<std::vector<Attachment>>(const QByteArray &)> splitAtAttachments =
         &unsplit;
+    /// Call this on a complete message before routing it, so that its genuine attachment tokens
+    /// stay valid in the other channel.
+    std::function<void(RawMessage &)> vouchForTokens = [](RawMessage &) {};
 
     /// The default of reattach.
     static Result<QByteArray> unchanged(const QByteArray &content) { return content; }

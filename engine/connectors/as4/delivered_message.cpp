@@ -34,11 +34,9 @@ bool isDeclaredAsUtf8Text(const as4::Payload &payload)
         && isUtf8(partProperty(payload, u"CharacterSet").toUtf8());
 }
 
-// In the content, a token would be replaced with an attachment, even one of another message.
 bool isSafeAsContent(const QByteArray &text)
 {
-    return text.isValidUtf8() && !text.contains('\0') && !text.contains("${ATTACH:")
-        && !text.contains("${DICOMMESSAGE}");
+    return text.isValidUtf8() && !text.contains('\0');
 }
 
 // Returns a name without a folder that is neither hidden nor too long for a file system.
