@@ -137,7 +137,9 @@ struct Msh::Components
             Log::warning("as4", u"A request was refused"_s,
                          {{"status", ErrorReport::of(fault.ebms, {}).text()}, Log::reason(fault)});
         }
-        const bool isFull = fault.ebms == EbmsCode::OutOfStorageSpace;
+        // Status 507 invites a retry, which cannot help a message that exceeds the agreed size.
+        const bool isFull = fault.ebms == EbmsCode::OutOfStorageSpace
+            && fault.code != ErrorCode::Invalid;
         if (fault.code != ErrorCode::Invalid && !isFull)
             return {503};
         const Result<Packed> packed = pack(

@@ -20,6 +20,7 @@ struct Reply
 {
     int status = 202;
     Package package = {};
+    QByteArray retryAfter = {}; ///< The Retry-After header of a received response.
 };
 
 /// The functions must be thread-safe, and the references must outlive the Msh.

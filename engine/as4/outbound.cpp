@@ -201,13 +201,32 @@ Result<void> Outbound::handleMissingReceipt(TransferId id)
         {EbmsCode::MissingReceipt,
          u"No receipt within %1 s"_s.arg(agreement->policy.receipts.timeoutSeconds)});
     change.noteError("RECEIPT_MISSING", problem);
-    if (++change.record.missingReceipts > agreement->policy.retry.count) {
-        fail(change, *agreement, problem);
-    } else {
-        change.note(change.record.group ? "RESPLIT" : "RESEND");
-        begin(change, *agreement);
-    }
+    repeatOrFail(change, *agreement, problem);
     return m_table.commit(std::move(change));
+}
+
+void Outbound::repeatOrFail(Change &change, const Agreement &agreement,
+                            const QString &problem) const
+{
+    if (++change.record.missingReceipts > agreement.policy.retry.count)
+        return fail(change, agreement, problem);
+    change.note(change.record.group ? "RESPLIT" : "RESEND");
+    begin(change, agreement);
+}
+
+void Outbound::applyRefusal(Change &change, const Agreement &agreement, const QString &problem,
+                            const ErrorReport *error) const
+{
+    const Record &record = change.record;
+    if (error && error->is(EbmsCode::ReceiveIntervalExceeded) && record.group)
+        return repeatOrFail(change, agreement, problem);
+    // ebMS has no code for a duplicate, so products that refuse one use Other. The attempt that
+    // arrived is not counted if a crash or a resubmission has followed it.
+    const bool mayHaveArrived = record.failures > 0 || record.missingReceipts > 0
+        || (error && error->is(EbmsCode::Other));
+    const QString warning = u" (The partner may have the message from an earlier attempt. With a "
+                            "new message ID, it could be processed twice.)"_s;
+    fail(change, agreement, mayHaveArrived ? QString(problem + warning) : problem);
 }
 
 Result<std::optional<Record>> Outbound::findByReference(const QString &messageId)
@@ -253,7 +272,7 @@ Result<std::monostate, Fault> Outbound::acceptSignal(Incoming &incoming, const C
     const Record &record = change.record;
     if (failure && !record.isFinished()) {
         change.noteError("ERROR_RECEIVED", failure->text()).envelope = incoming.envelope();
-        fail(change, *agreement, failure->text());
+        applyRefusal(change, *agreement, failure->text(), failure);
     } else if (failure && record.error.isEmpty()) { // The partner has lost what it had taken.
         change.noteError("ERROR_RECEIVED", failure->text()).envelope = incoming.envelope();
         change.notify(*agreement, &Policy::Notify::errors);
@@ -338,7 +357,8 @@ void Outbound::markSent(Change &change, const Agreement &agreement, qint64 numbe
     Record &record = change.record;
     change.fragments[number] = {FragmentState::Sent};
     record.failures = 0;
-    record.error.clear();
+    if (record.due <= m_options.now()) // Otherwise the error says why another fragment waits.
+        record.error.clear();
     if (++record.fragmentsDone < record.fragmentCount)
         return;
     if (agreement.profile.binding == Binding::Pull) {

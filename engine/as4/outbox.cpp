@@ -127,7 +127,8 @@ std::optional<qint64> Outbox::sendSignal(const OutboxItem &item, qint64 failures
         change.note(isRetried ? "ERROR_RETRY" : "ERROR_FAILED", problem).isError = true;
     if (isRetried) {
         (void)m_table.commit(std::move(change)); // Only the event would be lost.
-        return agreement->retryDelay(failures + 1);
+        return std::max(agreement->retryDelay(failures + 1),
+                        answer ? answer->notBefore - m_options.now() : 0);
     }
     change.notify(*agreement, &Policy::Notify::errors);
     return retryUnless(m_table.commit(std::move(change), lane));

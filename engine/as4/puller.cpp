@@ -120,6 +120,11 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
         return answer.error();
     if (answer->kind == Answer::Kind::Refused)
         return Pulled{.refusal = answer->problem};
+    if (answer->kind == Answer::Kind::Unavailable) {
+        const TransferTable::Lock lock = m_table.lock();
+        Timestamp &due = m_progress[agreement.profile.name].due;
+        due = std::max(due, answer->notBefore);
+    }
     if (!answer->problem.isEmpty())
         return Error{ErrorCode::Io, answer->problem};
     if (!answer->message || !answer->message->header().user)

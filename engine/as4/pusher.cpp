@@ -14,8 +14,10 @@ void Pusher::plan(Jobs &jobs)
                                                              Direction::Outbound);
         if (!agreement || agreement->profile.binding != Binding::Push)
             continue;
+        // A message that had to be repeated holds up the others until its receipt has come.
         const auto first = std::ranges::find_if(lane, [](const auto &entry) {
-            return entry.second->record.state != TransferState::WaitingForReceipt;
+            const Record &each = entry.second->record;
+            return each.state != TransferState::WaitingForReceipt || each.missingReceipts > 0;
         });
         if (first == lane.end())
             continue;
@@ -82,17 +84,24 @@ Result<void> Pusher::applyAnswer(Change &change, qint64 number, const Agreement 
         m_outbound.fail(change, agreement, problem);
         return Result<void>();
     };
-    if (answer.kind == Answer::Kind::Refused)
-        return refuse(isFragment ? "FRAGMENT_FAILED" : "ERROR_RECEIVED", answer.problem);
+    const Signal *signal = answer.message && answer.message->header().signal
+        ? &*answer.message->header().signal
+        : nullptr;
+    if (answer.kind == Answer::Kind::Refused) {
+        change
+            .noteError(isFragment ? "FRAGMENT_FAILED" : "ERROR_RECEIVED", answer.problem,
+                       eventNumber)
+            .envelope = envelope;
+        m_outbound.applyRefusal(change, agreement, answer.problem,
+                                signal ? failureIn(*signal) : nullptr);
+        return {};
+    }
     if (answer.kind == Answer::Kind::Unavailable) {
-        retryLater(change, eventNumber, agreement, answer.problem);
+        retryLater(change, eventNumber, agreement, answer.problem, answer.notBefore);
         return {};
     }
 
     const Policy::Receipts &receipts = agreement.policy.receipts;
-    const Signal *signal = answer.message && answer.message->header().signal
-        ? &*answer.message->header().signal
-        : nullptr;
     const bool wantsReceipt = isFragment ? agreement.wantsFragmentReceipts() : receipts.enabled;
     const bool hasReceipt = wantsReceipt && signal && signal->receipt;
     if (wantsReceipt && !hasReceipt && (isFragment || receipts.reply == ReplyPattern::Response)) {
@@ -130,15 +139,18 @@ Result<void> Pusher::applyAnswer(Change &change, qint64 number, const Agreement 
 }
 
 void Pusher::retryLater(Change &change, qint64 number, const Agreement &agreement,
-                        const QString &problem) const
+                        const QString &problem, Timestamp notBefore) const
 {
     Record &record = change.record;
     const Timestamp now = m_options.now();
-    if (record.due > now) // A parallel request has already counted this outage.
+    if (record.due <= now) { // Otherwise a parallel request has already counted this outage.
+        if (++record.failures > agreement.policy.retry.count)
+            return m_outbound.fail(change, agreement, problem);
+        record.due = now + agreement.retryDelay(record.failures);
+    } else if (notBefore <= record.due) {
         return;
-    if (++record.failures > agreement.policy.retry.count)
-        return m_outbound.fail(change, agreement, problem);
-    record.due = now + agreement.retryDelay(record.failures);
+    }
+    record.due = std::max(record.due, notBefore);
     change.noteError(number > 0 ? "FRAGMENT_RETRY" : "MESSAGE_RETRY", problem, number);
 }
 

@@ -24,7 +24,7 @@ private:
     Result<void> applyAnswer(Change &change, qint64 number, const Agreement &agreement,
                              const Packed &sent, const Answer &answer) const;
     void retryLater(Change &change, qint64 number, const Agreement &agreement,
-                    const QString &problem) const;
+                    const QString &problem, Timestamp notBefore = 0) const;
 
     const MshOptions &m_options;
     TransferTable &m_table;

@@ -25,6 +25,24 @@ std::optional<QString> firstMismatch(const std::vector<Reference> &sent, const R
     return std::nullopt;
 }
 
+// These statuses are temporary even if an ebMS error comes with them.
+bool isAlwaysTemporary(int status)
+{
+    return status == 408 || status == 429 || (status >= 502 && status <= 504) || status == 507;
+}
+
+// See RFC 9110, section 10.2.3. The limit keeps one wrong value from stopping a profile for good.
+Timestamp retryTimeOf(const QByteArray &retryAfter, Timestamp now)
+{
+    constexpr qint64 maxSeconds = 86'400;
+    bool isNumber = false;
+    if (const qint64 seconds = retryAfter.toLongLong(&isNumber); isNumber)
+        return now + 1000 * std::clamp<qint64>(seconds, 0, maxSeconds);
+    const QDateTime date = QDateTime::fromString(
+        QString::fromLatin1(retryAfter).replace("GMT"_L1, "+0000"_L1), Qt::RFC2822Date);
+    return date.isValid() ? std::min(date.toMSecsSinceEpoch(), now + 1000 * maxSeconds) : 0;
+}
+
 } // namespace
 
 Result<SourceDigests> SourceDigests::of(const QString &id, const Blob &body,
@@ -140,9 +158,11 @@ Result<Answer> Answer::to(const Package &package, qint64 maxBytes, const Agreeme
         return reply.error();
     }
     const QString status = u"The partner answered with HTTP status %1"_s.arg(reply->status);
-    if (reply->status >= 502 && reply->status <= 504)
-        return Answer{Kind::Unavailable, status};
     Answer answer = reply->status / 100 == 2 ? Answer() : Answer{Kind::Refused, status};
+    if (isAlwaysTemporary(reply->status) || reply->status / 100 == 5) {
+        answer.kind = Kind::Unavailable;
+        answer.notBefore = retryTimeOf(reply->retryAfter, options.now());
+    }
     if (reply->package.body.size() == 0)
         return answer;
     auto parsed = Incoming::parse(reply->package, {options.spool, options.now(), stop});
@@ -157,7 +177,9 @@ Result<Answer> Answer::to(const Package &package, qint64 maxBytes, const Agreeme
     // An error needs no signature here, since it came over our own connection.
     const std::optional<Signal> &signal = answer.message->header().signal;
     if (const ErrorReport *failure = signal ? failureIn(*signal) : nullptr) {
-        answer.kind = Kind::Refused;
+        const bool isEbmsError = !signal->id.isEmpty(); // Otherwise it is a bare SOAP fault.
+        if (answer.kind == Kind::Accepted || (isEbmsError && !isAlwaysTemporary(reply->status)))
+            answer.kind = Kind::Refused;
         answer.problem = failure->text();
     }
     return answer;

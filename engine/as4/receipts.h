@@ -60,6 +60,7 @@ struct Answer
     Kind kind = Kind::Accepted;
     QString problem = {};
     std::shared_ptr<Incoming> message = {}; ///< Null if the body is not an ebMS message.
+    Timestamp notBefore = 0; ///< Until when an unavailable partner has asked us to wait.
 };
 
 } // namespace millrace::as4

@@ -48,7 +48,7 @@ struct Record : Transfer
     QString token = {}; ///< Random. It identifies the delivery and the receipt.
     QByteArray sourceDigest = {};
     QByteArray sourceType = {}; ///< The Content-Type of the source message, if that is kept.
-    qint64 missingReceipts = 0;
+    qint64 missingReceipts = 0; ///< Includes joins that timed out at the partner.
     qint64 failures = 0; ///< Consecutive ones to reach the partner.
     qint64 duplicates = 0;
     qint64 receivedBytes = 0;

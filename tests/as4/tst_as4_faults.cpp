@@ -295,6 +295,7 @@ private Q_SLOTS:
         QCOMPARE(p.sender.files().size(), 1);
         p.sender.spool().setQuota(0);
         p.sender.policy().receipts.timeoutSeconds *= 2;
+        p.sender.policy().retry.count = 0;
 
         for (const qint64 quota : {3000, 6000}) { // For a fragment, and then for the join.
             p.receiver.spool().setQuota(quota);
@@ -309,6 +310,19 @@ private Q_SLOTS:
         QVERIFY(p.sender.msh->resubmit(id, Resubmission::SameMessageId));
         p.settle();
         QCOMPARE(p.receiver.delivered, QByteArrayList{large});
+    }
+
+    void retriesWhileThePartnersSpoolIsFull()
+    {
+        Partners p;
+        p.receiver.spool().setQuota(3000);
+        p.submit(large);
+        p.submit("next");
+        p.settle();
+        QCOMPARE(p.sender.transfer().error.left(9), u"EBMS:0054");
+        p.receiver.spool().setQuota(0);
+        p.settle(60);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
     }
 
     void joinWaitsForSpaceIfTheSenderHasNoCopy()

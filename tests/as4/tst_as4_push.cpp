@@ -201,9 +201,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<int>("requests");
-        for (const int status : {502, 503, 504})
+        for (const int status : {408, 429, 500, 502, 503, 504, 507, 599})
             QTest::addRow("%d", status) << status << 3;
-        for (const int status : {302, 404, 500})
+        for (const int status : {302, 400, 404})
             QTest::addRow("%d", status) << status << 1;
     }
     void retriesOnlyAnUnavailablePartner()
@@ -223,6 +223,70 @@ private Q_SLOTS:
         QCOMPARE(count, requests);
         QCOMPARE(p.sender.transfer().state, State::Failed);
         QVERIFY(p.sender.transfer().error.contains(QString::number(status)));
+    }
+
+    void honorsRetryAfter_data()
+    {
+        QTest::addColumn<bool>("isDate");
+        QTest::newRow("seconds") << false;
+        QTest::newRow("date") << true;
+    }
+    void honorsRetryAfter()
+    {
+        QFETCH(bool, isDate);
+        Partners p;
+        const QString date = QDateTime::fromMSecsSinceEpoch(p.now + 600'000)
+                                 .toUTC()
+                                 .toString(u"ddd, dd MMM yyyy HH:mm:ss 'GMT'");
+        p.sender.post = [&](const Package &) {
+            return Result<Reply>(Reply{429, {}, isDate ? date.toLatin1() : "600"_ba});
+        };
+        p.submit("a");
+        p.submit("b");
+        p.settle();
+        p.connect();
+        p.settle(598);
+        QVERIFY(p.receiver.delivered.isEmpty());
+        p.settle(2);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{"a", "b"}));
+    }
+
+    void retriesASoapFaultAndWarnsIfTheRetryIsRefused()
+    {
+        Partners p;
+        Package response{"application/soap+xml",
+                         Blob("<Envelope xmlns='http://www.w3.org/2003/05/soap-envelope'><Body>"
+                              "<Fault/></Body></Envelope>")};
+        p.sender.post = [&](const Package &) { return Result<Reply>(Reply{500, response}); };
+        p.submit("a");
+        p.settle();
+        QCOMPARE(p.sender.transfer().state, State::Sending);
+        Signal signal{u"error@test"_s, p.now, u"m1@test"_s};
+        signal.errors = {ErrorReport::of(EbmsCode::Other, u"Duplicate"_s)};
+        response = p.packAs(u"buyer"_s, u"supplier"_s, {.signal = signal});
+        p.settle(60);
+        QCOMPARE(p.sender.transfer().state, State::Failed);
+        QVERIFY(p.sender.transfer().error.contains(u"The partner may have the message"));
+    }
+
+    void splitsAgainAfterAJoinTimeoutAndHoldsLaterMessages()
+    {
+        Partners p;
+        int requests = 0;
+        p.receiver.post = Partners::unreachable;
+        p.sender.post = [&](const Package &package) {
+            return ++requests == 1 ? p.receiver.handle(package) : Partners::unreachable(package);
+        };
+        p.submit(large.first(3000));
+        p.submit("next");
+        p.settle();
+        p.sender.post = [&](const Package &package) { return p.receiver.handle(package); };
+        p.settle(3600);
+        QVERIFY(p.sender.events().contains(u"FRAGMENT_FAILED RESPLIT"));
+        QCOMPARE(p.receiver.delivered, QByteArrayList{large.first(3000)});
+        p.connect();
+        p.settle(60);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{large.first(3000), "next"}));
     }
 
     void splitsAgainWithoutAReceipt() // Walk-through C
@@ -350,15 +414,12 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.files().size(), 20);
         p.settle(1);
         QVERIFY(p.receiver.events().endsWith(u"JOIN_TIMEOUT PURGED ERROR_SENT"));
-        QCOMPARE(p.receiver.notifications, QStringList{u"JOIN_TIMEOUT"_s});
-        QVERIFY(p.sender.transfer().error.startsWith(u"EBMS:0051"));
-        QCOMPARE(p.sender.notifications, QStringList{u"TRANSFER_FAILED"_s});
+        QCOMPARE(p.receiver.notifications, (QStringList{u"JOIN_TIMEOUT"_s, u"RECEIPT_SENT"_s}));
+        QVERIFY(p.sender.events().contains(u"ERROR_RECEIVED RESPLIT"));
+        QCOMPARE(p.sender.notifications, QStringList{u"RECEIPT_RECEIVED"_s});
         QCOMPARE(p.outcomeOf(p.receiver.handle(p.packAs(u"supplier"_s, u"buyer"_s, seventh))),
                  u"EBMS:0051");
         QCOMPARE(p.receiver.files(), QStringList());
-
-        QVERIFY(p.sender.msh->resubmit(1, Resubmission::SameMessageId));
-        p.settle();
         QCOMPARE(p.receiver.delivered, QByteArrayList{large});
     }
 

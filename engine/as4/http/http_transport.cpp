@@ -45,7 +45,9 @@ Result<Reply> HttpTransport::post(const Profile &profile, const Package &package
                                                               : Blob(response->body);
     if (!body)
         return body.error();
-    return Reply{response->statusCode, {headerValue(response->headers, "Content-Type"), *body}};
+    return Reply{response->statusCode,
+                 {headerValue(response->headers, "Content-Type"), *body},
+                 headerValue(response->headers, "Retry-After")};
 }
 
 Result<SharedTls> HttpTransport::tlsFor(const Profile &profile)
