@@ -95,9 +95,14 @@ public:
     {}
 
     template<typename Method, typename... Arguments>
+    auto resultOf(Method method, const Arguments &...arguments)
+    {
+        return await(m_service, method, arguments...);
+    }
+    template<typename Method, typename... Arguments>
     auto get(Method method, const Arguments &...arguments)
     {
-        return valueOf(await(m_service, method, arguments...));
+        return valueOf(resultOf(method, arguments...));
     }
     template<typename T, typename... Parameters, typename... Arguments>
     ActionAnswer call(QFuture<Result<T>> (As4Service::*method)(Parameters...),
@@ -154,6 +159,14 @@ ActionAnswer printAs4Receipt(As4Call &c)
     return c.call(&As4Service::envelope, id, event);
 }
 
+ActionAnswer resubmitFailedAs4Transfers(As4Call &c)
+{
+    const Result<qint64> count = c.resultOf(&As4Service::resubmitFailed, c.text());
+    if (!count)
+        return count.error();
+    return QJsonValue(QJsonObject{{u"resubmitted"_s, *count}});
+}
+
 const ActionTable<As4Call> &as4Actions()
 {
     using enum ActionNeeds;
@@ -190,6 +203,8 @@ const ActionTable<As4Call> &as4Actions()
                  const int how = c.hasMore() ? c.choice({u"same-id"_s, u"new-id"_s}) : 0;
                  return c.call(&S::resubmit, id, as4::Resubmission(how));
              }},
+            {"resubmit-failed [PROFILE]", "Start all failed transfers again, in order", Nothing,
+             resubmitFailedAs4Transfers},
             {"cancel ID", "Make an unfinished outbound transfer fail", Nothing,
              [](As4Call &c) { return c.call(&S::cancel, c.number()); }},
             {"remove ID", "Delete a failed transfer with its payload", Nothing,

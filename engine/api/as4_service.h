@@ -40,6 +40,10 @@ public:
 
     /// Starts a failed outbound transfer again. Fails with Invalid for any other.
     virtual QFuture<Result<void>> resubmit(as4::TransferId id, as4::Resubmission how) = 0;
+    /// Starts the failed transfers of `profile`, or of all profiles if it is empty, again in their
+    /// original order and with their message IDs. Returns their number. If one cannot be started,
+    /// the later ones of its profile stay failed too, and the call fails with its error.
+    virtual QFuture<Result<qint64>> resubmitFailed(const QString &profile) = 0;
     /// Makes an unfinished outbound transfer fail. Fails with Invalid for any other.
     virtual QFuture<Result<void>> cancel(as4::TransferId id) = 0;
     /// Deletes a failed outbound transfer with its payload. Fails with Invalid for any other.

@@ -288,6 +288,11 @@ Result<void> Msh::resubmit(TransferId id, Resubmission how)
     return d->outbound.resubmit(id, how);
 }
 
+Result<qint64> Msh::resubmitFailed(const QString &profile)
+{
+    return d->outbound.resubmitFailed(profile);
+}
+
 Result<void> Msh::cancel(TransferId id)
 {
     return d->outbound.cancel(id);

@@ -41,6 +41,7 @@ public:
     Result<TransferDetail> transfer(TransferId id) const;
     Result<QByteArray> envelope(TransferId id, qint64 eventId) const;
     Result<void> resubmit(TransferId id, Resubmission how);
+    Result<qint64> resubmitFailed(const QString &profile);
     Result<void> cancel(TransferId id);
     Result<void> remove(TransferId id);
     void retryNow();

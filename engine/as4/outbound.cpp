@@ -120,6 +120,47 @@ Result<Record> Outbound::getFailed(TransferId id)
 Result<void> Outbound::resubmit(TransferId id, Resubmission how)
 {
     const TransferTable::Lock lock = m_table.lock();
+    return restart(id, how);
+}
+
+Result<qint64> Outbound::resubmitFailed(const QString &profile)
+{
+    if (const auto named = Agreement::named(m_options, profile, Direction::Outbound);
+        !named && !profile.isEmpty())
+        return named.error();
+    // It is held throughout, so that no newer message is sent between two of these.
+    const TransferTable::Lock lock = m_table.lock();
+    Result<std::vector<Transfer>> failed = m_table.store().transfers(
+        {.state = TransferState::Failed,
+         .profile = profile,
+         .limit = std::numeric_limits<int>::max()});
+    if (!failed)
+        return failed.error();
+    std::ranges::sort(*failed, {}, &Transfer::id);
+    qint64 count = 0;
+    std::map<QString, Error> problems; // By profile.
+    for (const Transfer &transfer : *failed) {
+        if (problems.contains(transfer.profile))
+            continue;
+        if (const Result<void> started = restart(transfer.id, Resubmission::SameMessageId))
+            ++count;
+        else
+            problems.emplace(
+                transfer.profile,
+                Error{started.error().code,
+                      u"Transfer %1: %2"_s.arg(transfer.id).arg(started.error().message)});
+    }
+    if (problems.empty())
+        return count;
+    const Error &problem = problems.begin()->second;
+    return Error{problem.code,
+                 u"%1 of %2 transfers were resubmitted. %3"_s.arg(count)
+                     .arg(failed->size())
+                     .arg(problem.message)};
+}
+
+Result<void> Outbound::restart(TransferId id, Resubmission how)
+{
     const Result<Record> failed = getFailed(id);
     const Result<Agreement> agreement = failed
         ? Agreement::named(m_options, failed->profile, Direction::Outbound)

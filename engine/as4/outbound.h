@@ -19,6 +19,7 @@ public:
     /// See the methods of Msh.
     Result<TransferId> submit(const Submission &submission);
     Result<void> resubmit(TransferId id, Resubmission how);
+    Result<qint64> resubmitFailed(const QString &profile);
     Result<void> cancel(TransferId id);
     Result<void> remove(TransferId id);
 
@@ -54,6 +55,7 @@ private:
     void repeatOrFail(Change &change, const Agreement &agreement, const QString &problem) const;
     static void begin(Change &change, const Agreement &agreement);
     Result<std::optional<Record>> findByReference(const QString &messageId);
+    Result<void> restart(TransferId id, Resubmission how);
     Result<Record> getFailed(TransferId id);
 
     const MshOptions &m_options;

@@ -803,6 +803,10 @@ public:
     {
         return call(__func__, id, how);
     }
+    QFuture<Result<qint64>> resubmitFailed(const QString &profile) override
+    {
+        return call(__func__, profile);
+    }
     QFuture<Result<void>> cancel(as4::TransferId id) override { return call(__func__, id); }
     QFuture<Result<void>> remove(as4::TransferId id) override { return call(__func__, id); }
     QFuture<Result<void>> retryNow() override { return call(__func__); }

@@ -143,6 +143,13 @@ QFuture<Result<void>> LocalAs4Service::resubmit(as4::TransferId id, as4::Resubmi
         [this, id, how] { return m_as4.msh().resubmit(id, how); });
 }
 
+QFuture<Result<qint64>> LocalAs4Service::resubmitFailed(const QString &profile)
+{
+    return m_runner.change(as4ChangeKey,
+                           {u"Resubmit failed AS4 transfers"_s, {{u"profile"_s, profile}}},
+                           [this, profile] { return m_as4.msh().resubmitFailed(profile); });
+}
+
 QFuture<Result<void>> LocalAs4Service::cancel(as4::TransferId id)
 {
     return m_runner.change(as4ChangeKey, transferAudit(u"Cancel AS4 transfer"_s, id),

@@ -31,6 +31,7 @@ public:
     QFuture<Result<QByteArray>> envelope(as4::TransferId id, qint64 eventId) override;
     QFuture<Result<void>> exportSourceMessage(as4::TransferId id, const QString &path) override;
     QFuture<Result<void>> resubmit(as4::TransferId id, as4::Resubmission how) override;
+    QFuture<Result<qint64>> resubmitFailed(const QString &profile) override;
     QFuture<Result<void>> cancel(as4::TransferId id) override;
     QFuture<Result<void>> remove(as4::TransferId id) override;
     QFuture<Result<void>> retryNow() override;

@@ -77,6 +77,22 @@ def push_over_tls_with_notifications_and_commands(box):
     assert "WAITING_FOR_PULL" in sender.run("as4", "transfers", "state=lost", code=1)
 
 
+@check
+def failed_transfers_are_resubmitted_in_order(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push", action="Wrong")
+    serve(sender, receiver)
+    digests = {}
+    for size in 10, 2 * FRAGMENT, 10:
+        drop(sender, digests, size)
+    until(lambda: len(sender.transfers("state=failed")) == 3, "the failures")
+    connect(sender, receiver, SPLIT, "push")
+    sender.run("as4", "resubmit-failed", "unknown", code=1)
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 3}])
+    expect_delivered(sender, receiver, digests)
+    expect(sender.lines("as4", "resubmit-failed", "files"), [{"resubmitted": 0}])
+
+
 def survive_kills(box, binding):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 5}}, binding)

@@ -71,6 +71,10 @@ public:
         return note(u"resubmit %1 %2"_s.arg(id).arg(
             how == as4::Resubmission::SameMessageId ? u"same"_s : u"new"_s));
     }
+    Answer<qint64> resubmitFailed(const QString &profile) override
+    {
+        return note(u"resubmitFailed "_s + profile, qint64(1));
+    }
     Answer<void> cancel(as4::TransferId id) override { return note(u"cancel %1"_s.arg(id)); }
     Answer<void> remove(as4::TransferId id) override { return note(u"remove %1"_s.arg(id)); }
     Answer<void> retryNow() override { return note(u"retryNow"_s); }

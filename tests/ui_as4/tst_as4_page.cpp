@@ -78,6 +78,15 @@ private Q_SLOTS:
         QCOMPARE(column("as4Transfers", 2).size(), 200);
     }
 
+    void resubmitsAllFailedTransfersAfterAsking()
+    {
+        open();
+        run("resubmitFailed");
+        QCOMPARE(m_service.calls, QStringList());
+        choose("Resubmit all");
+        QCOMPARE(m_service.calls, QStringList{u"resubmitFailed "_s});
+    }
+
     void changesTheTransferThatWasAskedAbout()
     {
         open();

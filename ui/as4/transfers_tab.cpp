@@ -39,6 +39,7 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
         await(m_context.service.retryNow(), tr("The transfers were not retried."));
     })->setToolTip(tr("Retry now: makes all retries and pull requests due"));
     m_resubmit = addCommand(u"resubmit"_s, tr("Resubmit…"), u"reprocess"_s, [this] { resubmit(); });
+    addCommand(u"resubmitFailed"_s, tr("Resubmit all…"), u"stack"_s, [this] { resubmitFailed(); });
     m_cancel = addCommand(u"cancel"_s, tr("Cancel transfer"), u"halt"_s, [this] { cancel(); });
     m_remove = addCommand(u"removeTransfer"_s, tr("Remove"), u"trash"_s, [this] { remove(); });
 
@@ -206,6 +207,19 @@ void TransfersTab::resubmit()
            "receipt. With a new ID, it may process the message twice."),
         {{tr("Same message ID"), with(as4::Resubmission::SameMessageId)},
          {tr("New message ID"), with(as4::Resubmission::NewMessageId)}});
+}
+
+void TransfersTab::resubmitFailed()
+{
+    const QString profile = m_profile->currentIndex() > 0 ? m_profile->currentText() : QString();
+    confirm(profile.isEmpty() ? tr("Resubmit all failed transfers?")
+                              : tr("Resubmit all failed transfers of %1?").arg(profile),
+            tr("They are sent in their original order and keep their message IDs. This includes "
+               "canceled transfers."),
+            tr("Resubmit all"), [this, profile] {
+                await(m_context.service.resubmitFailed(profile),
+                      tr("Not all transfers were resubmitted."));
+            });
 }
 
 void TransfersTab::cancel()

@@ -39,6 +39,7 @@ private:
     StateRow rowOf(const as4::Transfer &transfer) const;
     as4::Transfer selected() const;
     void resubmit();
+    void resubmitFailed();
     void cancel();
     void remove();
 
