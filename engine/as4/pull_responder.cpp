@@ -46,15 +46,19 @@ qint64 wantedNumber(const PullRequest &pull)
 Result<std::monostate, Fault> PullResponder::respond(Incoming &incoming, const Consumer &consumer,
                                                      const Request &request)
 {
-    const Result<std::vector<Agreement>, Fault> agreements = authorize(incoming, consumer);
-    if (!agreements)
-        return agreements.error();
+    const Result<Authorization, Fault> authorized = authorize(incoming, consumer);
+    if (!authorized)
+        return authorized.error();
     const Signal &signal = *incoming.header().signal;
     TransferTable::Lock lock = m_table.lock();
-    if (!isFresh(signal))
+    if (!isFresh(signal, authorized->singleUseIds))
         return Fault(EbmsCode::FailedAuthentication,
                      u"The pull request was repeated, or its time is more than 5 minutes off"_s);
-    for (const Agreement &agreement : *agreements) {
+    // An earlier run may have served this request. A partner whose clock is slow just asks again.
+    m_remembersSince = std::min(m_remembersSince, m_options.now());
+    if (authorized->created < m_remembersSince)
+        return Fault(EbmsCode::EmptyMessagePartitionChannel, {});
+    for (const Agreement &agreement : authorized->agreements) {
         const Result<std::optional<Lease>> leased = lease(*signal.pull, agreement);
         if (!leased)
             return Fault(leased.error());
@@ -75,41 +79,51 @@ Result<std::monostate, Fault> PullResponder::respond(Incoming &incoming, const C
     return Fault(EbmsCode::EmptyMessagePartitionChannel, {});
 }
 
-Result<std::vector<Agreement>, Fault> PullResponder::authorize(Incoming &incoming,
-                                                               const Consumer &consumer)
+Result<PullResponder::Authorization, Fault> PullResponder::authorize(Incoming &incoming,
+                                                                     const Consumer &consumer)
 {
-    std::vector<Agreement> authorized;
+    const Signal &signal = *incoming.header().signal;
+    Authorization authorized{.singleUseIds = {signal.id}, .created = signal.timestamp};
     Fault refusal(EbmsCode::ProcessingModeMismatch,
                   u"No exchange profile offers this message partition channel"_s);
     for (const Agreement &agreement : Agreement::all(m_options, Direction::Outbound)) {
         if (agreement.profile.binding != Binding::Pull || !agreement.isServedBy(consumer)
-            || agreement.profile.mpc != incoming.header().signal->pull->mpc)
+            || agreement.profile.mpc != signal.pull->mpc)
             continue;
         const Result<Protection> protection = agreement.protection(m_options,
                                                                    Agreement::Purpose::PullRequest);
-        if (!protection)
+        if (!protection) {
             refusal = protection.error();
-        else if (const auto verified = incoming.verify(*protection); verified)
-            authorized.push_back(agreement);
-        else
+        } else if (const auto verified = incoming.verify(*protection); verified) {
+            authorized.agreements.push_back(agreement);
+            if (const std::optional<PasswordProof> &proof = verified->password) {
+                authorized.singleUseIds.insert(QString::fromLatin1(proof->digest.toHex()));
+                authorized.created = std::min(authorized.created, proof->created);
+            }
+        } else {
             refusal = {EbmsCode::FailedAuthentication, verified.error().message};
+        }
     }
-    if (authorized.empty())
+    if (authorized.agreements.empty())
         return refusal;
     return authorized;
 }
 
 // Whoever replays a request would otherwise take messages away from the partner.
-bool PullResponder::isFresh(const Signal &signal)
+bool PullResponder::isFresh(const Signal &signal, const std::set<QString> &ids)
 {
     const Timestamp now = m_options.now();
     while (!m_recentRequests.empty() && m_recentRequests.front().first < now - 2 * maxRequestAge) {
         m_recentIds.erase(m_recentRequests.front().second);
         m_recentRequests.pop_front();
     }
-    if (std::abs(now - signal.timestamp) > maxRequestAge || !m_recentIds.insert(signal.id).second)
+    const auto isUsed = [this](const QString &id) { return m_recentIds.contains(id); };
+    if (std::abs(now - signal.timestamp) > maxRequestAge || std::ranges::any_of(ids, isUsed))
         return false;
-    m_recentRequests.emplace_back(now, signal.id);
+    for (const QString &id : ids) {
+        m_recentIds.insert(id);
+        m_recentRequests.emplace_back(now, id);
+    }
     return true;
 }
 

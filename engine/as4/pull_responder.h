@@ -27,8 +27,15 @@ private:
         Agreement agreement;
     };
 
-    Result<std::vector<Agreement>, Fault> authorize(Incoming &incoming, const Consumer &consumer);
-    bool isFresh(const Signal &signal);
+    struct Authorization
+    {
+        std::vector<Agreement> agreements = {};
+        std::set<QString> singleUseIds = {}; ///< The message ID and the password digests.
+        Timestamp created = 0; ///< The earliest time in the request and its tokens.
+    };
+
+    Result<Authorization, Fault> authorize(Incoming &incoming, const Consumer &consumer);
+    bool isFresh(const Signal &signal, const std::set<QString> &ids);
     Result<std::optional<Lease>> lease(const PullRequest &pull, const Agreement &agreement);
     Result<void> confirmEarlier(TransferId id, const PullRequest &pull, const Agreement &agreement);
     Result<void> conclude(const Lease &lease, const Result<Packed> &packed,
@@ -38,6 +45,7 @@ private:
     TransferTable &m_table;
     Outbound &m_outbound;
     // Guarded by the table's lock:
+    Timestamp m_remembersSince = m_options.now();
     std::set<QString> m_recentIds;
     std::deque<std::pair<Timestamp, QString>> m_recentRequests;
 };

@@ -200,6 +200,30 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.delivered, QByteArrayList{"a"});
     }
 
+    void acceptsAPasswordDigestOnlyOnce()
+    {
+        Partners p(Binding::Pull);
+        p.dropSecurity();
+        p.sender.profile().pullUser = p.receiver.profile().pullUser = u"buyer"_s;
+        p.sender.profile().pullPassword = p.receiver.profile().pullPassword = u"right"_s;
+        Package forged;
+        p.receiver.post = [&](const Package &package) {
+            QByteArray body = required(package.body.read(1 << 20));
+            body.replace(p.headerOf(package).signal->id.toUtf8(), "forged@test");
+            forged = {package.contentType, Blob(body)};
+            return p.sender.handle(package);
+        };
+        p.settle();
+        p.connect();
+        p.submit("a");
+        QCOMPARE(p.outcomeOf(p.sender.handle(forged)), u"EBMS:0101");
+        p.now += 1000;
+        p.sender.restart();
+        QCOMPARE(p.outcomeOf(p.sender.handle(forged)), u"EBMS:0006");
+        p.settle(60);
+        QCOMPARE(p.receiver.delivered, QByteArrayList{"a"});
+    }
+
     void reportsAnErrorInAPulledMessage()
     {
         Partners p(Binding::Pull);

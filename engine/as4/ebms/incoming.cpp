@@ -102,11 +102,11 @@ public:
             return envelope.error();
         if (const Refusal refusal = checkSender(*envelope, protection))
             return *refusal;
+        Verified verified{.password = passwordProofOf(*envelope, protection, m_resources.now)};
         std::vector<Part> attachments = m_related.attachments;
         if (const Refusal refusal = decrypt(*envelope, attachments, protection, m_resources))
             return *refusal;
         restrictContentForms(*envelope, attachments);
-        Verified verified;
         if (const Element signature = envelope->security.child(ns::ds, "Signature")) {
             const Result<std::vector<Reference>, Fault> references = verifyReferences(
                 signature, *envelope, attachments, protection.security, m_resources.stop);

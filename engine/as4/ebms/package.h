@@ -60,6 +60,13 @@ struct Packed
 Result<Packed> pack(const Message &message, const Protection &protection,
                     PayloadCompression compression, const Resources &resources);
 
+/// A verified password digest. It is valid for any message, so it must be accepted only once.
+struct PasswordProof
+{
+    QByteArray digest;
+    Timestamp created = 0;
+};
+
 /// A received package whose structure has been checked, and nothing else. Not thread-safe.
 class Incoming
 {
@@ -78,6 +85,7 @@ public:
     struct Verified
     {
         std::vector<Reference> references = {}; ///< Empty if the message is not signed.
+        std::optional<PasswordProof> password = {};
     };
     /// Decrypts and verifies. It can be called again with another `protection`. Fails with
     /// FailedAuthentication, FailedDecryption, PolicyNoncompliance or ExternalPayloadError.

@@ -82,6 +82,18 @@ bool hasPassword(Element token, const QString &password, Timestamp now)
         && isSameSecret(given.text().toUtf8(), password.toUtf8());
 }
 
+Element validUsernameToken(const Envelope &envelope, const Protection &protection, Timestamp now)
+{
+    for (const Element header : {envelope.authorization, envelope.security}) {
+        const Element token = header.child(ns::wsse, "UsernameToken");
+        if (hasPassword(token, protection.password, now)
+            && token.child(ns::wsse, "Username").text() == protection.user) {
+            return token;
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 Result<X509Token> X509Token::load(const CertificateBundle &bundle)
@@ -224,15 +236,21 @@ void writeUsernameToken(Markup &xml, const Protection &protection, Timestamp now
 
 Refusal checkUsernameToken(const Envelope &envelope, const Protection &protection, Timestamp now)
 {
-    for (const Element header : {envelope.authorization, envelope.security}) {
-        const Element token = header.child(ns::wsse, "UsernameToken");
-        if (hasPassword(token, protection.password, now)
-            && token.child(ns::wsse, "Username").text() == protection.user) {
-            return {};
-        }
-    }
+    if (validUsernameToken(envelope, protection, now))
+        return {};
     return Fault(EbmsCode::FailedAuthentication,
                  u"the username token is missing, wrong or too old"_s);
+}
+
+std::optional<PasswordProof> passwordProofOf(const Envelope &envelope, const Protection &protection,
+                                             Timestamp now)
+{
+    const Element token = validUsernameToken(envelope, protection, now);
+    const Element password = token.child(ns::wsse, "Password");
+    if (password.attribute("Type") != uri(usernameProfile, "PasswordDigest"))
+        return std::nullopt;
+    return PasswordProof{password.binary(),
+                         parseTime(token.child(ns::wsu, "Created").text()).value_or(0)};
 }
 
 Refusal checkTimestamps(Element security, Timestamp now)

@@ -48,6 +48,9 @@ QByteArray randomBytes(qsizetype count);
 void writeUsernameToken(Markup &xml, const Protection &protection, Timestamp now);
 /// Refuses with FailedAuthentication unless `envelope` has the user and password of `protection`.
 Refusal checkUsernameToken(const Envelope &envelope, const Protection &protection, Timestamp now);
+/// Returns the digest that checkUsernameToken() accepts, or nothing for a password in plain text.
+std::optional<PasswordProof> passwordProofOf(const Envelope &envelope, const Protection &protection,
+                                             Timestamp now);
 /// Refuses with FailedAuthentication if a wsu:Timestamp is off by more than five minutes.
 Refusal checkTimestamps(Element security, Timestamp now);
 
