@@ -356,6 +356,27 @@ private Q_SLOTS:
                  ErrorCode::Invalid);
     }
 
+    void deliversOnlyCommentsThatAreSigned()
+    {
+        Partners p;
+        p.agree([](Policy &policy) { policy.security.encrypts = false; });
+        p.sender.post = [&](const Package &package) {
+            QByteArray body = required(package.body.read(1 << 20));
+            return p.receiver.handle(
+                {package.contentType, Blob(body.replace("<dose>10", "<dose>1<!---->0"))});
+        };
+        const QByteArray commented = "<dose><!-- mg -->10</dose>";
+        for (const QByteArray &xml : {"<dose>10</dose>"_ba, commented}) {
+            QVERIFY(
+                p.sender.msh->submit({.profile = u"orders"_s,
+                                      .messageId = u"%1@test"_s.arg(xml.size()),
+                                      .payloads = {{{}, u"application/xml"_s, {}, Blob(xml)}}}));
+        }
+        p.settle();
+        QCOMPARE(p.sender.transfer().error.left(9), u"EBMS:0101");
+        QCOMPARE(p.receiver.delivered, QByteArrayList{commented});
+    }
+
     void ignoresForgedSignals()
     {
         Partners p;

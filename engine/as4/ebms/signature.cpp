@@ -131,8 +131,27 @@ Result<QByteArray> digestNodes(xmlDoc *document, xmlNode *node, Element method,
     return canonical ? digestOf(Blob(*canonical), algorithm, LineBreaks::Keep, {}) : canonical;
 }
 
+// The canonical form leaves comments out, so only encryption keeps others from inserting them.
+Result<void> checkComments(const xmlNode *firstChild, const Security &security)
+{
+    if (!security.signs || security.encrypts)
+        return {};
+    for (const xmlNode *node = firstChild; node; node = node->next) {
+        if (node->type == XML_COMMENT_NODE) {
+            return Error{ErrorCode::Invalid,
+                         u"the signature does not cover the comments in an XML payload; "
+                         "compress or encrypt it, or leave them out"_s};
+        }
+        if (node->type != XML_ELEMENT_NODE)
+            continue;
+        if (const Result<void> checked = checkComments(node->children, security); !checked)
+            return checked;
+    }
+    return {};
+}
+
 Result<QByteArray> digestPart(const Part &part, const EVP_MD *algorithm, qint64 maxXmlBytes,
-                              const std::stop_token &stop)
+                              const Security &security, const std::stop_token &stop)
 {
     const ContentForm form = contentFormOf(part.type);
     if (form != ContentForm::Xml) {
@@ -147,12 +166,14 @@ Result<QByteArray> digestPart(const Part &part, const EVP_MD *algorithm, qint64 
     if (!text)
         return text;
     const Result<libxml::Ptr<xmlDoc>> document = parseXml(*text);
-    return document ? digestNodes(document->get(), nullptr, {}, algorithm) : document.error();
+    const Result<void> checked = document ? checkComments((*document)->children, security)
+                                          : document.error();
+    return checked ? digestNodes(document->get(), nullptr, {}, algorithm) : checked.error();
 }
 
 Result<std::vector<Reference>> makeReferences(const Envelope &envelope,
                                               std::vector<Part> &attachments,
-                                              const std::stop_token &stop)
+                                              const Security &security, const std::stop_token &stop)
 {
     std::vector<Reference> references;
     for (const Element element : {envelope.messaging, envelope.fragment, envelope.body}) {
@@ -167,7 +188,7 @@ Result<std::vector<Reference>> makeReferences(const Envelope &envelope,
                               .transforms = {uri(ns::c14n)}});
     }
     for (Part &part : attachments) {
-        Result<QByteArray> digest = digestPart(part, EVP_sha256(), maxSentXmlBytes, stop);
+        Result<QByteArray> digest = digestPart(part, EVP_sha256(), maxSentXmlBytes, security, stop);
         if (!digest && digest.error().code == ErrorCode::Invalid) {
             part.type = octetsType;
             digest = sha256(part.content, stop);
@@ -202,7 +223,8 @@ Fault notAllowed(const QString &what)
 }
 
 // Exactly one of `target` and `part` is set.
-Refusal checkDigest(Element element, Element target, const Part *part, const std::stop_token &stop)
+Refusal checkDigest(Element element, Element target, const Part *part, const Security &security,
+                    const std::stop_token &stop)
 {
     const Reference reference = readReference(element);
     const EVP_MD *algorithm = digestAlgorithm(reference.algorithm);
@@ -211,7 +233,7 @@ Refusal checkDigest(Element element, Element target, const Part *part, const std
     if (reference.transforms != QStringList{part ? contentTransform() : uri(ns::c14n)})
         return notAllowed(u"transform"_s);
     const Result<QByteArray> digest = part
-        ? digestPart(*part, algorithm, maxReceivedXmlBytes, stop)
+        ? digestPart(*part, algorithm, maxReceivedXmlBytes, security, stop)
         : digestNodes(target.node()->doc, target.node(),
                       element.child(ns::ds, "Transforms").children().front(), algorithm);
     if (!digest)
@@ -249,8 +271,8 @@ Result<std::vector<Reference>> writeSignature(Markup &xml, const Envelope &envel
     const Result<openssl::Owned<EVP_PKEY>> key = signer->privateKey();
     if (!key)
         return key.error();
-    const Result<std::vector<Reference>> references = makeReferences(envelope, attachments,
-                                                                     resources.stop);
+    const Result<std::vector<Reference>> references = makeReferences(
+        envelope, attachments, protection.security, resources.stop);
     if (!references)
         return references;
     const Result<QByteArray> signedInfo = makeSignedInfo(*references);
@@ -330,7 +352,7 @@ Result<std::vector<Reference>, Fault> verifyReferences(Element signature, const 
         // Otherwise the signed header could be moved aside, and another one put in its place.
         if (target.is(ns::mf, "MessageFragment") && target != envelope.fragment)
             return notAuthentic(u"the signed MessageFragment has been moved"_s);
-        if (const Refusal refusal = checkDigest(element, target, part, stop))
+        if (const Refusal refusal = checkDigest(element, target, part, security, stop))
             return *refusal;
         if (part)
             signedParts.push_back(part);
@@ -345,6 +367,10 @@ Result<std::vector<Reference>, Fault> verifyReferences(Element signature, const 
     }
     if (signedParts.size() != attachments.size())
         return notAuthentic(u"the signature does not cover all attachments"_s);
+    for (const Element payload : envelope.body.children()) {
+        if (const auto checked = checkComments(payload.node()->children, security); !checked)
+            return notAuthentic(checked.error().message);
+    }
     return references;
 }
 

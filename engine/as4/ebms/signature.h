@@ -14,8 +14,9 @@ enum class ContentForm { Octets, Text, Xml };
 ContentForm contentFormOf(const QString &mimeType);
 
 /// Writes the signer's token and a ds:Signature over the ebMS headers, the body and `attachments`,
-/// and returns its references. XML that is large or cannot be canonicalized has its type changed to
-/// application/octet-stream. Fails with Invalid for an unusable certificate, or like stream().
+/// and returns its references. XML that is large, cannot be canonicalized or has unencrypted
+/// comments has its type changed to application/octet-stream, so that its bytes are signed. Fails
+/// with Invalid for an unusable certificate, or like stream().
 Result<std::vector<Reference>> writeSignature(Markup &xml, const Envelope &envelope,
                                               std::vector<Part> &attachments,
                                               const Protection &protection,
