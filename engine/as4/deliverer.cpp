@@ -91,13 +91,17 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
         : message.error();
     const bool isLost = !delivered && delivered.error().code == ErrorCode::Corrupt
         && isDamaged(message);
+    const bool owesReceipt = !record.groupId.isEmpty() && agreement.wantsReceipt(record.groupId);
+    const bool isRefused = message && !delivered && owesReceipt && !consumer.canStore(*message);
     lock.lock();
     Change change{m_table.active(record.id)->record};
-    // The partner may already have a receipt, so only a payload that is gone is given up.
-    if (isLost) {
+    // A partner that has its receipt has no copy, so only a payload that is gone is given up then.
+    if (isLost || isRefused) {
         change.record.messageKey.clear(); // The partner can send it again.
         m_inbound.reject(change, agreement,
-                         {EbmsCode::DeliveryFailure, u"The stored payload is damaged"_s},
+                         isLost
+                             ? Fault{EbmsCode::DeliveryFailure, u"The stored payload is damaged"_s}
+                             : Inbound::unstorableFault(),
                          Inbound::Reporting::Push);
         return m_table.commit(std::move(change));
     }
@@ -108,7 +112,7 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
     change.record.channelMessageId = *delivered;
     change.note("SOURCE_DELIVERED",
                 u"Message %1 of the channel %2"_s.arg(*delivered).arg(consumer.channelName));
-    if (!record.groupId.isEmpty() && agreement.wantsReceipt(record.groupId))
+    if (owesReceipt)
         m_inbound.queueReceipt(change);
     change.finish(TransferState::Delivered, agreement, m_options);
     if (const Result<void> stored = m_table.commit(std::move(change)); !stored)

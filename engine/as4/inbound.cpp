@@ -55,7 +55,14 @@ bool isSecurityFault(const Fault &fault)
 
 } // namespace
 
-Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agreement &agreement)
+Fault Inbound::unstorableFault()
+{
+    return {EbmsCode::DeliveryFailure,
+            u"The receiving channel does not store attachments, which this message needs"_s};
+}
+
+Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agreement &agreement,
+                                                 const Consumer &consumer)
 {
     const Result<Protection> protection = agreement.protection(m_options,
                                                                Agreement::Purpose::UserMessage);
@@ -71,6 +78,11 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
         : QString();
     if (!identity)
         return Fault(identity.error());
+    // Once a message has been pulled without receipts, ours is the only copy.
+    const bool mayRefuse = agreement.profile.binding == Binding::Push
+        || agreement.policy.receipts.enabled;
+    const bool isUnstorable = message && !message->fragment && mayRefuse
+        && !consumer.canStore(*message->user);
 
     const TransferTable::Lock lock = m_table.lock();
     if (!message) {
@@ -78,6 +90,16 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
         recordRefusal(incoming, agreement, message.error(),
                       verified ? reportingOf(agreement) : Reporting::Response);
         return message.error();
+    }
+    if (isUnstorable) {
+        const auto earlier = m_table.find(TransferStore::Key::Message,
+                                          inboundKey(agreement.profile, message->user->id));
+        if (!earlier)
+            return Fault(earlier.error());
+        if (!*earlier) { // A message that was accepted before still gets its receipt.
+            recordRefusal(incoming, agreement, unstorableFault(), reportingOf(agreement));
+            return unstorableFault();
+        }
     }
     if (!message->fragment)
         return acceptWhole(*message->user, incoming.envelope(), verified->references, agreement);

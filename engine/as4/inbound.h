@@ -22,7 +22,10 @@ public:
     };
     /// Returns once the message is on disk. A fault in an authentic pulled message is also pushed
     /// to the partner.
-    Result<Accepted, Fault> accept(Incoming &incoming, const Agreement &agreement);
+    Result<Accepted, Fault> accept(Incoming &incoming, const Agreement &agreement,
+                                   const Consumer &consumer);
+    /// Returns the fault for a message that Consumer::canStore() has declined.
+    static Fault unstorableFault();
 
     /// Whether an error is for the outbox, or goes back in the HTTP response.
     enum class Reporting { Push, Response };

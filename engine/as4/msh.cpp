@@ -120,7 +120,8 @@ struct Msh::Components
                 return Fault(EbmsCode::ProcessingModeMismatch,
                              u"No exchange profile has these parties, this service, action, "
                              "agreement and message partition channel"_s);
-            const Result<Inbound::Accepted, Fault> accepted = inbound.accept(incoming, *agreement);
+            const Result<Inbound::Accepted, Fault> accepted = inbound.accept(incoming, *agreement,
+                                                                             consumer);
             if (!accepted)
                 return accepted.error();
             response = accepted->response;

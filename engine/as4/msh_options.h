@@ -79,6 +79,9 @@ struct Consumer
     std::function<Result<MessageId>(const Delivery &)> deliver;
     /// Called once a delivery can no longer be repeated.
     std::function<void(const QString &deliveryId)> forget;
+    /// Returns false if `deliver` would refuse the message until the channel is changed. It can be
+    /// called after the consumer has been detached.
+    std::function<bool(const UserMessage &)> canStore = [](const UserMessage &) { return true; };
 };
 
 /// An HTTP POST request to a Consumer.

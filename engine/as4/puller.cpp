@@ -135,8 +135,12 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
             || candidate.profile.url != agreement.profile.url
             || !candidate.matches(*answer->message->header().user))
             continue;
+        TransferTable::Lock lock = m_table.lock();
+        const Consumer *attached = m_deliverer.consumerOf(candidate);
+        const Consumer consumer = attached ? *attached : Consumer();
+        lock.unlock();
         const Result<Inbound::Accepted, Fault> accepted = m_inbound.accept(*answer->message,
-                                                                           candidate);
+                                                                           candidate, consumer);
         if (!accepted)
             return Error{accepted.error().code, faultText(accepted.error())};
         return Pulled{.accepted = *accepted};

@@ -93,6 +93,21 @@ def failed_transfers_are_resubmitted_in_order(box):
     expect(sender.lines("as4", "resubmit-failed", "files"), [{"resubmitted": 0}])
 
 
+@check
+def what_the_channel_cannot_store_is_not_acknowledged(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push")
+    channel = receiver.receiving_channel()
+    channel.write_text(channel.read_text().replace("<storeAttachments>true", "<storeAttachments>false"))
+    receiver.box.serve(channel)
+    box.serve(sender.receiving_channel(), sender.sending_channel("files", payloadMimeType="text/plain"))
+    for name, content in ("1", b"\0"), ("2", bytes(2 * FRAGMENT)), ("3", b"text"):
+        sender.drop(name, content)
+    outcomes = [("FAILED", "EBMS:0202")] * 2 + [("ACKNOWLEDGED", "")]
+    until(lambda: [(each["state"], each["error"][:9]) for each in sender.transfers()] == outcomes, "the outcomes")
+    until((receiver.inbox / "3").exists, "the text")
+
+
 def survive_kills(box, binding):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 5}}, binding)

@@ -3,13 +3,16 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/model/storage_settings.h"
 
 namespace millrace {
 
 ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig config,
                                    ConnectorLimits limits, std::optional<ClassPath> jvm)
     : m_channelId(channel.id), m_channelName(channel.name), m_config(std::move(config)),
-      m_limits(limits), m_jvm(std::move(jvm))
+      m_limits(limits), m_jvm(std::move(jvm)),
+      m_storesAttachments(channel.storeAttachments
+                          && StorageSettings::forMode(channel.storageMode).storeAttachments)
 {}
 
 Value ConnectorContext::variable(const ConnectorMessage &message, const QString &name) const

@@ -73,6 +73,8 @@ public:
     const ConnectorLimits &limits() const { return m_limits; }
     /// Returns the channel's class path if it uses the JVM.
     const std::optional<ClassPath> &jvm() const { return m_jvm; }
+    /// Returns false if dispatch() refuses a message that has attachments.
+    bool storesAttachments() const { return m_storesAttachments; }
 
     // Dispatching, for sources
 
@@ -168,6 +170,7 @@ private:
     const ConnectorConfig m_config;
     const ConnectorLimits m_limits;
     const std::optional<ClassPath> m_jvm;
+    const bool m_storesAttachments;
 };
 
 } // namespace millrace

@@ -34,6 +34,11 @@ std::vector<PropertySpec> as4ListenerSpecs()
     };
 }
 
+SmallText smallTextOf(const PropertyTree &properties)
+{
+    return properties.flag("alwaysAttach", false) ? SmallText::AsAttachment : SmallText::AsContent;
+}
+
 // Ends a large body when the listener stops. A small one, such as a receipt, is finished.
 class StoppableBody final : public ByteSource
 {
@@ -94,9 +99,16 @@ Result<void> As4Listener::start()
     if (!m_access.attach)
         return Error{ErrorCode::Invalid, u"there is no workspace"_s};
     m_stop = newStopSource();
+    const auto canStore = [storesAttachments = context().storesAttachments(),
+                           smallText = smallTextOf(properties())](const as4::UserMessage &message) {
+        if (storesAttachments)
+            return true;
+        const Result<RawMessage> raw = deliveredMessage({{}, 0, {}, message}, smallText);
+        return !raw || raw->attachments.empty(); // The delivery deals with unreadable content.
+    };
     m_access.attach({context().channelId(), context().channelName(),
                      [this](const as4::Delivery &delivery) { return deliver(delivery); },
-                     [this](const QString &id) { context().forgetInput(id); }});
+                     [this](const QString &id) { context().forgetInput(id); }, canStore});
     m_isAttached = true;
     Result<void> started = HttpSource::start();
     if (!started)
@@ -144,9 +156,7 @@ void As4Listener::handle(HttpExchange &exchange)
 
 Result<MessageId> As4Listener::deliver(const as4::Delivery &delivery) const
 {
-    Result<RawMessage> message = deliveredMessage(
-        delivery,
-        properties().flag("alwaysAttach", false) ? SmallText::AsAttachment : SmallText::AsContent);
+    Result<RawMessage> message = deliveredMessage(delivery, smallTextOf(properties()));
     if (!message)
         return message.error();
     const Result<DispatchResult> result = context().dispatch(std::move(*message));
