@@ -70,7 +70,7 @@ enum class TemplateTarget {
     UserName, ///< Resolved together with the password.
     Password, ///< Resolved when sending, and never stored.
     Headers, ///< A table of header names and values.
-    Parameters, ///< A table whose names and values the connector encodes.
+    Parameters, ///< A value, or a table of names and values, that the connector encodes.
     Sql, ///< A statement whose references become bound parameters; see SqlTemplate.
     MailAddresses, ///< Separated by commas.
     Folder,

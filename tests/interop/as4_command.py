@@ -108,6 +108,16 @@ def what_the_channel_cannot_store_is_not_acknowledged(box):
     until((receiver.inbox / "3").exists, "the text")
 
 
+@check
+def control_characters_in_a_file_name_are_encoded(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, {}, "push")
+    receiver.box.serve(receiver.receiving_channel())
+    box.serve(sender.sending_channel("files"))
+    sender.drop("a\x01b\nc", b"text")
+    until((receiver.inbox / "a%01b%0Ac").exists, "the file")
+
+
 def survive_kills(box, binding):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 5}}, binding)

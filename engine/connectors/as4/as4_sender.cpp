@@ -52,7 +52,7 @@ std::vector<PropertySpec> as4SenderSpecs()
              "Names the first payload. Sent in the AS4 header, which only TLS encrypts."),
          .use = PropertyUse::Template,
          .group = PropertyGroup::Content,
-         .target = TemplateTarget::Line},
+         .target = TemplateTarget::Parameters},
         {.key = "template",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
@@ -75,6 +75,19 @@ QString as4MessageId(const QString &workspaceId, const ConnectorMessage &message
     return QString::fromLatin1(hash.left(16).toHex()) + u"@millrace"_s;
 }
 
+// XML cannot hold most control characters. Unlike a placeholder, their codes keep names distinct.
+QString escapedFileName(const QString &name)
+{
+    QString escaped;
+    for (const QChar c : name) {
+        if (c.category() == QChar::Other_Control || c.isNonCharacter())
+            escaped += QString::fromLatin1(QString(c).toUtf8().toPercentEncoding());
+        else
+            escaped += c;
+    }
+    return escaped;
+}
+
 std::vector<as4::Payload> payloadsOf(const std::vector<Attachment> &parts,
                                      const PropertyTree &properties)
 {
@@ -95,7 +108,7 @@ std::vector<as4::Payload> payloadsOf(const std::vector<Attachment> &parts,
     }
     if (const QString name = properties.trimmed("payloadFileName");
         !name.isEmpty() && !payloads.empty())
-        payloads.front().properties.push_back({u"FileName"_s, name});
+        payloads.front().properties.push_back({u"FileName"_s, escapedFileName(name)});
     return payloads;
 }
 
