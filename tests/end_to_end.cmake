@@ -63,6 +63,7 @@ add_end_to_end_test(large_backlog rig 600 large_backlog.py --fill-store $<TARGET
 add_end_to_end_test(bad_input rig 900 bad_input.py)
 add_interop_test(tcp_tls)
 add_interop_test(curl)
+add_interop_test(archives)
 add_interop_test(as4_command)
 add_interop_test(broker_command)
 add_interop_test(publish_command)

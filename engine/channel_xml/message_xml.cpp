@@ -20,10 +20,19 @@ bool hasUnknownStatus(const PropertyTree &response)
     return response.child("status") && !statusFromName(response.trimmed("status"));
 }
 
-Response exportedResponse(const PropertyTree &tree)
+// A response that names no status must not claim a delivery that its connector does not.
+MessageStatus impliedResponseStatus(const ConnectorMessage &row)
+{
+    using enum MessageStatus;
+    if (row.status == Sent || (row.isSource() && row.status == Transformed))
+        return Sent;
+    return row.status == Filtered || row.status == Queued ? row.status : Error;
+}
+
+Response exportedResponse(const PropertyTree &tree, MessageStatus status)
 {
     Response response;
-    response.status = statusFromName(tree.trimmed("status")).value_or(MessageStatus::Sent);
+    response.status = status;
     response.message = tree.value("message");
     response.statusMessage = tree.string("statusMessage");
     response.error = tree.string("error");
@@ -49,8 +58,8 @@ Value exportedValue(const PropertyTree &tree)
         return Value(QByteArray::fromBase64(tree.text));
     if (type == "gregorian-calendar")
         return Value(DateValue{tree.number("time", 0)});
-    if (type == "response" && !hasUnknownStatus(tree))
-        return Value(exportedResponse(tree));
+    if (const auto status = statusFromName(tree.trimmed("status")); status && type == "response")
+        return Value(exportedResponse(tree, *status));
     if (type.endsWith("map"))
         return Value(exportedMembers(tree.children));
     if (type.endsWith("list") || type.endsWith("set") || type.endsWith("-array")) {
@@ -117,9 +126,11 @@ Result<void> readExportedContents(const PropertyTree &tree, ConnectorMessage &ro
         if (const auto parsed = readXml(stored->data);
             parsed && parsed->name == "response" && parsed->child("message")) {
             isStatusUnknown = isStatusUnknown || hasUnknownStatus(*parsed);
-            return exportedResponse(*parsed);
+            const auto status = statusFromName(parsed->trimmed("status"));
+            return exportedResponse(*parsed, status.value_or(impliedResponseStatus(row)));
         }
         Response plain;
+        plain.status = impliedResponseStatus(row);
         plain.message = stored->data;
         return plain;
     };

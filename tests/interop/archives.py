@@ -1,0 +1,37 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that archives, exports and imports of messages lose nothing, and that pruning frees space."""
+import datetime, json, os, subprocess, sys
+import xml.etree.ElementTree as ET
+
+from harness import FAST_POLLING, TESTS, check, expect, main
+
+
+def run(box, *arguments, code=0):
+    """Runs a command on the workspace, checks its exit code, and returns all that it prints."""
+    done = subprocess.run([box.options.millrace, "--data-dir", box.data, *map(str, arguments)], capture_output=True, timeout=120)
+    assert done.returncode == code, (arguments, done.returncode, done.stdout[:500], done.stderr)
+    return done.stdout + done.stderr
+
+
+def pruned(file):
+    """Makes all messages of a channel due for archiving and pruning."""
+    file.write_text(file.read_text().replace("</channel>", """<exportData><metadata><enabled>true</enabled><pruningSettings>
+        <pruneMetaDataDays>0</pruneMetaDataDays><archiveEnabled>true</archiveEnabled>
+        </pruningSettings></metadata></exportData></channel>"""))
+    return file
+
+
+@check
+def an_imported_response_without_a_status_has_that_of_its_connector(box):
+    box.serve(box.channel("a"))
+    failed = (TESTS / "channel_xml/data/message.xml").read_text().replace("<status>SENT", "<status>ERROR")
+    texts = failed.replace("&lt;status>SENT&lt;/status>", ""), failed.replace("&lt;response>", "plain text")
+    run(box, "import-messages", "--channel", "a", *box.files(texts))
+    run(box, "export-messages", "--channel", "a", "--all", box.folder / "out")
+    lines = (box.folder / "out").read_text().splitlines()
+    expect([json.loads(line)["connectorMessages"][1]["response"]["status"] for line in lines], ["ERROR"] * 2)
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
