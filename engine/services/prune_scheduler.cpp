@@ -16,8 +16,10 @@
 #include <QDateTime>
 #include <QDir>
 #include <QElapsedTimer>
-#include <QFileInfo>
 #include <QTimeZone>
+
+#include <cerrno>
+#include <sys/stat.h>
 
 namespace millrace {
 
@@ -62,15 +64,33 @@ Result<void> check(const PrunerSettings &settings)
     return {};
 }
 
+// Returns a folder that nobody else has created. The time in `runFolder` does not ensure that:
+// clocks are set back, runs and their attempts share a second, and workspaces share an archive.
+Result<QString> createArchiveFolder(const QString &runFolder, const ChannelId &channelId)
+{
+    const QString name = confinedFileName(channelId);
+    for (int number = 1;; ++number) {
+        const QDir run(number == 1 ? runFolder
+                                   : u"%1-%2"_s.arg(runFolder, QString::number(number)));
+        if (const Result<void> created = createFolders(run.path(), FileAccess::OwnerOnly); !created)
+            return created.error();
+        const QString path = run.filePath(name);
+        if (::mkdir(QFile::encodeName(path).constData(), 0700) == 0) {
+            const Result<void> synced = syncFolderOf(path);
+            return synced ? Result<QString>(path) : synced.error();
+        }
+        if (const int error = errno; error != EEXIST || name.isEmpty())
+            return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, qt_error_string(error))};
+    }
+}
+
 // Writes the archive atomically and durably. A damaged message is archived with its intact parts.
 Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, const SecretKey &key,
                           const std::vector<MessageId> &ids, const QString &path,
                           const std::stop_token &stop)
 {
     AtomicFile file(path, FileAccess::OwnerOnly);
-    Result<void> state = createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly);
-    if (state)
-        state = file.open();
+    Result<void> state = file.open();
     for (auto id = ids.begin(); state && id != ids.end(); ++id) {
         if (stop.stop_requested())
             return Error{ErrorCode::Stopped, u"Halted while archiving"_s};
@@ -221,19 +241,21 @@ PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel,
     PruneStatistics figures;
     DataPruner pruner(m_stores.messages);
     for (int attempt = 1; attempt <= attempts; ++attempt) {
-        // Each attempt needs its own file, because an earlier one may have archived and removed
-        // messages.
-        const QString path = u"%1/%2/messages%3.jsonl"_s.arg(
-            archiveFolder, confinedFileName(channel.id),
-            attempt == 1 ? QString() : u"-%1"_s.arg(attempt));
         DataPruner::Archive archive;
         if (!archiveFolder.isEmpty()) {
             archive = [&](MessageReader &reader,
                           const std::vector<MessageId> &ids) -> Result<void> {
+                const Result<QString> folder = createArchiveFolder(archiveFolder, channel.id);
+                if (!folder)
+                    return Error{ErrorCode::Io,
+                                 u"The archive can't be written: "_s + folder.error().message};
+                const QString path = *folder + u"/messages.jsonl"_s;
                 const Result<void> written = writeArchive(reader, channel, m_stores.archiveKey, ids,
                                                           path, stop);
                 if (written)
                     report.archives << path;
+                else
+                    QDir().rmdir(*folder);
                 return written;
             };
         }

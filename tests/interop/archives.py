@@ -33,5 +33,20 @@ def an_imported_response_without_a_status_has_that_of_its_connector(box):
     expect([json.loads(line)["connectorMessages"][1]["response"]["status"] for line in lines], ["ERROR"] * 2)
 
 
+@check
+def the_pruner_keeps_an_archive_of_the_same_time(box):
+    box.serve(pruned(box.channel("a")))
+    box.send("a", b"new")
+    archive, now = box.folder / "archive", datetime.datetime.now()
+    run(box, "pruner-settings", "--archive", archive)
+    earlier = {archive / f"{now + datetime.timedelta(seconds=n):%Y-%m-%d-%H-%M-%S}/a/messages.jsonl" for n in range(120)}
+    for file in earlier:
+        file.parent.mkdir(parents=True)
+        file.write_text("earlier")
+    run(box, "prune")
+    expect({file.read_text() for file in earlier}, {"earlier"})
+    expect(['"new"' in file.read_text() for file in set(archive.rglob("*.jsonl")) - earlier], [True])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
