@@ -15,6 +15,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -59,15 +60,55 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
 }
 
 // Expands the user's pattern to a name that cannot escape the export directory.
-QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelConfig &channel,
-                    MessageId messageId)
+Result<QString> fileNameFor(const ExportRequest::SingleContent &content,
+                            const ChannelConfig &channel, MessageId messageId)
 {
-    QString name = content.fileName;
-    name.replace(QLatin1String("${messageId}"), QString::number(messageId));
-    name.replace(QLatin1String("${connector}"), QString::number(content.connector));
-    name.replace(QLatin1String("${channelId}"), channel.id);
-    name.replace(QLatin1String("${channelName}"), channel.name);
-    return confinedFileName(name);
+    static const QRegularExpression variable(uR"(\$\{[^}]*\}?)"_s);
+    const QMap<QString, QString> values{{u"${messageId}"_s, QString::number(messageId)},
+                                        {u"${message.messageId}"_s, QString::number(messageId)},
+                                        {u"${connector}"_s, QString::number(content.connector)},
+                                        {u"${channelId}"_s, channel.id},
+                                        {u"${channelName}"_s, channel.name}};
+    QString name;
+    qsizetype end = 0;
+    for (const QRegularExpressionMatch &match : variable.globalMatch(content.fileName)) {
+        if (!values.contains(match.captured())) {
+            return Error{ErrorCode::Invalid,
+                         u"The file name has the unknown variable %1. It may contain %2"_s.arg(
+                             match.captured(), values.keys().join(u", "))};
+        }
+        name += content.fileName.mid(end, match.capturedStart() - end) + values[match.captured()];
+        end = match.capturedEnd();
+    }
+    return confinedFileName(name + content.fileName.mid(end));
+}
+
+// Only the message ID varies within an export, so if two names differ, all do.
+Result<void> checkFileNames(const ExportRequest::SingleContent &content,
+                            const ChannelConfig &channel, size_t messageCount)
+{
+    const Result<QString> first = fileNameFor(content, channel, 1);
+    if (!first)
+        return first.error();
+    if (messageCount > 1 && *first == *fileNameFor(content, channel, 2)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"All messages would get the file name %1. Add ${messageId} to it"_s.arg(*first)};
+    }
+    return {};
+}
+
+// The user has not chosen this very file, which may be all that is left of another message. Equal
+// content is accepted, so that an interrupted export can be repeated.
+Result<void> checkNothingIsReplaced(const QString &path, const QByteArray &content)
+{
+    QFile file(path);
+    if (!file.exists()
+        || (file.size() == content.size() && file.open(QIODevice::ReadOnly)
+            && file.readAll() == content))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"%1 exists with other content. Choose another folder or file name"_s.arg(path)};
 }
 
 void maskForExport(Message &message, const ExportRequest &request)
@@ -114,6 +155,8 @@ public:
         const QString path = QDir(m_request.path).filePath(file.name);
         if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
             return allowed;
+        if (const Result<void> safe = checkNothingIsReplaced(path, file.content); !safe)
+            return safe;
         return writeFileAtomically(path, file.content, FileAccess::OwnerOnly);
     }
 
@@ -152,7 +195,10 @@ Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &r
         : contentOf(*row, request.content->type);
     if (!content)
         return Error{ErrorCode::NotFound, u"the content is not stored"_s};
-    return ExportedFile{fileNameFor(*request.content, channel, messageId), *content};
+    const Result<QString> name = fileNameFor(*request.content, channel, messageId);
+    if (!name)
+        return name.error();
+    return ExportedFile{*name, *content};
 }
 
 // Returns a complete message as one line.
@@ -209,6 +255,10 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
+    if (request.content) {
+        if (const auto named = checkFileNames(*request.content, *channel, ids->size()); !named)
+            return named.error();
+    }
     ExportTarget target(request, m_reserved);
     if (const Result<void> opened = target.open(); !opened)
         return opened.error();

@@ -30,7 +30,8 @@ public:
 
     /// Returns the number of messages written. Fails with Stopped if the job is canceled.
     /// If some messages are damaged, writes the others and then fails with Corrupt. Fails
-    /// with Invalid if there is a password but no ZIP archive.
+    /// with Invalid if there is a password but no ZIP archive, or if the pattern for file names
+    /// has an unknown variable or would make one file replace another.
     Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
     /// Stores the messages of export files under new IDs, recording each line that is malformed.
     /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.

@@ -48,5 +48,23 @@ def the_pruner_keeps_an_archive_of_the_same_time(box):
     expect(['"new"' in file.read_text() for file in set(archive.rglob("*.jsonl")) - earlier], [True])
 
 
+@check
+def an_export_replaces_no_file(box):
+    box.serve(box.channel("a"), box.channel("b"))
+    for channel, content in ("a", b"one"), ("a", b"two"), ("b", b"six"):
+        box.send(channel, content)
+    out = box.folder / "out"
+
+    def export(channel, name, *options, code=0):
+        return run(box, "export-messages", "--channel", channel, "--all", "--content", "raw", "--name", name, *options, out, code=code)
+    assert b"Add ${messageId}" in export("a", "${channelName}.hl7", code=1)
+    assert b"Add ${messageId}" in export("a", "${channelName}.hl7", "--archive", "zip", code=1)
+    assert b"unknown variable ${date}" in export("a", "${messageId}-${date}", code=1)
+    export("a", "${message.messageId}.hl7")
+    export("a", "${messageId}.hl7")
+    assert b"other content" in export("b", "${messageId}.hl7", code=1)
+    expect({file.name: file.read_text() for file in out.iterdir()}, {"1.hl7": "one", "2.hl7": "two"})
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
