@@ -38,6 +38,7 @@ millrace_add_module(millrace_services
         deployment_registry.cpp
         destination_check.cpp
         disk_monitor.cpp
+        document_lines.cpp
         embedded_broker.cpp
         engine.cpp
         event_export.cpp

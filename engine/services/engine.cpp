@@ -259,7 +259,8 @@ struct Engine::Components
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
-    MessageFiles messageFiles{repository, deployments, *store, archiveKey, reservedFiles};
+    MessageFiles messageFiles{repository,     deployments, *store,
+                              store->spool(), archiveKey,  reservedFiles};
     MessageAudit audit{events};
     const MessageTracer tracer{repository, connectors, *store};
     ReaderThread reader{*store};

@@ -62,19 +62,22 @@ Result<void> ArchiveWriter::open(ExportRequest::Archive format, const QString &p
                     && archive_write_open(handle, this, nullptr, write, nullptr) == ARCHIVE_OK);
 }
 
-Result<void> ArchiveWriter::add(const QString &name, const QByteArray &content)
+Result<void> ArchiveWriter::beginFile(const QString &name, qint64 size)
 {
     const std::unique_ptr<archive_entry, void (*)(archive_entry *)> entry(archive_entry_new(),
                                                                           archive_entry_free);
     archive_entry_set_pathname(entry.get(), name.toUtf8().constData());
     archive_entry_set_mode(entry.get(), AE_IFREG | 0600);
-    archive_entry_set_size(entry.get(), content.size());
+    archive_entry_set_size(entry.get(), size);
     archive_entry_set_mtime(entry.get(), QDateTime::currentSecsSinceEpoch(), 0);
     // A warning means that the name is stored without declaring its encoding.
-    return resultOf(
-        archive_write_header(m_archive.get(), entry.get()) >= ARCHIVE_WARN
-        && archive_write_data(m_archive.get(), content.constData(), size_t(content.size()))
-            == content.size());
+    return resultOf(archive_write_header(m_archive.get(), entry.get()) >= ARCHIVE_WARN);
+}
+
+Result<void> ArchiveWriter::write(QByteArrayView bytes)
+{
+    return resultOf(archive_write_data(m_archive.get(), bytes.data(), size_t(bytes.size()))
+                    == bytes.size());
 }
 
 Result<void> ArchiveWriter::close()

@@ -24,8 +24,10 @@ public:
 
     /// Begins the archive. A `password` encrypts the content of a ZIP file's entries with AES-256.
     Result<void> open(ExportRequest::Archive format, const QString &password);
-    /// Appends a file that only its owner may read.
-    Result<void> add(const QString &name, const QByteArray &content);
+    /// Begins a file of `size` bytes that only its owner may read.
+    Result<void> beginFile(const QString &name, qint64 size);
+    /// Appends to that file.
+    Result<void> write(QByteArrayView bytes);
     /// Ends the archive. The caller then commits the file.
     Result<void> close();
 

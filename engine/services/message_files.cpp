@@ -2,10 +2,10 @@
 #include "engine/services/message_files.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
-#include "engine/channel/attachment/streamed_content.h"
 #include "engine/model/credential_mask.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
+#include "engine/services/document_lines.h"
 #include "engine/services/message_archive.h"
 #include "engine/services/message_import.h"
 #include "engine/services/reserved_files.h"
@@ -18,6 +18,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <variant>
 
 namespace millrace {
 
@@ -122,7 +123,15 @@ void maskForExport(Message &message, const ExportRequest &request)
 struct ExportedFile
 {
     QString name;
-    QByteArray content;
+    std::variant<QByteArray, MessageDocument> content;
+
+    Result<void> copyTo(const ByteSink &sink) const
+    {
+        if (const auto *bytes = std::get_if<QByteArray>(&content))
+            return sink(*bytes);
+        return writeDocumentLines(std::get<MessageDocument>(content),
+                                  [&sink](QByteArray line) { return sink(line.append('\n')); });
+    }
 };
 
 // Writes the files of an export: into a folder, into an archive, or one after another into a file.
@@ -150,14 +159,17 @@ public:
 
     Result<void> write(const ExportedFile &file)
     {
+        if (m_archive)
+            return addToArchive(file);
         if (!isFolder())
-            return m_archive ? m_archive->add(file.name, file.content) : m_file.write(file.content);
+            return file.copyTo([this](QByteArrayView bytes) { return m_file.write(bytes); });
+        const auto &content = std::get<QByteArray>(file.content);
         const QString path = QDir(m_request.path).filePath(file.name);
         if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
             return allowed;
-        if (const Result<void> safe = checkNothingIsReplaced(path, file.content); !safe)
+        if (const Result<void> safe = checkNothingIsReplaced(path, content); !safe)
             return safe;
-        return writeFileAtomically(path, file.content, FileAccess::OwnerOnly);
+        return writeFileAtomically(path, content, FileAccess::OwnerOnly);
     }
 
     Result<void> commit()
@@ -169,6 +181,21 @@ public:
 
 private:
     using Archive = ExportRequest::Archive;
+
+    // The header has the size, and the content may not fit in memory, so it is produced twice.
+    Result<void> addToArchive(const ExportedFile &file)
+    {
+        qint64 size = 0;
+        Result<void> state = file.copyTo([&size](QByteArrayView bytes) {
+            size += bytes.size();
+            return Result<void>();
+        });
+        if (state)
+            state = m_archive->beginFile(file.name, size);
+        if (state)
+            state = file.copyTo([this](QByteArrayView bytes) { return m_archive->write(bytes); });
+        return state;
+    }
 
     const ExportRequest &m_request;
     const ReservedFiles &m_reserved;
@@ -201,7 +228,6 @@ Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &r
     return ExportedFile{*name, *content};
 }
 
-// Returns a complete message as one line.
 Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
                                     const ChannelId &channelId, MessageId id)
 {
@@ -211,7 +237,7 @@ Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &
     if (const QString damage = document->message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
     maskForExport(document->message, request);
-    return ExportedFile{u"%1.messages"_s.arg(id), messageToDocument(*document) + '\n'};
+    return ExportedFile{u"%1.messages"_s.arg(id), std::move(*document)};
 }
 
 } // namespace
@@ -224,8 +250,12 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
         return message.error();
     MessageDocument document;
     for (const AttachmentInfo &info : message->attachments) {
-        Result<Attachment> attachment = loadIntoMemory(
-            reader.attachment(channelId, messageId, info.id));
+        Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
+        if (attachment && attachment->streamed) { // Damage must be known before any is written.
+            const auto discard = [](QByteArrayView) { return Result<void>(); };
+            if (const Result<void> read = attachment->streamed->copyTo(discard); !read)
+                attachment = read.error();
+        }
         if (attachment) {
             document.attachments.push_back(std::move(*attachment));
             continue;
@@ -308,7 +338,7 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
         return notDeployed(channel->name);
     if (!StorageSettings::forMode(channel->storageMode).enabled)
         return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
-    return MessageImport(*channel, m_store, m_archiveKey, control).run(files, password);
+    return MessageImport(*channel, m_store, m_spool, m_archiveKey, control).run(files, password);
 }
 
 } // namespace millrace

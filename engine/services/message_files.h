@@ -10,6 +10,7 @@ namespace millrace {
 
 class DeploymentRegistry;
 class ReservedFiles;
+class Spool;
 
 /// Returns `name` as a single path component that cannot lead out of its folder.
 QString confinedFileName(QString name);
@@ -23,8 +24,9 @@ class MessageFiles
 public:
     /// The arguments must outlive this object.
     MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                 MessageStore &store, const SecretKey &archiveKey, const ReservedFiles &reserved)
-        : m_channels(channels), m_deployments(deployments), m_store(store),
+                 MessageStore &store, Spool &spool, const SecretKey &archiveKey,
+                 const ReservedFiles &reserved)
+        : m_channels(channels), m_deployments(deployments), m_store(store), m_spool(spool),
           m_archiveKey(archiveKey), m_reserved(reserved)
     {}
 
@@ -42,12 +44,14 @@ private:
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;
     MessageStore &m_store;
+    Spool &m_spool;
     const SecretKey &m_archiveKey; ///< Decrypts the Data Pruner's archives.
     const ReservedFiles &m_reserved;
 };
 
 /// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.
 /// A damaged attachment is left out and marks the message as damaged.
+/// Streamed attachments are verified, and stay in the spool.
 Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
                                      MessageId messageId);
 

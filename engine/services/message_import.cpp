@@ -18,14 +18,20 @@ namespace {
 constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet awaited.
 
 // Parses a message that OIE exported, or a line that Millrace wrote.
-Result<MessageDocument> parseRecord(const QByteArray &record, const SecretKey &archiveKey)
+Result<std::optional<MessageDocument>> parseRecord(const QByteArray &record,
+                                                   const SecretKey &archiveKey,
+                                                   DocumentLineReader &lines)
 {
-    if (record.startsWith('<'))
-        return messageFromXml(record);
+    if (record.startsWith('<')) {
+        Result<MessageDocument> document = messageFromXml(record);
+        if (!document)
+            return document.error();
+        return std::optional(std::move(*document));
+    }
     const Result<QByteArray> plain = archiveKey.decryptText(record);
     if (!plain)
         return plain.error();
-    return messageFromDocument(*plain);
+    return lines.read(*plain);
 }
 
 // Names usually contain the message ID, so numbers in them are compared by value.
@@ -102,16 +108,21 @@ Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
         if (const Result<void> stored = store(record, position); !stored)
             return stored;
     }
+    if (const Result<void> ended = m_lines.finish(); !ended && !m_control.isStopped())
+        m_outcome.addFailure(0, u"%1: %2"_s.arg(name, ended.error().message));
     return {};
 }
 
 Result<void> MessageImport::store(const QByteArray &record, const QString &position)
 {
-    Result<MessageDocument> document = parseRecord(record, m_archiveKey);
-    if (!document) {
-        m_outcome.addFailure(0, position + document.error().message);
+    Result<std::optional<MessageDocument>> parsed = parseRecord(record, m_archiveKey, m_lines);
+    if (!parsed) {
+        m_outcome.addFailure(0, position + parsed.error().message);
         return {};
     }
+    std::optional<MessageDocument> &document = *parsed;
+    if (!document)
+        return {};
     const Result<MessageId> id = m_store.nextMessageId(m_channel.id);
     if (!id)
         return id.error();

@@ -3,6 +3,7 @@
 
 #include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"
+#include "engine/services/document_lines.h"
 #include "engine/services/message_jobs.h"
 
 #include <deque>
@@ -16,9 +17,10 @@ class MessageImport
 {
 public:
     /// `archiveKey` decrypts the Data Pruner's archives. The arguments must outlive this object.
-    MessageImport(const ChannelConfig &channel, MessageStore &store, const SecretKey &archiveKey,
-                  const JobControl &control)
-        : m_channel(channel), m_store(store), m_archiveKey(archiveKey), m_control(control)
+    MessageImport(const ChannelConfig &channel, MessageStore &store, Spool &spool,
+                  const SecretKey &archiveKey, const JobControl &control)
+        : m_channel(channel), m_store(store), m_archiveKey(archiveKey), m_control(control),
+          m_lines(spool)
     {}
 
     /// Stores the messages in `paths` under new IDs. Folders are read with their subfolders, and
@@ -37,6 +39,7 @@ private:
     MessageStore &m_store;
     const SecretKey &m_archiveKey;
     const JobControl &m_control;
+    DocumentLineReader m_lines;
     JobOutcome m_outcome;
     qint64 m_bytesRead = 0; ///< Of the files that are finished.
     qint64 m_bytesInAll = 0;

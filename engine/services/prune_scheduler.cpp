@@ -9,6 +9,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/model/message_document.h"
 #include "engine/services/channel_repository.h"
+#include "engine/services/document_lines.h"
 #include "engine/services/event_log.h"
 #include "engine/services/message_files.h"
 #include "engine/store/data_pruner.h"
@@ -91,25 +92,28 @@ Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, c
 {
     AtomicFile file(path, FileAccess::OwnerOnly);
     Result<void> state = file.open();
-    for (auto id = ids.begin(); state && id != ids.end(); ++id) {
+    const auto writeLine = [&](QByteArray plain) -> Result<void> {
         if (stop.stop_requested())
             return Error{ErrorCode::Stopped, u"Halted while archiving"_s};
+        Result<QByteArray> line = std::move(plain);
+        if (channel.encryption.isAnyEnabled())
+            line = key.encryptText(*line);
+        return line ? file.write(line->append('\n')) : line.error();
+    };
+    for (auto id = ids.begin(); state && id != ids.end(); ++id) {
         const Result<MessageDocument> document = loadDocument(reader, channel.id, *id);
         if (!document && document.error().code == ErrorCode::NotFound)
             continue; // Deleted in the meantime.
         if (!document)
             return document.error();
-        Result<QByteArray> line = messageToDocument(*document);
-        if (channel.encryption.isAnyEnabled())
-            line = key.encryptText(*line);
-        state = line ? file.write(line->append('\n')) : Result<void>(line.error());
+        state = writeDocumentLines(*document, writeLine);
     }
     if (state)
         state = file.commit();
-    if (!state)
+    if (!state && state.error().code != ErrorCode::Stopped)
         return Error{ErrorCode::Io,
                      u"The archive %1 can't be written: %2"_s.arg(path, state.error().message)};
-    return {};
+    return state;
 }
 
 } // namespace

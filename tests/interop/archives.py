@@ -4,7 +4,7 @@
 import datetime, json, os, subprocess, sys
 import xml.etree.ElementTree as ET
 
-from harness import FAST_POLLING, TESTS, check, expect, main
+from harness import FAST_POLLING, TESTS, check, expect, main, until
 
 
 def run(box, *arguments, code=0):
@@ -64,6 +64,47 @@ def an_export_replaces_no_file(box):
     export("a", "${messageId}.hl7")
     assert b"other content" in export("b", "${messageId}.hl7", code=1)
     expect({file.name: file.read_text() for file in out.iterdir()}, {"1.hl7": "one", "2.hl7": "two"})
+
+
+def serve_streamed(box, content, settings=None):
+    """Starts the channel "a" with one message, whose streamed attachment is `content`."""
+    file, = box.files([""])
+    file.write_bytes(content)
+    reader = FAST_POLLING | {"host": file.parent, "afterProcessingAction": "DELETE", "checkFileAge": False,
+                             "streaming": ET.fromstring("<streaming><enabled>true</enabled></streaming>")}
+    box.serve(pruned(box.channel("a", ("File Reader", "FileReceiver", reader), settings=settings)))
+    until(lambda: not file.exists(), "the file to be read")
+
+
+def last_attachment(box):
+    message = box.engine.messages("a")[-1]
+    return run(box, "attachment", "--channel", "a", "--id", message["messageId"], "--attachment", message["attachments"][0]["id"])
+
+
+@check
+def a_large_attachment_is_archived(box):
+    content, archive = os.urandom(66 << 20), box.folder / "archive"
+    serve_streamed(box, content, {"properties/encryptAttachments": True})
+    run(box, "pruner-settings", "--archive", archive)
+    run(box, "prune")
+    expect(box.engine.messages("a"), [])
+    assert b"attachmentPart" not in next(archive.rglob("*.jsonl")).read_bytes()
+    run(box, "import-messages", "--channel", "a", archive)
+    assert last_attachment(box) == content
+
+
+@check
+def a_streamed_attachment_is_imported_whole_or_not_at_all(box):
+    content, out = os.urandom((2 << 20) + 1), box.folder / "out"
+    serve_streamed(box, content)
+    for options in ["--archive", "tar.gz"], ["--archive", "zip"], []:
+        run(box, "export-messages", "--channel", "a", "--id", 1, *options, out)
+        run(box, "import-messages", "--channel", "a", out)
+        assert last_attachment(box) == content
+    lines = out.read_text().splitlines(keepends=True)
+    for missing in range(len(lines)):
+        run(box, "import-messages", "--channel", "a", *box.files(["".join(lines[:missing] + lines[missing + 1:])]), code=1)
+    expect(len(box.engine.messages("a")), 4)
 
 
 if __name__ == "__main__":

@@ -151,8 +151,8 @@ private Q_SLOTS:
         QVERIFY(sent == QByteArrayList{expected});
         QCOMPARE(f.load(1).connectorMessages[0].channelMap.value(u"size"_s).toText(), u"400000"_s);
         const auto reader = f.store().openReader();
-        QVERIFY(loadDocument(*reader, f.config.id, 1)->attachments.at(0).content
-                == content.toBase64());
+        QVERIFY(*loadDocument(*reader, f.config.id, 1)->attachments.at(0).streamed->read(1 << 20)
+                == content);
         QVERIFY(draftFromStore(*reader, f.config, 1)->test.input == expected);
 
         QVERIFY(f.store().spool().keep(u"x"_s, Blob(content.repeated(10))));
@@ -165,7 +165,8 @@ private Q_SLOTS:
         const QString reason = u"can be loaded into memory"_s;
         QVERIFY(stored.connectorMessages[0].channelMap.value(u"size"_s).toText().contains(reason));
         QVERIFY(stored.connectorMessages[1].processingError.contains(reason));
-        QCOMPARE(loadDocument(*reader, f.config.id, 2).error().code, ErrorCode::Exhausted);
+        QCOMPARE(loadDocument(*reader, f.config.id, 2)->attachments.at(0).streamed->size(),
+                 large.size());
     }
 
     void reprocessingAndRoutingPassItOn()
