@@ -401,6 +401,7 @@ void CommandParser::addWorkspaceCommands()
     add("backup", "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1});
     add("restore", "Create the workspace from a backup", {" FOLDER", 1, 1})
         .option("--database", "URL", "Restore into postgresql://user@host/name");
+    add("compact", "Shrink the database while no engine is running");
     add("check", "Verify the database and every stored message");
     add("export-key", "Write the workspace key to a new file", {" FILE", 1, 1});
     add("prune", "Run the Data Pruner now").flag("--halt", "Stop the current run instead");

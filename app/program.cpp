@@ -69,6 +69,7 @@ Command findCommand(const QString &name)
         {u"history"_s, commands::history},
         {u"folder"_s, commands::folder},
         {u"backup"_s, commands::backup},
+        {u"compact"_s, commands::compact},
         {u"restore"_s, commands::restore},
         {u"publish"_s, commands::publish},
         {u"document-types"_s, commands::documentTypes},

@@ -61,6 +61,7 @@ ExitCode outboundStore(const CommandLine &line);
 ExitCode publishAudit(const CommandLine &line);
 ExitCode backup(const CommandLine &line);
 ExitCode restore(const CommandLine &line);
+ExitCode compact(const CommandLine &line);
 ExitCode check(const CommandLine &line);
 ExitCode exportKey(const CommandLine &line);
 ExitCode version(const CommandLine &line);

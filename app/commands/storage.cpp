@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands that back up, restore and check a workspace. They work whether or not an engine is
-// running.
+// Commands that back up, restore, compact and check a workspace. Only compacting needs the engine
+// to be stopped.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
@@ -51,6 +51,20 @@ ExitCode restore(const CommandLine &line)
         return failed(engine.error());
     }
     return printBackupReport(report);
+}
+
+ExitCode compact(const CommandLine &line)
+{
+    const Result<qint64> freed = [&line] {
+        const ProgressLine progress("Compacting");
+        return Engine::compact(workspaceOptions(line));
+    }();
+    if (!freed) {
+        printError(freed.error().message);
+        return freed.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
+    }
+    printJsonLine({{u"freedBytes"_s, *freed}});
+    return ExitCode::Done;
 }
 
 ExitCode check(const CommandLine &line)

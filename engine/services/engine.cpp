@@ -57,6 +57,7 @@
 #include "engine/services/workspace_publisher.h"
 #include "engine/services/workspace_repository.h"
 #include "engine/store/backup.h"
+#include "engine/store/compaction.h"
 #include "engine/store/key_location.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
@@ -378,6 +379,21 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
 Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions &options)
 {
     return restoreBackup(backup, options.dataDir, options.database, [] { return Result<void>(); });
+}
+
+Result<qint64> Engine::compact(EngineOptions options)
+{
+    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
+    if (!database)
+        return database.error();
+    options.access = EngineOptions::Access::ReadOnly; // Checks the version, and creates nothing.
+    if (const auto store = openWorkspaceStore(options, *database); !store)
+        return store.error();
+    const auto lock = FolderLock::take(options.dataDir);
+    if (!lock)
+        return lock.error();
+    (*lock)->passOnAbandonment();
+    return compactDatabase(*database);
 }
 
 std::shared_ptr<TestPeerService> Engine::createTestPeer()

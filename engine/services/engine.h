@@ -70,6 +70,9 @@ public:
     /// Creates the workspace that `options` describes from a backup, and blocks until it is done.
     /// Fails with Invalid unless its folder and database are empty, and with Corrupt, Newer or Io.
     static Result<BackupReport> restore(const QString &backup, const EngineOptions &options);
+    /// Gives the unused space of a workspace's database back to the disk, and returns its size in
+    /// bytes. Blocks. Fails like open(), so with Busy while an engine is running.
+    static Result<qint64> compact(EngineOptions options);
     /// Returns a test sender and listener that need no workspace, and so record no events.
     static std::shared_ptr<TestPeerService> createTestPeer();
     /// Cancels jobs, undeploys all channels and closes the store. To avoid blocking here, wait for

@@ -14,6 +14,7 @@ millrace_add_module(millrace_store
         batch_applier.cpp
         batch_handler.cpp
         channel_rows.cpp
+        compaction.cpp
         content_codec.cpp
         data_pruner.cpp
         disk_reserve.cpp

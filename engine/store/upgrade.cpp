@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/channel_rows.h"
+#include "engine/store/compaction.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_configuration_store.h"
 
@@ -134,11 +135,8 @@ Result<void> convertToVersion2(SqlConnection &connection, const ContentCodec &co
 // ensures that a crash cannot skip it.
 Result<void> purgeVersion1(SqlConnection &connection)
 {
-    for (Result<bool> more = true; *more;) {
-        more = Schema::freeRemovedSlice(connection, 1000);
-        if (!more)
-            return more.error();
-    }
+    if (const Result<void> freed = freeAllRemovedSlices(connection); !freed)
+        return freed;
     if (!connection.isSqlite())
         return {};
     return connection.execute("PRAGMA secure_delete = ON; PRAGMA temp_store = FILE; VACUUM");

@@ -107,5 +107,20 @@ def a_streamed_attachment_is_imported_whole_or_not_at_all(box):
     expect(len(box.engine.messages("a")), 4)
 
 
+@check
+def compacting_returns_the_space_of_pruned_messages(box):
+    box.serve(pruned(box.channel("a")), box.channel("b"))
+    box.send("a", os.urandom(1 << 20).hex().encode())
+    box.send("b", b"kept")
+    run(box, "prune")
+    run(box, "compact", code=4)
+    box.engine.stop()
+    database = box.data / "millrace.db"
+    before = database.stat().st_size
+    freed = json.loads(run(box, "compact"))["freedBytes"]
+    assert freed == before - database.stat().st_size > before / 2, (freed, before)
+    expect(json.loads(run(box, "check"))["messages"], 1)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
