@@ -120,7 +120,8 @@ struct Msh::Components
                 return Fault(EbmsCode::ProcessingModeMismatch,
                              u"No exchange profile has these parties, this service, action, "
                              "agreement and message partition channel"_s);
-            const Result<Inbound::Accepted, Fault> accepted = inbound.accept(incoming, *agreement);
+            const Result<Inbound::Accepted, Fault> accepted = inbound.accept(incoming, *agreement,
+                                                                             consumer);
             if (!accepted)
                 return accepted.error();
             response = accepted->response;
@@ -137,7 +138,9 @@ struct Msh::Components
             Log::warning("as4", u"A request was refused"_s,
                          {{"status", ErrorReport::of(fault.ebms, {}).text()}, Log::reason(fault)});
         }
-        const bool isFull = fault.ebms == EbmsCode::OutOfStorageSpace;
+        // Status 507 invites a retry, which cannot help a message that exceeds the agreed size.
+        const bool isFull = fault.ebms == EbmsCode::OutOfStorageSpace
+            && fault.code != ErrorCode::Invalid;
         if (fault.code != ErrorCode::Invalid && !isFull)
             return {503};
         const Result<Packed> packed = pack(
@@ -284,6 +287,11 @@ Result<QByteArray> Msh::envelope(TransferId id, qint64 eventId) const
 Result<void> Msh::resubmit(TransferId id, Resubmission how)
 {
     return d->outbound.resubmit(id, how);
+}
+
+Result<qint64> Msh::resubmitFailed(const QString &profile)
+{
+    return d->outbound.resubmitFailed(profile);
 }
 
 Result<void> Msh::cancel(TransferId id)

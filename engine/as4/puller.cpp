@@ -120,6 +120,11 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
         return answer.error();
     if (answer->kind == Answer::Kind::Refused)
         return Pulled{.refusal = answer->problem};
+    if (answer->kind == Answer::Kind::Unavailable) {
+        const TransferTable::Lock lock = m_table.lock();
+        Timestamp &due = m_progress[agreement.profile.name].due;
+        due = std::max(due, answer->notBefore);
+    }
     if (!answer->problem.isEmpty())
         return Error{ErrorCode::Io, answer->problem};
     if (!answer->message || !answer->message->header().user)
@@ -130,8 +135,12 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
             || candidate.profile.url != agreement.profile.url
             || !candidate.matches(*answer->message->header().user))
             continue;
+        TransferTable::Lock lock = m_table.lock();
+        const Consumer *attached = m_deliverer.consumerOf(candidate);
+        const Consumer consumer = attached ? *attached : Consumer();
+        lock.unlock();
         const Result<Inbound::Accepted, Fault> accepted = m_inbound.accept(*answer->message,
-                                                                           candidate);
+                                                                           candidate, consumer);
         if (!accepted)
             return Error{accepted.error().code, faultText(accepted.error())};
         return Pulled{.accepted = *accepted};

@@ -2,10 +2,10 @@
 #include "engine/services/message_files.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
-#include "engine/channel/attachment/streamed_content.h"
 #include "engine/model/credential_mask.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/deployment_registry.h"
+#include "engine/services/document_lines.h"
 #include "engine/services/message_archive.h"
 #include "engine/services/message_import.h"
 #include "engine/services/reserved_files.h"
@@ -15,8 +15,10 @@
 
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 
 #include <algorithm>
+#include <variant>
 
 namespace millrace {
 
@@ -59,15 +61,55 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
 }
 
 // Expands the user's pattern to a name that cannot escape the export directory.
-QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelConfig &channel,
-                    MessageId messageId)
+Result<QString> fileNameFor(const ExportRequest::SingleContent &content,
+                            const ChannelConfig &channel, MessageId messageId)
 {
-    QString name = content.fileName;
-    name.replace(QLatin1String("${messageId}"), QString::number(messageId));
-    name.replace(QLatin1String("${connector}"), QString::number(content.connector));
-    name.replace(QLatin1String("${channelId}"), channel.id);
-    name.replace(QLatin1String("${channelName}"), channel.name);
-    return confinedFileName(name);
+    static const QRegularExpression variable(uR"(\$\{[^}]*\}?)"_s);
+    const QMap<QString, QString> values{{u"${messageId}"_s, QString::number(messageId)},
+                                        {u"${message.messageId}"_s, QString::number(messageId)},
+                                        {u"${connector}"_s, QString::number(content.connector)},
+                                        {u"${channelId}"_s, channel.id},
+                                        {u"${channelName}"_s, channel.name}};
+    QString name;
+    qsizetype end = 0;
+    for (const QRegularExpressionMatch &match : variable.globalMatch(content.fileName)) {
+        if (!values.contains(match.captured())) {
+            return Error{ErrorCode::Invalid,
+                         u"The file name has the unknown variable %1. It may contain %2"_s.arg(
+                             match.captured(), values.keys().join(u", "))};
+        }
+        name += content.fileName.mid(end, match.capturedStart() - end) + values[match.captured()];
+        end = match.capturedEnd();
+    }
+    return confinedFileName(name + content.fileName.mid(end));
+}
+
+// Only the message ID varies within an export, so if two names differ, all do.
+Result<void> checkFileNames(const ExportRequest::SingleContent &content,
+                            const ChannelConfig &channel, size_t messageCount)
+{
+    const Result<QString> first = fileNameFor(content, channel, 1);
+    if (!first)
+        return first.error();
+    if (messageCount > 1 && *first == *fileNameFor(content, channel, 2)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"All messages would get the file name %1. Add ${messageId} to it"_s.arg(*first)};
+    }
+    return {};
+}
+
+// The user has not chosen this very file, which may be all that is left of another message. Equal
+// content is accepted, so that an interrupted export can be repeated.
+Result<void> checkNothingIsReplaced(const QString &path, const QByteArray &content)
+{
+    QFile file(path);
+    if (!file.exists()
+        || (file.size() == content.size() && file.open(QIODevice::ReadOnly)
+            && file.readAll() == content))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"%1 exists with other content. Choose another folder or file name"_s.arg(path)};
 }
 
 void maskForExport(Message &message, const ExportRequest &request)
@@ -81,7 +123,15 @@ void maskForExport(Message &message, const ExportRequest &request)
 struct ExportedFile
 {
     QString name;
-    QByteArray content;
+    std::variant<QByteArray, MessageDocument> content;
+
+    Result<void> copyTo(const ByteSink &sink) const
+    {
+        if (const auto *bytes = std::get_if<QByteArray>(&content))
+            return sink(*bytes);
+        return writeDocumentLines(std::get<MessageDocument>(content),
+                                  [&sink](QByteArray line) { return sink(line.append('\n')); });
+    }
 };
 
 // Writes the files of an export: into a folder, into an archive, or one after another into a file.
@@ -109,12 +159,17 @@ public:
 
     Result<void> write(const ExportedFile &file)
     {
+        if (m_archive)
+            return addToArchive(file);
         if (!isFolder())
-            return m_archive ? m_archive->add(file.name, file.content) : m_file.write(file.content);
+            return file.copyTo([this](QByteArrayView bytes) { return m_file.write(bytes); });
+        const auto &content = std::get<QByteArray>(file.content);
         const QString path = QDir(m_request.path).filePath(file.name);
         if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
             return allowed;
-        return writeFileAtomically(path, file.content, FileAccess::OwnerOnly);
+        if (const Result<void> safe = checkNothingIsReplaced(path, content); !safe)
+            return safe;
+        return writeFileAtomically(path, content, FileAccess::OwnerOnly);
     }
 
     Result<void> commit()
@@ -126,6 +181,21 @@ public:
 
 private:
     using Archive = ExportRequest::Archive;
+
+    // The header has the size, and the content may not fit in memory, so it is produced twice.
+    Result<void> addToArchive(const ExportedFile &file)
+    {
+        qint64 size = 0;
+        Result<void> state = file.copyTo([&size](QByteArrayView bytes) {
+            size += bytes.size();
+            return Result<void>();
+        });
+        if (state)
+            state = m_archive->beginFile(file.name, size);
+        if (state)
+            state = file.copyTo([this](QByteArrayView bytes) { return m_archive->write(bytes); });
+        return state;
+    }
 
     const ExportRequest &m_request;
     const ReservedFiles &m_reserved;
@@ -152,10 +222,12 @@ Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &r
         : contentOf(*row, request.content->type);
     if (!content)
         return Error{ErrorCode::NotFound, u"the content is not stored"_s};
-    return ExportedFile{fileNameFor(*request.content, channel, messageId), *content};
+    const Result<QString> name = fileNameFor(*request.content, channel, messageId);
+    if (!name)
+        return name.error();
+    return ExportedFile{*name, *content};
 }
 
-// Returns a complete message as one line.
 Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
                                     const ChannelId &channelId, MessageId id)
 {
@@ -165,7 +237,7 @@ Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &
     if (const QString damage = document->message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
     maskForExport(document->message, request);
-    return ExportedFile{u"%1.messages"_s.arg(id), messageToDocument(*document) + '\n'};
+    return ExportedFile{u"%1.messages"_s.arg(id), std::move(*document)};
 }
 
 } // namespace
@@ -178,8 +250,12 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
         return message.error();
     MessageDocument document;
     for (const AttachmentInfo &info : message->attachments) {
-        Result<Attachment> attachment = loadIntoMemory(
-            reader.attachment(channelId, messageId, info.id));
+        Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
+        if (attachment && attachment->streamed) { // Damage must be known before any is written.
+            const auto discard = [](QByteArrayView) { return Result<void>(); };
+            if (const Result<void> read = attachment->streamed->copyTo(discard); !read)
+                attachment = read.error();
+        }
         if (attachment) {
             document.attachments.push_back(std::move(*attachment));
             continue;
@@ -209,6 +285,10 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
     if (!ids)
         return ids.error();
+    if (request.content) {
+        if (const auto named = checkFileNames(*request.content, *channel, ids->size()); !named)
+            return named.error();
+    }
     ExportTarget target(request, m_reserved);
     if (const Result<void> opened = target.open(); !opened)
         return opened.error();
@@ -258,7 +338,7 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
         return notDeployed(channel->name);
     if (!StorageSettings::forMode(channel->storageMode).enabled)
         return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
-    return MessageImport(*channel, m_store, m_archiveKey, control).run(files, password);
+    return MessageImport(*channel, m_store, m_spool, m_archiveKey, control).run(files, password);
 }
 
 } // namespace millrace

@@ -10,6 +10,7 @@ namespace millrace {
 
 class DeploymentRegistry;
 class ReservedFiles;
+class Spool;
 
 /// Returns `name` as a single path component that cannot lead out of its folder.
 QString confinedFileName(QString name);
@@ -23,14 +24,16 @@ class MessageFiles
 public:
     /// The arguments must outlive this object.
     MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                 MessageStore &store, const SecretKey &archiveKey, const ReservedFiles &reserved)
-        : m_channels(channels), m_deployments(deployments), m_store(store),
+                 MessageStore &store, Spool &spool, const SecretKey &archiveKey,
+                 const ReservedFiles &reserved)
+        : m_channels(channels), m_deployments(deployments), m_store(store), m_spool(spool),
           m_archiveKey(archiveKey), m_reserved(reserved)
     {}
 
     /// Returns the number of messages written. Fails with Stopped if the job is canceled.
     /// If some messages are damaged, writes the others and then fails with Corrupt. Fails
-    /// with Invalid if there is a password but no ZIP archive.
+    /// with Invalid if there is a password but no ZIP archive, or if the pattern for file names
+    /// has an unknown variable or would make one file replace another.
     Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
     /// Stores the messages of export files under new IDs, recording each line that is malformed.
     /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.
@@ -41,12 +44,14 @@ private:
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;
     MessageStore &m_store;
+    Spool &m_spool;
     const SecretKey &m_archiveKey; ///< Decrypts the Data Pruner's archives.
     const ReservedFiles &m_reserved;
 };
 
 /// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.
 /// A damaged attachment is left out and marks the message as damaged.
+/// Streamed attachments are verified, and stay in the spool.
 Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
                                      MessageId messageId);
 

@@ -77,6 +77,47 @@ def push_over_tls_with_notifications_and_commands(box):
     assert "WAITING_FOR_PULL" in sender.run("as4", "transfers", "state=lost", code=1)
 
 
+@check
+def failed_transfers_are_resubmitted_in_order(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push", action="Wrong")
+    serve(sender, receiver)
+    digests = {}
+    for size in 10, 2 * FRAGMENT, 10:
+        drop(sender, digests, size)
+    until(lambda: len(sender.transfers("state=failed")) == 3, "the failures")
+    connect(sender, receiver, SPLIT, "push")
+    sender.run("as4", "resubmit-failed", "unknown", code=1)
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 3}])
+    expect_delivered(sender, receiver, digests)
+    expect(sender.lines("as4", "resubmit-failed", "files"), [{"resubmitted": 0}])
+
+
+@check
+def what_the_channel_cannot_store_is_not_acknowledged(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push")
+    channel = receiver.receiving_channel()
+    channel.write_text(channel.read_text().replace("<storeAttachments>true", "<storeAttachments>false"))
+    receiver.box.serve(channel)
+    box.serve(sender.receiving_channel(), sender.sending_channel("files", payloadMimeType="text/plain"))
+    for name, content in ("1", b"\0"), ("2", bytes(2 * FRAGMENT)), ("3", b"text"):
+        sender.drop(name, content)
+    outcomes = [("FAILED", "EBMS:0202")] * 2 + [("ACKNOWLEDGED", "")]
+    until(lambda: [(each["state"], each["error"][:9]) for each in sender.transfers()] == outcomes, "the outcomes")
+    until((receiver.inbox / "3").exists, "the text")
+
+
+@check
+def control_characters_in_a_file_name_are_encoded(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, {}, "push")
+    receiver.box.serve(receiver.receiving_channel())
+    box.serve(sender.sending_channel("files"))
+    sender.drop("a\x01b\nc", b"text")
+    until((receiver.inbox / "a%01b%0Ac").exists, "the file")
+
+
 def survive_kills(box, binding):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 5}}, binding)
