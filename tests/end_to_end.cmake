@@ -56,6 +56,10 @@ add_end_to_end_test(outgoing_settings rig 300 outgoing_settings.py)
 add_end_to_end_test(durability rig 600 durability.py --shim $<TARGET_FILE:disk_shim>)
 add_end_to_end_test(durability_on_postgres rig 600 on_postgres.py durability.py --suite postgres)
 set_tests_properties(durability_on_postgres PROPERTIES SKIP_RETURN_CODE 77)
+millrace_add_test(accounting LABEL rig TIMEOUT 900
+    COMMAND Python3::Interpreter -m tests.accounting --millrace $<TARGET_FILE:millrace>
+        --shim $<TARGET_FILE:disk_shim> --seeds 1-32)
+set_tests_properties(accounting PROPERTIES WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_end_to_end_test(failover rig 600 failover.py --failovers 2)
 set_tests_properties(failover PROPERTIES SKIP_RETURN_CODE 77)
 add_end_to_end_test(queue_order rig 600 queue_order.py --keys 40 --messages 20)

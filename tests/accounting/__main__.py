@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that senders, peers and Millrace agree on what became of each message; see tests/accounting/README.md."""
+import argparse, collections, concurrent.futures, contextlib, functools, os, pathlib, pprint, shutil, subprocess, sys, tempfile
+
+import on_postgres
+from rig import Tally
+
+from .generator import Generator
+from .model import Rule
+from .trial import Trial
+from .workspace import Workspace
+
+
+def seed_list(text):
+    ranges = [part.split("-") for part in text.split(",")]
+    return [seed for ends in ranges for seed in range(int(ends[0]), int(ends[-1]) + 1)]
+
+
+def parse_options():
+    parser = argparse.ArgumentParser(prog="python3 -m tests.accounting", description=__doc__)
+    parser.add_argument("--millrace", required=True, type=os.path.abspath)
+    parser.add_argument("--shim", required=True, type=os.path.abspath, help="the path of libdisk_shim.so")
+    parser.add_argument("--seeds", required=True, type=seed_list, help="such as 7, 1-500 or 3,10-12")
+    parser.add_argument("--jobs", type=int, default=4, help="how many seeds run at once")
+    parser.add_argument("--patience", type=float, default=30, help="how many seconds health and counters may lag behind")
+    parser.add_argument("--examples", type=int, default=3, help="how many findings to print for each rule")
+    parser.add_argument("--keep", type=pathlib.Path, help="a folder for the scenarios and workspaces of failed seeds")
+    return parser.parse_args()
+
+
+@contextlib.contextmanager
+def postgres_server():
+    """Yields the folder of its socket."""
+    with tempfile.TemporaryDirectory(prefix="mr-pg-") as top:
+        server = on_postgres.Server(pathlib.Path(top))
+        server.start()
+        try:
+            yield server.home
+        finally:
+            server.stop()
+
+
+def run_seed(options, seed):
+    """Returns the findings."""
+    with Workspace(Generator(seed).scenario(), options) as workspace:
+        trial = Trial(workspace)
+        try:
+            trial.run()
+        except (AssertionError, OSError, RuntimeError, subprocess.SubprocessError) as error:
+            trial.findings.append((Rule.PROGRESS, f"{type(error).__name__}: {error}"))
+        except Exception as error:
+            raise RuntimeError(f"the test itself failed on seed {seed}") from error
+        if trial.findings and options.keep:
+            workspace.kill()
+            kept = options.keep / str(seed)
+            shutil.rmtree(kept, ignore_errors=True)
+            shutil.copytree(workspace.top, kept, ignore=shutil.ignore_patterns("*.reserve", "*.sock"))
+            (kept / "scenario.txt").write_text(pprint.pformat(workspace.scenario, width=160))
+        return trial.findings
+
+
+def print_findings(by_rule, examples):
+    for rule in filter(by_rule.get, Rule):
+        seeds = dict.fromkeys(str(seed) for seed, _ in by_rule[rule])
+        print(f"\n{rule.name}: {rule.value}\n  violated {len(by_rule[rule])} times; --seeds {','.join(seeds)}")
+        for seed, text in by_rule[rule][:examples]:
+            print(f"  seed {seed}: {text}")
+
+
+def main():
+    options, tally, by_rule = parse_options(), Tally(), collections.defaultdict(list)
+    with contextlib.ExitStack() as stack:
+        seeds = options.seeds
+        needing_postgres = [seed for seed in seeds if Generator(seed).scenario().on_postgres]
+        if needing_postgres and on_postgres.programs():
+            options.postgres = stack.enter_context(postgres_server())
+        elif needing_postgres:
+            print(f"skipping the seeds {needing_postgres}: no PostgreSQL server is installed")
+            seeds = [seed for seed in seeds if seed not in needing_postgres]
+        pool = stack.enter_context(concurrent.futures.ProcessPoolExecutor(options.jobs))
+        for seed, findings in zip(seeds, pool.map(functools.partial(run_seed, options), seeds)):
+            tally.add(not findings)
+            print("FAIL" if findings else "ok  ", "seed", seed, *sorted({rule.name for rule, _ in findings}), flush=True)
+            for rule, text in findings:
+                by_rule[rule].append((seed, text))
+    print_findings(by_rule, options.examples)
+    return tally.close()
+
+
+if __name__ == "__main__":
+    sys.exit(main())

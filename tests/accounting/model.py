@@ -1,0 +1,140 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What should become of each message. This depends only on the scenario, never on the engine."""
+import re
+from dataclasses import dataclass
+from enum import Enum
+
+from .scenario import BROKERED, INVALID_BYTE, OUTAGES, REDIRECTS, TAKEN, TEMPORARY, UNREADABLE, Answer, Fault, Queue, Template, Transport
+
+
+class Rule(Enum):
+    """The promises, by which findings are grouped."""
+    TEMPLATE = "A template that fails is an ERROR and sends nothing"
+    TOKEN = "Text from a peer never acts as a token"
+    REDIRECT = "A redirect that did not take the content is an ERROR and is not retried"
+    UNREADABLE = "An unreadable response does not undo an accepted request"
+    WARNING = "A doubtful delivery has a warning, and an ordinary one has none"
+    AS4_RETRY = "AS4 retries a partner that is not available"
+    BROKER_LIMIT = "No default limit of the broker costs a message"
+    INTERRUPTED = "A message is finished, or else shown as interrupted"
+    BATCH = "An acknowledged batch is stored completely"
+    HEALTH = "The health check says whether the engine can store"
+    UNDELIVERED = "Undelivered work shows in the status and the metrics"
+    ARCHIVE = "A pruned message is in the archive"
+    RESPONSE = "A sender is told what happened"
+    STATUS = "A status says what happened"
+    COUNTERS = "Counters and metrics agree with the messages"
+    LOSS = "No message is lost"
+    CONTENT = "A peer gets exactly the intended bytes"
+    REPEAT = "Only a fault repeats a message"
+    ORDER = "Messages keep their order"
+    PROGRESS = "The engine carries on after a fault"
+
+
+@dataclass
+class Outcome:
+    """What a destination should do with a message."""
+    statuses: set[str]              # any of these
+    content: bytes | None = None    # None if nothing may be sent
+    is_taken: bool = False          # by the peer or the next channel
+    is_doubtful: bool = False
+    rule: Rule | None = None        # the special rule that this case exercises
+
+    def allows(self, content):
+        """Malformed UTF-8 may pass through unchanged, or become U+FFFD."""
+        return content in (self.content, self.content.replace("\ufffd".encode(), INVALID_BYTE))
+
+
+def render(template, text):
+    """Returns the template's result, or None if it fails."""
+    if template is Template.UNSET_VARIABLE:
+        return text + "ZUN|${neverSet}\r"
+    if template is Template.REPEAT_OPTIONAL_SEGMENT:
+        return text + text[text.index("ZOP|"):] if "ZOP|" in text else None
+    return text
+
+
+def has_token(content):
+    return b"${ATTACH:" in content or b"${DICOMMESSAGE}" in content
+
+
+def special_rule(destination, answers, content):
+    if answers[-1] in REDIRECTS:
+        return Rule.REDIRECT
+    if has_token(content):
+        return Rule.TOKEN
+    if any(answer in UNREADABLE for answer in answers):
+        return Rule.UNREADABLE
+    if destination.transport is Transport.AS4 and answers[0] in TEMPORARY:
+        return Rule.AS4_RETRY
+    if destination.transport in BROKERED and len(content) > 1 << 20:
+        return Rule.BROKER_LIMIT
+    return None
+
+
+class Model:
+    def __init__(self, scenario):
+        self.messages = {}      # by ID
+        self.faults = {}        # by message ID: the kills and outages that can meet it on its way
+        self.outcomes = {name: {} for name in scenario.destinations}    # by ID, of the messages that get there
+        previous = []
+        for round_ in scenario.rounds:
+            for message in *round_.messages, round_.marker:
+                self.messages[message.id], self.faults[message.id] = message, set()
+            if round_.fault in (Fault.KILL, *OUTAGES):
+                # The last marker has arrived, but that may not be recorded yet.
+                for message in previous + round_.messages:
+                    self.faults[message.id].add(round_.fault)
+            previous = [round_.marker]
+        for message in self.messages.values():
+            self._process(scenario.entry, message.id, message.encode().decode(errors="replace"))
+
+    def meets_kill(self, message_id):
+        return Fault.KILL in self.faults[message_id]
+
+    def meets_outage(self, message_id):
+        return not self.faults[message_id].isdisjoint(OUTAGES)
+
+    def has_invalid_bytes(self, message_id):
+        return "\ufffd" in self.messages[message_id].note.decode(errors="replace")
+
+    def repeats(self, transport, message_id):
+        """Returns how many more copies at-least-once delivery can make over one link."""
+        stores = {Transport.JMS: 1, Transport.PUBLISHER: 2}.get(transport, 0)
+        if self.meets_kill(message_id):
+            return 1 + stores
+        return stores if self.meets_outage(message_id) else 0
+
+    def _process(self, channel, message_id, text):
+        chain_has_ended, rule = False, Rule.TOKEN if has_token(text.encode()) else None
+        for destination in channel.destinations:
+            if chain_has_ended and not destination.starts_chain:
+                continue
+            chain_has_ended = False
+            if message_id in destination.filters:
+                outcome = Outcome({"FILTERED"}, rule=rule)
+            elif message_id in destination.throws_on:
+                outcome, chain_has_ended = Outcome({"ERROR"}, rule=rule), True
+            else:
+                outcome = self._send(destination, message_id, text)
+            self.outcomes[destination.name][message_id] = outcome
+            if destination.target and outcome.is_taken:
+                self._process(destination.target, message_id, outcome.content.decode())
+
+    def _send(self, destination, message_id, text):
+        text = render(destination.template, re.sub(r"\rPID\|[^\r]*", "", text) if destination.deletes_pid else text)
+        if text is None:
+            return Outcome({"ERROR"}, rule=Rule.TEMPLATE)
+        content, answers = text.encode(destination.charset, "replace"), destination.answers_to(message_id)
+        is_taken = answers[-1] in TAKEN
+        # The AS4 Sender only hands over. What fails after that is undelivered work.
+        statuses = {"SENT" if is_taken or destination.transport is Transport.AS4 else "ERROR"}
+        needs_store = destination.transport in (*BROKERED, Transport.AS4)
+        if needs_store and destination.queue is Queue.NEVER and self.meets_outage(message_id):
+            statuses.add("ERROR")
+        if destination.transport in BROKERED and self.has_invalid_bytes(message_id):
+            statuses.add("ERROR")   # AMQP text must be valid.
+        if Answer.CORRUPT_GZIP in answers or Answer.CUT_BODY in answers:
+            statuses.add("ERROR")   # The promise is only that the request is not repeated.
+        is_doubtful = destination.template is Template.UNSET_VARIABLE or content.decode(destination.charset) != text
+        return Outcome(statuses, content, is_taken, is_doubtful, special_rule(destination, answers, content))

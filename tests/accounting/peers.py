@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The systems around the engine: senders, and receivers that record every byte."""
+import collections, contextlib, http.client, http.server, re, socketserver, threading
+
+from rig import Mllp, until
+
+from .scenario import Answer, Transport, id_in
+
+Request = collections.namedtuple("Request", "id content answer")
+END_OF_RECORD = "<END>"     # follows each message in an output file
+HTML = {"Content-Type": "text/html"}
+PAGES = {"/login": b'<html><form><input type="password" name="p"></form></html>', "/result": b"<html>Thanks</html>"}
+HTTP_RESPONSES = {
+    Answer.ACCEPT: (200, {}, b""),
+    Answer.UNKNOWN_ENCODING: (200, {"Content-Encoding": "UTF-8"}, b"taken"),
+    Answer.CORRUPT_GZIP: (200, {"Content-Encoding": "gzip"}, b"this is not gzip"),
+    Answer.CUT_BODY: (200, {"Content-Length": 100}, b"tak"),
+    Answer.SEE_RESULT: (303, {"Location": "/result"}, b""),
+    Answer.SEE_LOGIN: (303, {"Location": "/login"}, b""),
+    Answer.FOUND: (302, {"Location": "/login"}, b""),
+    Answer.REJECT: (400, {}, b""),
+    Answer.TIMEOUT: (408, {}, b""),
+    Answer.THROTTLE: (429, {"Retry-After": 1}, b""),
+    Answer.SERVER_ERROR: (500, HTML, b"<html>Sorry</html>"),
+    Answer.UNAVAILABLE: (503, {}, b""),
+    Answer.NO_SPACE: (507, {}, b""),
+}
+
+
+class MllpHandler(socketserver.BaseRequestHandler):
+    def handle(self):
+        frame = b""
+        with contextlib.suppress(ConnectionError):
+            while not frame.endswith(b"\x1c\r"):
+                if not (chunk := self.request.recv(65536)):
+                    return
+                frame += chunk
+            request = self.server.receive(frame[1:-2])
+            if code := {Answer.ACCEPT: "AA", Answer.REJECT: "AE"}.get(request.answer):
+                self.request.sendall(f"\x0bMSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{code}|{request.id}\r\x1c\r".encode())
+
+
+class HttpHandler(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+
+    def handle(self):
+        with contextlib.suppress(ConnectionError):
+            self.handle_one_request()
+
+    def do_GET(self):
+        self.respond(200, HTML, PAGES[self.path])
+
+    def do_POST(self):
+        length = int(self.headers["Content-Length"])
+        body = self.rfile.read(length)
+        if len(body) < length:
+            return
+        answer = self.receive(body)
+        if answer is not Answer.HANG_UP:
+            self.respond(*HTTP_RESPONSES[answer])
+
+    def receive(self, body):
+        return self.server.receive(body).answer
+
+    def respond(self, status, headers, body):
+        self.send_response_only(status)
+        for name, value in ({"Content-Length": len(body), "Connection": "close"} | headers).items():
+            self.send_header(name, str(value))
+        self.end_headers()
+        self.wfile.write(body)
+
+
+class As4Handler(HttpHandler):
+    def receive(self, body):
+        """Records the MIME parts after the envelope. Like any AS4 partner, it drops a message whose ebMS ID it has taken."""
+        ebms_id = re.search(rb"MessageId>([^<]+)", body)[1]
+        if ebms_id in self.server.taken_ebms_ids:
+            return Answer.ACCEPT
+        parts = (b"\r\n" + body).split(b"\r\n--" + self.headers.get_boundary().encode())
+        answer = super().receive(b"".join(part.partition(b"\r\n\r\n")[2] for part in parts[2:-1]))
+        if answer is Answer.ACCEPT:
+            self.server.taken_ebms_ids.add(ebms_id)
+        return answer
+
+
+class NetworkPeer(socketserver.ThreadingTCPServer):
+    """Answers a destination as the scenario says, and calls `before_answer` each time."""
+    HANDLERS = {Transport.TCP: MllpHandler, Transport.HTTP: HttpHandler, Transport.AS4: As4Handler}
+    daemon_threads = True
+
+    def __init__(self, destination, before_answer):
+        super().__init__(("127.0.0.1", 0), self.HANDLERS[destination.transport])
+        self.destination, self.before_answer = destination, before_answer
+        self.port = self.server_address[1]
+        self.url = f"http://127.0.0.1:{self.port}/in"
+        self.requests, self.taken_ebms_ids, self.is_down = [], set(), False
+        threading.Thread(target=self.serve_forever, args=(0.1,), daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+    def receive(self, content):
+        message_id = id_in(content)
+        if self.is_down:
+            return Request(message_id, content, Answer.UNAVAILABLE)
+        answers = self.destination.answers_to(message_id)
+        attempts = sum(each.id == message_id for each in self.requests)
+        request = Request(message_id, content, answers[min(attempts, len(answers) - 1)])
+        self.requests.append(request)
+        self.before_answer()
+        return request
+
+
+class FolderPeer:
+    """Reads what a File Writer has written."""
+
+    def __init__(self, folder):
+        self.folder = folder
+
+    @property
+    def requests(self):
+        files = sorted(self.folder.glob("[0-9]*.hl7"), key=lambda file: int(file.stem))
+        records = [record for file in files for record in file.read_bytes().split(END_OF_RECORD.encode())]
+        return [Request(id_in(record), record, Answer.ACCEPT) for record in records if record]
+
+
+def http_request(port, method, path, body=None):
+    """Returns the status and the body of the response."""
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=120)) as client:
+        client.request(method, path, body, {"Content-Type": "text/plain; charset=UTF-8"})
+        response = client.getresponse()
+        return response.status, response.read()
+
+
+class Sender:
+    """Feeds the entry channel through `port` or `folder`."""
+
+    def __init__(self, transport, port, folder):
+        self.transport, self.port, self.folder = transport, port, folder
+        self.told = collections.defaultdict(list)   # by message ID: each offer's acknowledgment code, or None
+        folder.mkdir()
+
+    def offer(self, batch):
+        """Sends the messages as one input, and returns the acknowledgment code or None."""
+        content = b"".join(message.encode() for message in batch)
+        code = self._drop(content) if self.transport is Transport.FILE else self._transmit(content)
+        for message in batch:
+            self.told[message.id].append(code)
+        return code
+
+    def _drop(self, content):
+        hidden = self.folder / ".new"
+        hidden.write_bytes(content)
+        file = hidden.rename(self.folder / id_in(content))
+        until(lambda: not file.exists(), f"the file {file.name} to be read", seconds=120, pause=0.02)
+        return "AA"     # Deleting a file acknowledges it.
+
+    def _transmit(self, content):
+        try:
+            if self.transport is Transport.HTTP:
+                reply = http_request(self.port, "POST", "/", content)[1]
+            else:
+                with contextlib.closing(Mllp(self.port, timeout=120)) as connection:
+                    reply = connection.send(content)
+        except (ConnectionError, http.client.HTTPException):
+            return None
+        found = re.search(rb"\rMSA\|(\w+)\|", reply or b"")
+        return found and found[1].decode()

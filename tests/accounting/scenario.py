@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a seed stands for: a tree of channels, and rounds of messages with their faults."""
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from enum import Enum
+
+Mode = Enum("Mode", "DEVELOPMENT PRODUCTION RAW METADATA DISABLED")
+Transport = Enum("Transport", "TCP HTTP FILE AS4 CHANNEL JMS PUBLISHER")
+Queue = Enum("Queue", "NEVER ON_FAILURE ALWAYS")
+Template = Enum("Template", "PLAIN UNSET_VARIABLE REPEAT_OPTIONAL_SEGMENT")
+FileStyle = Enum("FileStyle", "APPEND TEMPORARY EXCLUSIVE")
+Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE")
+Answer = Enum("Answer", "ACCEPT UNKNOWN_ENCODING CORRUPT_GZIP CUT_BODY SEE_RESULT REJECT FOUND SEE_LOGIN "
+                        "HANG_UP TIMEOUT THROTTLE SERVER_ERROR UNAVAILABLE NO_SPACE")
+
+INVALID_BYTE = b"\xe9"  # in UTF-8, unless two continuation bytes follow
+RECOVERING = (Mode.DEVELOPMENT, Mode.PRODUCTION)
+DURABLE = (*RECOVERING, Mode.RAW)
+BROKERED = (Transport.JMS, Transport.PUBLISHER)
+OUTAGES = (Fault.FULL_DISK, Fault.DATABASE_OUTAGE)
+UNREADABLE = (Answer.UNKNOWN_ENCODING, Answer.CORRUPT_GZIP, Answer.CUT_BODY)
+TAKEN = (Answer.ACCEPT, Answer.SEE_RESULT, *UNREADABLE)
+REDIRECTS = (Answer.FOUND, Answer.SEE_LOGIN)
+TEMPORARY = (Answer.HANG_UP, Answer.TIMEOUT, Answer.THROTTLE, Answer.SERVER_ERROR, Answer.UNAVAILABLE, Answer.NO_SPACE)
+
+
+@dataclass
+class Message:
+    """An HL7 message. IDs sort in the order of sending."""
+    id: str
+    note: bytes = b"plain"
+    has_optional_segment: bool = True
+    document_size: int = 8
+
+    def encode(self):
+        # MSH-4 repeats the ID, because Metadata mode can store that field.
+        own = self.id.encode()
+        segments = [b"MSH|^~\\&|LAB|%s|WARD|HOSP|20260102030405||ORU^R01|%s|P|2.5" % (own, own),
+                    b"PID|1||%s||PRIVATE^NAME" % own,
+                    b"NTE|1||(%s)" % self.note,
+                    b"OBX|1|ED|DOC||" + own.ljust(self.document_size, b"A")]
+        return b"\r".join(segments + [b"ZOP|1"] * self.has_optional_segment) + b"\r"
+
+
+def id_in(content):
+    """Returns the ID of the message that these bytes came from, or None."""
+    found = re.search(rb"\|LAB\|(M\d+)\|", content)
+    return found and found[1].decode()
+
+
+@dataclass
+class Destination:
+    name: str
+    transport: Transport
+    queue: Queue = Queue.NEVER
+    retries: int = 0
+    starts_chain: bool = False
+    regenerates: bool = False
+    template: Template = Template.PLAIN
+    charset: str = "UTF-8"
+    file_style: FileStyle | None = None
+    deletes_pid: bool = False
+    filters: list[str] = field(default_factory=list)    # message IDs
+    throws_on: list[str] = field(default_factory=list)
+    answers: dict[str, list[Answer]] = field(default_factory=dict)
+    target: Channel | None = None                       # None if it sends to a peer
+
+    def answers_to(self, message_id):
+        """Returns the peer's answer to each attempt. The last one repeats."""
+        return self.answers.get(message_id, [Answer.ACCEPT])
+
+
+@dataclass
+class Channel:
+    name: str
+    source: Transport
+    mode: Mode
+    has_source_queue: bool = False
+    splits_batches: bool = False
+    reports_destinations: bool = False      # in its acknowledgment
+    extracts_attachments: bool = False
+    destinations: list[Destination] = field(default_factory=list)
+
+    def tree(self):
+        """Yields the channels that this one feeds, and then itself."""
+        for destination in self.destinations:
+            if destination.target:
+                yield from destination.target.tree()
+        yield self
+
+
+@dataclass
+class Round:
+    """Inputs that meet one fault, and the harmless marker that follows once it is over."""
+    inputs: list[list[Message]]     # frames, requests or files
+    marker: Message
+    fault: Fault = Fault.NONE
+    after_inputs: int = 0           # The fault strikes after this many inputs,
+    at_request: int = 0             # or before a peer answers this request of the round, if that is sooner.
+    blocked: str | None = None      # the destination of a BLOCKAGE
+
+    @property
+    def messages(self):
+        return [message for batch in self.inputs for message in batch]
+
+
+@dataclass
+class Scenario:
+    entry: Channel
+    rounds: list[Round]
+    on_postgres: bool = False
+    prunes: bool = False
+
+    @property
+    def destinations(self):
+        return {each.name: each for channel in self.entry.tree() for each in channel.destinations}
+
+    def using(self, *transports):
+        return [each for each in self.destinations.values() if each.transport in transports]
