@@ -326,7 +326,7 @@ QByteArray OutgoingProperties::toSent(PropertyTree properties) const
 
 Result<PropertyTree> OutgoingProperties::parse(const QByteArray &sent) const
 {
-    auto properties = readXml(sent);
+    auto properties = readSentContent(sent);
     if (!properties)
         return Error{ErrorCode::Invalid,
                      u"The stored Sent content can't be read: "_s + properties.error().message};

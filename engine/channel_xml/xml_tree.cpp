@@ -90,4 +90,9 @@ Result<PropertyTree> readXml(const QByteArray &xml)
     return TreeReader(*utf8).read();
 }
 
+Result<PropertyTree> readSentContent(const QByteArray &xml)
+{
+    return TreeReader(xml).read();
+}
+
 } // namespace millrace

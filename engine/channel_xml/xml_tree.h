@@ -6,8 +6,7 @@
 
 namespace millrace {
 
-/// Parses an XML file, such as a channel file or stored Sent content, into a PropertyTree.
-/// Thread-safe.
+/// Parses an XML file, such as a channel file, into a PropertyTree. Thread-safe.
 ///
 /// The encoding comes from the byte order mark or the XML declaration and defaults to UTF-8.
 /// Comments and processing instructions are dropped. References to control characters are accepted.
@@ -16,5 +15,9 @@ namespace millrace {
 /// Invalid, giving line and column, for malformed XML, a DOCTYPE, more than 200 levels of elements,
 /// or mixed content, which a PropertyTree cannot hold.
 Result<PropertyTree> readXml(const QByteArray &xml);
+
+/// Parses stored Sent content like readXml(), but keeps its bytes as they are, because a message
+/// can contain malformed UTF-8.
+Result<PropertyTree> readSentContent(const QByteArray &xml);
 
 } // namespace millrace

@@ -249,6 +249,24 @@ def batch_resumes(site, mode, count=20, is_replaced=False):
     expect(site.delivered, every[:cut + 1] + every[0 if is_replaced else cut:])
 
 
+def queue_keeps_malformed_text(site):
+    site.channel("production", [site.writer("plain", queueEnabled=True, charsetEncoding="UTF-8")], ("Channel Reader", {}))
+    channel = xml.parse(site.files[0])
+    channel.find("sourceConnector/transformer/elements").clear()    # A script would replace the byte.
+    channel.find("preprocessingScript").text = ""
+    channel.write(site.files[0])
+    site.start()
+    site.cli("stop", "--channel", "main", "--destination", "1")
+    message = adt(b"C", b"caf\xe9")
+    (site.top / "message").write_bytes(message)
+    site.cli("send", "--channel", "main", str(site.top / "message"))
+    site.engine.stop()
+    site.start()
+    site.cli("start", "--channel", "main", "--destination", "1")
+    until(lambda: not site.status()["statistics"]["queued"], "the queue to drain")
+    expect([file.read_bytes() for file in site.top.glob("out/plain/*.hl7")], [message])
+
+
 def kept_batch_is_read_again(site):
     every = controls(3)
     site.channel("production", [site.sender(queued=False)],
@@ -344,7 +362,7 @@ SUITES = {
         (full_disk_delivers_once, True), (full_disk_delivers_once, False),
         (full_disk_does_not_block, "halt"), (full_disk_does_not_block, "stop"), (deleting_uses_the_reserve,),
         (batch_resumes, "production", 500), (batch_resumes, "raw"), (batch_resumes, "disabled"),
-        (batch_resumes, "metadata", 20, True), (kept_batch_is_read_again,)],
+        (batch_resumes, "metadata", 20, True), (kept_batch_is_read_again,), (queue_keeps_malformed_text,)],
     "postgres": [(lost_commits_deliver_once, True), (lost_commits_deliver_once, False), (batch_resumes, "production")],
     "ext4": [(ext4_power_loss,), (ext4_full_disk, "messages", "--status", "SENT"),
              (ext4_full_disk, "others", "--status", "SENT"), (ext4_full_disk, "others", "--all", "--restart")],

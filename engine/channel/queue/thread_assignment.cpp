@@ -48,7 +48,7 @@ QString ThreadAssignment::variableOf(const ConnectorMessage &message) const
 {
     if (m_regenerates || !message.sent || message.sent->data.contains(m_storedVariable))
         return m_variable;
-    const auto sent = readXml(message.sent->data);
+    const auto sent = readSentContent(message.sent->data);
     return sent ? DestinationSettings::from(*sent).threadAssignmentVariable : m_variable;
 }
 
