@@ -366,6 +366,8 @@ void CommandParser::addMessageCommands()
         .option("--id", "N", "Only the message with this ID")
         .option("--since", "N", "Start at this ID")
         .field()
+        .flag("--warnings", "Only messages that have a warning")
+        .exclusive("--id", "--warnings")
         .exclusive("--id", "--since")
         .exclusive("--id", "--field");
     add("trace", "Print the path of a message through all channels")

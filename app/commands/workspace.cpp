@@ -96,6 +96,8 @@ ExitCode messages(const CommandLine &line)
     query.channelId = channel;
     query.since = *since;
     query.contents = *fields;
+    if (line.has(u"--warnings"_s))
+        query.hasWarning = true;
     Listing listing(line);
     const auto printed = line.has(u"--id"_s) ? printMessage(*engine, channel, *id, listing)
                                              : printMessages(*engine, query, listing);

@@ -38,6 +38,7 @@ millrace_add_module(millrace_channel
         java/java_plan.cpp
         java/resource_files.cpp
         message_processor.cpp
+        message_warnings.cpp
         metadata_columns.cpp
         outgoing_properties.cpp
         pending_commits.cpp
@@ -56,6 +57,8 @@ millrace_add_module(millrace_channel
         source_switch.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
+        spi/encoded_text.cpp
+        spi/outgoing_message.cpp
         spi/poll_schedule.cpp
         spi/polling_source.cpp
         spi/rendered_text.cpp

@@ -49,7 +49,7 @@ private:
 };
 
 // Copies a result for replying at the end of the batch, without its permit and callbacks.
-DispatchResult answerOf(const DispatchResult &result)
+DispatchResult answerOf(const CompiledChannel &parts, const DispatchResult &result)
 {
     DispatchResult answer;
     answer.messageId = result.messageId;
@@ -58,6 +58,11 @@ DispatchResult answerOf(const DispatchResult &result)
     answer.merged = result.merged;
     answer.delivered = [](const QString &) {}; // As in OIE, this delivery is not recorded.
     answer.notDelivered = [] {};
+    answer.warn = [id = result.messageId, channel = parts.config.name](const QString &warning) {
+        Log::warning(
+            "channel", u"The reply to a batch has a warning"_s,
+            {{"channel", channel}, {"message", QString::number(id)}, {"warning", warning}});
+    };
     return answer;
 }
 
@@ -113,7 +118,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     BudgetedSplitter splitter(
         makeSplitter(parts, envelope, {text, options.origin, options.maxMessageBytes}, halted),
         parts.budget, halted);
-    DispatchResult answer = answerOf({});
+    DispatchResult answer = answerOf(parts, {});
 
     const Result<BatchPosition> first = skipAccepted(
         parts, splitter, options.inputId.isEmpty() ? inputId : options.inputId);
@@ -141,7 +146,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         else if (result->response)
             result->notDelivered();
         if (answers && !options.reply)
-            answer = answerOf(*result);
+            answer = answerOf(parts, *result);
 
         if (!place.firstId)
             place.firstId = result->messageId;
@@ -160,7 +165,7 @@ Result<DispatchResult> findEarlierDispatch(const CompiledChannel &parts, const Q
         return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
     DispatchResult earlier;
     earlier.messageId = *stored ? (*stored)->firstId.value_or(0) : 0;
-    return answerOf(earlier);
+    return answerOf(parts, earlier);
 }
 
 void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId)

@@ -12,6 +12,7 @@
 #include "engine/channel/destination.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/recovery.h"
 #include "engine/channel/script_contexts.h"
@@ -684,8 +685,9 @@ Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, RawMes
 {
     std::optional<ConnectorMessage> queued;
     const auto keep = [&queued](ConnectorMessage received) { queued = std::move(received); };
-    Result<void> done = m_sourceQueue ? processor.enqueue(std::move(raw), keep)
-                                      : processor.run(std::move(raw));
+    Result<void> done = m_sourceQueue && raw.error.isEmpty()
+        ? processor.enqueue(std::move(raw), keep)
+        : processor.run(std::move(raw));
     if (done && queued)
         done = MessageProcessor(m_parts, *m_pool, haltToken()).process(std::move(*queued));
     for (const auto &destination : m_parts.destinations)
@@ -715,6 +717,10 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
         return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
+    if (m_parts.warningPolicy == WarningPolicy::Fail && raw.error.isEmpty()) {
+        if (const auto allowed = checkWarnings(inputWarnings(raw), WarningPolicy::Fail); !allowed)
+            raw.error = allowed.error().message;
+    }
     auto path = std::make_shared<MessageProcessor>(m_parts, *m_pool, haltToken());
     const auto enqueue = [this](ConnectorMessage received) {
         m_sourceQueue->add(std::move(received));
@@ -727,7 +733,9 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     const auto stored = unlessOutOfMemory([&] {
         if (m_parts.execution == Execution::Preview)
             return runWithoutQueueThreads(*path, std::move(raw));
-        return m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
+        // A message that has failed already has nothing to wait for.
+        return m_sourceQueue && raw.error.isEmpty() ? path->enqueue(std::move(raw), enqueue)
+                                                    : path->run(std::move(raw));
     });
     if (!stored) {
         Log::error("channel", u"A message could not be stored completely"_s,
@@ -752,9 +760,12 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     if (m_sourceQueue)
         permit->release(); // With a source queue, the permit covers only storing.
     result.permit = std::move(*permit);
+    const auto replyWarnings = std::make_shared<QStringList>();
+    result.warn = [replyWarnings](const QString &warning) { replyWarnings->append(warning); };
     // Capturing `visit` keeps the dispatch active until the reply has been delivered.
-    result.delivered = [this, path, visit](const QString &deliveryError) {
-        PendingCommits commits = path->storeDelivery({.attempted = true, .error = deliveryError});
+    result.delivered = [this, path, visit, replyWarnings](const QString &deliveryError) {
+        PendingCommits commits = path->storeDelivery(
+            {.attempted = true, .error = deliveryError, .warnings = *replyWarnings});
         const std::lock_guard guard(m_mutex);
         m_deliveryCommits.emplace_back(path->source().messageId, std::move(commits));
     };

@@ -80,6 +80,7 @@ public:
                                              services.scriptPool);
         m_parts.execution = services.execution;
         m_parts.budget = services.scriptLimits.message;
+        m_parts.warningPolicy = services.warningPolicy;
         m_parts.globalChannelMap = &globalChannelMap;
         m_parts.globalMap = &services.globalMap;
         m_parts.configurationMap = &services.configurationMap;

@@ -51,6 +51,7 @@ struct ChannelServices
     AttemptJournal *attempts = nullptr; ///< May be null.
     ScriptPoolOptions scriptPool = {};
     Execution execution = Execution::Deployed;
+    WarningPolicy warningPolicy = WarningPolicy::Deliver;
 };
 
 /// Destinations that run one after another. Different chains run in parallel.
@@ -77,6 +78,7 @@ struct CompiledChannel
     SourceSettings sourceSettings;
     BudgetLimits budget = {}; ///< For each stage of a message.
     Execution execution = Execution::Deployed;
+    WarningPolicy warningPolicy = WarningPolicy::Deliver;
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
 
     JavaChoice java;

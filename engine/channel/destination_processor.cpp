@@ -10,6 +10,7 @@
 #include "engine/channel/connector_host.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/store_outage.h"
@@ -98,7 +99,8 @@ DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destina
                                            const ProcessingContext &processing,
                                            PendingCommits &pending)
     : m_parts(parts), m_destination(destination), m_settings(destination.settings()),
-      m_message(message), m_processing(processing), m_pending(pending), m_stored(message.status)
+      m_message(message), m_processing(processing), m_pending(pending), m_stored(message.status),
+      m_storedWarnings(message.warnings)
 {}
 
 DestinationProcessor::Processed DestinationProcessor::process()
@@ -119,8 +121,11 @@ DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
     const auto done = withinBudget(m_parts.budget, inputBytesOf(m_message), m_processing.stop, [&] {
         processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue());
     });
-    if (done)
+    if (done) {
+        if (processed->last)
+            storeWarnings(*processed->last);
         return std::move(*processed);
+    }
     if (halted())
         return {Outcome::Lost, std::nullopt};
     QString reason = done.error().message;
@@ -154,6 +159,8 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     const Result<Properties> properties = build();
     if (!properties)
         return endRefused(properties.error().message);
+    if (const auto allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy); !allowed)
+        return endRefused(allowed.error().message);
     if (!m_destination.sendsDirectly())
         return queueUnsent();
     if (!m_destination.connector().discards(**properties) && !m_pending.waitForAll())
@@ -179,6 +186,8 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     m_message.setError(ErrorKind::Response, {});
     m_message.responseTransformed.reset();
     m_message.processedResponse.reset();
+    if (m_settings.regenerateTemplate)
+        m_message.warnings.clear();
 
     if (transformsInQueue()) {
         if (!m_message.raw)
@@ -204,6 +213,8 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return keepQueued(properties.error().message);
     if (!properties)
         return endRefused(properties.error().message);
+    if (const auto allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy); !allowed)
+        return endRefused(allowed.error().message);
 
     const ThreadName name(m_destination.threadName());
     Response response;
@@ -274,7 +285,8 @@ Response DestinationProcessor::send(const PropertyTree &properties)
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(properties);
-        if (response.status == MessageStatus::Sent || left <= 0)
+        if (response.status == MessageStatus::Sent || response.retry == SendRetry::Never
+            || left <= 0)
             return response;
         if (m_parts.execution == Execution::Preview
                 ? halted()
@@ -303,7 +315,21 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
         message.splitAtAttachments = [&reattacher](const QByteArray &text) {
             return Result<std::vector<Attachment>>(reattacher.split(text));
         };
+        Result<void> allowed;
+        message.warn = [this, &allowed](const QString &warning) {
+            m_message.addWarning(warning);
+            allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy);
+            return allowed;
+        };
         Response sent = m_destination.connector().send(message, m_processing.stop);
+        if (!allowed) {
+            const QString &reason = allowed.error().message;
+            return {.status = MessageStatus::Error,
+                    .message = {},
+                    .statusMessage = reason,
+                    .error = reason,
+                    .retry = SendRetry::Never};
+        }
         if (reattached)
             return sent;
     }
@@ -344,6 +370,9 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
                          response.error.isEmpty() ? response.statusMessage : response.error);
     }
     normalizeStatus(response, m_settings.queueEnabled);
+    if (response.status == MessageStatus::Sent && hasUndecodableBytes(response.message))
+        m_message.addWarning(
+            u"The response has bytes that are invalid in its encoding (U+FFFD)."_s);
     m_message.responseDate = QDateTime::currentMSecsSinceEpoch();
     return response;
 }
@@ -430,6 +459,7 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     m_message.responseDataType = m_destination.responseTransformer().inbound().name();
     WriteBatch batch = newBatch();
     storeBuilt(batch);
+    storeWarnings(batch);
     batch.updateSend(m_message);
     if (m_parts.storage.storeResponse)
         batch.storeContent(m_message, ContentType::Response, response.toStored(),
@@ -567,6 +597,14 @@ void DestinationProcessor::storeBuilt(WriteBatch &batch) const
     }
     if (m_isBuilt)
         batch.storeContent(m_message, ContentType::Sent, m_message.sent->data);
+}
+
+void DestinationProcessor::storeWarnings(WriteBatch &batch)
+{
+    if (m_message.warnings == m_storedWarnings)
+        return;
+    batch.storeWarnings(m_message);
+    reportWarnings(m_parts, m_message, std::exchange(m_storedWarnings, m_message.warnings));
 }
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,

@@ -67,6 +67,7 @@ private:
 
     WriteBatch newBatch() const;
     void storeBuilt(WriteBatch &batch) const;
+    void storeWarnings(WriteBatch &batch); ///< Also reports the new ones.
     void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const;
     bool transformsInQueue() const
     {
@@ -83,6 +84,7 @@ private:
     PendingCommits &m_pending;
     Stage m_stage = Stage::Chain;
     MessageStatus m_stored; ///< The status in the database.
+    QStringList m_storedWarnings;
     bool m_isTransformed = false;
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
     bool m_isBuilt = false; ///< Whether the Sent content was built.

@@ -70,6 +70,21 @@ void publishSourceError(const CompiledChannel &parts, const QString &error)
     parts.events->publish(std::move(event));
 }
 
+void reportWarnings(const CompiledChannel &parts, const ConnectorMessage &message,
+                    const QStringList &known)
+{
+    for (const QString &warning : message.warnings) {
+        if (known.contains(warning))
+            continue;
+        publishError(parts, message, ErrorEventType::Warning, warning);
+        Log::warning("channel", u"A message has a warning"_s,
+                     {{"channel", parts.config.name},
+                      {"message", QString::number(message.messageId)},
+                      {"connector", message.connectorName},
+                      {"warning", warning}});
+    }
+}
+
 void logFailure(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
 {
     logLine(LogLevel::Error, u"A message failed"_s, parts, message, error);

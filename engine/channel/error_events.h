@@ -18,6 +18,10 @@ void publishError(const CompiledChannel &parts, ErrorEventType type, const QStri
 /// Publishes a source connector error that belongs to no stored message.
 void publishSourceError(const CompiledChannel &parts, const QString &error);
 
+/// Publishes and logs the warnings of `message`, except for those that are already `known`.
+void reportWarnings(const CompiledChannel &parts, const ConnectorMessage &message,
+                    const QStringList &known = {});
+
 /// Logs that a message ended in ERROR or that its postprocessor failed. Call once per message, not
 /// per attempt.
 void logFailure(const CompiledChannel &parts, const ConnectorMessage &message,

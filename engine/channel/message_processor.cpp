@@ -9,6 +9,7 @@
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/script_contexts.h"
@@ -162,6 +163,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.channelName = m_parts.config.name;
     m_source.connectorName = u"Source"_s;
     m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    m_source.warnings = inputWarnings(raw);
     m_source.sourceMap = std::move(raw.sourceMap);
     if (raw.batch) {
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(*id));
@@ -201,13 +203,10 @@ Result<void> MessageProcessor::create(RawMessage raw)
             u"Channel \"%1\" does not store attachments, so the content of the message "
             "would be lost. Change its message storage settings."_s.arg(m_parts.config.name)};
     }
-    // Decoders turn malformed bytes into U+FFFD. Malformed UTF-8 does so once a script reads it.
-    if (raw.form == ContentForm::Text
-        && (!raw.content.isValidUtf8()
-            || (raw.content.contains('\xef') && raw.content.contains("\ufffd")))) {
-        Log::warning("channel", u"A message has bytes that are invalid in the source's encoding"_s,
-                     {{"channel", m_source.channelName}, {"message", QString::number(*id)}});
-    }
+    reportWarnings(m_parts, m_source);
+    m_inputError = raw.error;
+    if (!m_inputError.isEmpty())
+        publishError(m_parts, m_source, ErrorEventType::SourceConnector, m_inputError);
     return extractAttachments(raw);
 }
 
@@ -226,10 +225,12 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     for (Attachment &attachment : m_attachments)
         batch.storeAttachment(m_source.messageId, std::move(attachment));
     batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
+    if (!m_source.warnings.isEmpty())
+        batch.storeWarnings(m_source);
     if (!m_source.responseError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Response);
-    if (!m_extractionError.isEmpty()) // Recovery would send a RECEIVED message unextracted.
-        addSourceFailure(batch, m_extractionError, {});
+    if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
+        addSourceFailure(batch, m_inputError, {});
     // If neither recovery nor the source queue would finish the message, it counts only after T4.
     if (m_batchPosition && (m_parts.storage.messageRecovery || whenStored))
         batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
@@ -248,7 +249,7 @@ Result<void> MessageProcessor::processToTheEnd()
     else if (!m_source.raw)
         failSource(u"The message cannot be processed: its Raw content is missing from the "
                    "database, or the storage mode kept no raw message when it was received."_s);
-    else if (m_extractionError.isEmpty())
+    else if (m_inputError.isEmpty())
         runSourceStage();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
         // T1 and T2 must be committed before anything is sent.
@@ -277,8 +278,8 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     if (!done && (halted() || !m_parts.sourceSettings.respondAfterProcessing)) {
         extracted = done.error(); // The source queue would process the message as it is.
     } else if (!done) { // The whole message is stored, as an error.
-        m_extractionError = u"Attachment handler: "_s + done.error().message;
-        publishError(m_parts, m_source, ErrorEventType::AttachmentHandler, m_extractionError);
+        m_inputError = u"Attachment handler: "_s + done.error().message;
+        publishError(m_parts, m_source, ErrorEventType::AttachmentHandler, m_inputError);
         extracted->content = raw.form == ContentForm::Binary ? raw.content.toBase64() : raw.content;
     }
     if (!extracted) {
@@ -608,6 +609,13 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
     if (!delivery.error.isEmpty()) {
         m_source.setError(ErrorKind::Response, delivery.error);
         batch.storeErrors(m_source, ErrorKind::Response);
+    }
+    if (!delivery.warnings.isEmpty()) {
+        const QStringList known = m_source.warnings;
+        for (const QString &warning : delivery.warnings)
+            m_source.addWarning(warning);
+        reportWarnings(m_parts, m_source, known);
+        batch.storeWarnings(m_source);
     }
     if (m_response && !m_contentRemoved && m_parts.storage.storeSourceResponse)
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());

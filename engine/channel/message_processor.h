@@ -88,7 +88,7 @@ private:
     PendingCommits m_pending;
     ConnectorMessage m_source;
     std::vector<Attachment> m_attachments; ///< Extracted, to be stored in T1.
-    QString m_extractionError; ///< Set if extracting the attachments exceeded the budget.
+    QString m_inputError; ///< If set, T1 stores the message with this error.
     std::optional<Reprocessing> m_reprocessing;
     std::optional<MessageOrigin> m_origin;
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.

@@ -31,7 +31,8 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
 {
     if (!isSupported)
         return false;
-    if (!types.count(ErrorEventType::Any) && !types.count(event.type))
+    const bool isError = event.type != ErrorEventType::Warning;
+    if (!(isError && types.count(ErrorEventType::Any)) && !types.count(event.type))
         return false;
     if (!channels.select(event.channelId, event.metaDataId))
         return false;

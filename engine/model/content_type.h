@@ -22,6 +22,7 @@ enum class ContentType {
     ResponseError = 14,
     SourceMap = 15,
     FilteredBy = 16, ///< Holds ConnectorMessage::filteredBy. Neither searched nor exported.
+    Warnings = 17, ///< Holds ConnectorMessage::warnings, one per line.
 };
 
 } // namespace millrace

@@ -9,7 +9,7 @@ namespace millrace {
 
 namespace {
 
-constexpr std::array<std::pair<ErrorEventType, const char *>, 14> errorTypeNames{{
+constexpr std::array<std::pair<ErrorEventType, const char *>, 15> errorTypeNames{{
     {ErrorEventType::Any, "ANY"},
     {ErrorEventType::SourceConnector, "SOURCE_CONNECTOR"},
     {ErrorEventType::DestinationConnector, "DESTINATION_CONNECTOR"},
@@ -24,6 +24,7 @@ constexpr std::array<std::pair<ErrorEventType, const char *>, 14> errorTypeNames
     {ErrorEventType::PreprocessorScript, "PREPROCESSOR_SCRIPT"},
     {ErrorEventType::PostprocessorScript, "POSTPROCESSOR_SCRIPT"},
     {ErrorEventType::UndeployScript, "UNDEPLOY_SCRIPT"},
+    {ErrorEventType::Warning, "MESSAGE_WARNING"},
 }};
 
 constexpr std::array<std::pair<EventLevel, const char *>, 3> levelNames{{

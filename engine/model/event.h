@@ -33,6 +33,7 @@ enum class ErrorEventType {
     PreprocessorScript,
     PostprocessorScript,
     UndeployScript,
+    Warning, ///< A message got a warning. This is not an error, so Any does not match it.
 };
 
 /// Returns the name used in alert files, such as "SOURCE_CONNECTOR".

@@ -23,4 +23,10 @@ QString Attachment::newId()
         .toString(QUuid::WithoutBraces);
 }
 
+void ConnectorMessage::addWarning(const QString &text)
+{
+    if (const QString line = text.simplified(); !warnings.contains(line))
+        warnings.append(line);
+}
+
 } // namespace millrace

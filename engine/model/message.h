@@ -16,7 +16,7 @@
 
 #include <QByteArray>
 #include <QFlags>
-#include <QString>
+#include <QStringList>
 
 #include <functional>
 #include <memory>
@@ -33,6 +33,9 @@ enum class ErrorKind { Processing = 1, Postprocessor = 2, Response = 4 };
 Q_DECLARE_FLAGS(ErrorKinds, ErrorKind)
 inline constexpr ErrorKinds allErrorKinds{ErrorKind::Processing, ErrorKind::Postprocessor,
                                           ErrorKind::Response};
+
+/// What happens to a message that gets a warning before it is sent.
+enum class WarningPolicy { Deliver, Fail };
 
 /// The position of a message in the batch that it was split from.
 struct BatchPosition
@@ -95,6 +98,9 @@ struct RawMessage
     /// If set, and the channel has stored a message with this ID before, the dispatch returns only
     /// that message's ID, until ConnectorContext::forgetInput(). At most 64 characters.
     QString inputId = {};
+    /// If set, the reason why the content may be incomplete. The message is stored with this error
+    /// instead of being processed, so that a user can inspect and reprocess it.
+    QString error = {};
 };
 
 /// The content of a message at one processing stage.
@@ -155,6 +161,9 @@ struct ConnectorMessage
     /// While a message is processed, these stand in for content that is not going to be stored.
     DeferredContent deferredTransformed = {};
     DeferredContent deferredSent = {};
+    /// What is doubtful about the content, such as replaced characters. One line each, stored in
+    /// every mode that stores errors. A warning must not quote the message.
+    QStringList warnings = {};
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const
@@ -176,6 +185,9 @@ struct ConnectorMessage
         else
             errorLocations.remove(kind);
     }
+
+    /// Appends `text` to `warnings` as one line, unless it is there already.
+    void addWarning(const QString &text);
 
     bool isSource() const { return metaDataId == sourceMetaDataId; }
     /// Returns the ErrorKind bits of the errors that are set.

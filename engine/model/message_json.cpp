@@ -85,6 +85,7 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"chainId"_s, m.chainId},
         {u"orderId"_s, m.orderId},
         {u"errorCode"_s, m.errorCode()},
+        {u"warnings"_s, QJsonArray::fromStringList(m.warnings)},
         {u"receivedDate"_s, timestampToJson(m.receivedDate)},
         {u"sendDate"_s, timestampToJson(m.sendDate)},
         {u"responseDate"_s, timestampToJson(m.responseDate)},

@@ -13,7 +13,7 @@
 #include "engine/model/source_location.h"
 #include "engine/model/value.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <algorithm>
 #include <optional>
@@ -98,6 +98,7 @@ struct MessageQuery
     int limit = 200;
     /// Only the messages that were routed here from this message, by any of its connectors.
     std::optional<MessageOrigin> routedFrom = {};
+    std::optional<bool> hasWarning = {};
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
@@ -119,6 +120,7 @@ struct ConnectorSummary
     /// that of the message.
     Timestamp receivedDate = 0;
     std::vector<SourceLocation> filteredBy = {}; ///< See ConnectorMessage::filteredBy.
+    QStringList warnings = {}; ///< See ConnectorMessage::warnings.
 };
 
 /// A message without its contents: one row of the Message Browser.
@@ -157,7 +159,8 @@ inline bool MessageQuery::isSearch() const
                           });
     return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
         || !attempts.isEmpty() || !originalId.isEmpty() || !importId.isEmpty() || hasError
-        || hasAttachment || isProcessed.value_or(false) || !contents.empty() || !columns.empty();
+        || hasWarning || hasAttachment || isProcessed.value_or(false) || !contents.empty()
+        || !columns.empty();
 }
 
 /// The messages that a job works on: `ids` if set, or else all that match `query`, ignoring its

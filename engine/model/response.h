@@ -13,6 +13,12 @@ namespace millrace {
 /// Whether the data type's response validator must check a response (Validate Response).
 enum class ResponseCheck { None, Validate };
 
+/// Whether a destination's Retry Count applies to a failed send.
+enum class SendRetry {
+    Allowed,
+    Never, ///< The peer may have acted on the request, or another attempt would fail too.
+};
+
 /// The result of a send, or the reply to a sender. A plain value. A failed send is reported as a
 /// Response with `error` set, not as an Error.
 struct Response
@@ -23,6 +29,7 @@ struct Response
     QString error; ///< The details of a failure, or empty.
     ResponseCheck check = ResponseCheck::None; ///< Not stored.
     SourceLocation errorLocation = {}; ///< The script position that caused `error`. Not stored.
+    SendRetry retry = SendRetry::Allowed; ///< Not stored.
 
     /// Returns the JSON object that the database stores. A message that is not valid UTF-8 is
     /// encoded as Base64.

@@ -73,6 +73,7 @@ bool StorageSettings::stores(ContentType type, bool isSource) const
     case ContentType::ResponseMap: return storeMaps;
     case ContentType::SourceMap: return storeSourceMap;
     case ContentType::FilteredBy:
+    case ContentType::Warnings:
     case ContentType::ProcessingError:
     case ContentType::PostprocessorError:
     case ContentType::ResponseError: return enabled;

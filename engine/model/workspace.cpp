@@ -126,6 +126,8 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"scriptMegabytes"_s, u"script.megabytes"_s, &WorkspaceSettings::scriptMegabytes},
         {u"messageSeconds"_s, u"message.seconds"_s, &WorkspaceSettings::messageSeconds},
         {u"messageMegabytes"_s, u"message.megabytes"_s, &WorkspaceSettings::messageMegabytes},
+        {u"warningsAsErrors"_s, u"message.warningsAsErrors"_s,
+         &WorkspaceSettings::warningsAsErrors},
         {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
          &WorkspaceSettings::newChannelColumns},
         {u"smtpHost"_s, u"smtp.host"_s, &WorkspaceSettings::smtpHost},

@@ -107,6 +107,9 @@ public:
     Result<HttpResponse> send(HttpRequest request, const Cancellation &cancellation);
     /// Returns the cause of the most recent error from send().
     HttpFailure lastFailure() const { return m_lastFailure; }
+    /// Returns the status and headers that answered the most recent send() before any redirect,
+    /// even if it failed afterwards. The status code is 0 if none arrived.
+    const HttpResponse &initialResponse() const { return m_initialResponse; }
 
 private:
     Result<HttpResponse> sendAuthenticated(const HttpRequest &request,
@@ -116,6 +119,8 @@ private:
 
     const std::unique_ptr<CurlSession> m_session;
     HttpFailure m_lastFailure = HttpFailure::Other;
+    HttpResponse m_latestHead; ///< Of the last call of sendOnce().
+    HttpResponse m_initialResponse;
 };
 
 /// Keeps idle clients so that their connections are reused. Thread-safe.

@@ -15,6 +15,7 @@ namespace {
 constexpr qsizetype httpPieceBytes = 64 << 10;
 constexpr std::chrono::seconds evictableAfter{1};
 constexpr Socket::Timeout defaultResponseStall{30000};
+constexpr Socket::Timeout lateBodyWait{500};
 constexpr Socket::Timeout maxDrainSilence{2000};
 constexpr std::chrono::seconds maxDrainTime{30};
 
@@ -119,12 +120,28 @@ std::optional<HttpRefusal> HttpConnection::readHead()
         if (const Result<void> received = receive(); !received)
             return unreadableRequest(received.error());
     }
+    // Otherwise an empty message would be acknowledged, and its body read as the next request.
+    if (hasUnannouncedBody())
+        return HttpRefusal(411, {ErrorCode::Invalid, u"the body has no Content-Length"_s});
     if (m_head.origin.isEmpty())
         m_head.origin = m_head.local.text().toLatin1();
     m_head.origin.prepend(m_options.tls ? "https://" : "http://");
     m_owesContinue = m_head.protocol == "HTTP/1.1"
         && headerValue(m_head.headers, "Expect").toLower() == "100-continue";
     return std::nullopt;
+}
+
+// A request without a length has no body (RFC 9112, section 6.3), but some clients send one anyway,
+// and it may arrive later than the head.
+bool HttpConnection::hasUnannouncedBody()
+{
+    const bool expectsBody = m_head.method == "POST" || m_head.method == "PUT"
+        || m_head.method == "PATCH";
+    if (!expectsBody || !m_parser->isDone() || m_parser->contentLength())
+        return false;
+    if (m_input.trimmed().isEmpty())
+        m_socket.receive(m_buffer, m_input, lateBodyWait, m_abort);
+    return !m_input.trimmed().isEmpty();
 }
 
 void HttpConnection::handleRequest()

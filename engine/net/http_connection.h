@@ -38,6 +38,7 @@ private:
 
     bool waitForRequest();
     std::optional<HttpRefusal> readHead();
+    bool hasUnannouncedBody();
     void handleRequest();
     Result<QByteArray> formatHead(const HttpReply &reply, qint64 size) const;
     Result<void> receive();

@@ -117,14 +117,6 @@ Result<bool, HttpRefusal> HttpParser::parseHead(QByteArrayView &input, HttpReque
         return HttpRefusal(400, malformedRequest("there must be one Host header"));
     if (const Result<void> split = splitTarget(head); !split)
         return HttpRefusal(400, split.error());
-    // Otherwise an empty message would be acknowledged, and its body read as the next request.
-    const bool expectsBody = head.method == "POST" || head.method == "PUT"
-        || head.method == "PATCH";
-    // The body may arrive later than the head. HTTP/1.0 requires a length (RFC 1945, section 8.3).
-    const bool hasBody = !input.trimmed().isEmpty() || message.count(http::field::content_type) > 0
-        || message.version() == 10;
-    if (expectsBody && isDone() && !contentLength() && hasBody)
-        return HttpRefusal(411, malformedRequest("the body has no Content-Length"));
     return true;
 }
 

@@ -117,6 +117,9 @@ public:
     SocketAddress peerAddress() const;
     /// Returns the reason for the last failure.
     QString errorText() const;
+    /// After Closed, returns whether TLS ended without its closing message. The data received may
+    /// then be incomplete (RFC 8446, section 6.1).
+    bool wasCutOff() const { return m_tls && m_tls->wasCutOff(); }
 
 private:
     explicit Socket(FileDescriptor fd) : m_fd(std::move(fd)) {}

@@ -94,6 +94,8 @@ public:
     void close();
     /// Returns the reason for the last Closed or Failed.
     const QString &errorText() const { return m_error; }
+    /// Returns whether the connection ended without the peer's close_notify alert.
+    bool wasCutOff() const { return m_isAtEnd; }
 
 private:
     struct Callbacks;

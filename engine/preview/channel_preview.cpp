@@ -116,7 +116,8 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                              .scriptServices = real.scriptServices,
                              .codeTemplates = real.codeTemplates,
                              .resources = real.resources,
-                             .execution = Execution::Preview};
+                             .execution = Execution::Preview,
+                             .warningPolicy = real.warningPolicy};
     const JavaChoice java = planJava(setup.channel, services).choice;
     const JavaChoice globalJava = globalJavaChoice(services, workspace.globalTemplates);
     const bool usesJvm = java.usesJvm || globalJava.usesJvm;

@@ -209,7 +209,7 @@ ENUM(ContentCondition::Kind, Text, Pattern);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
-     ResponseError, SourceMap, FilteredBy);
+     ResponseError, SourceMap, FilteredBy, Warnings);
 ENUM(DebugStep, Continue, Into, Over, Out);
 ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
 ENUM(Durability, Relaxed, Durable);
@@ -218,7 +218,7 @@ ENUM(ElementOutcome::Verdict, Completed, Accepted, Rejected, Failed);
 ENUM(ErrorCode, NotFound, Invalid, Io, Timeout, Exhausted, Busy, Stopped, Corrupt, Script, Newer);
 ENUM(ErrorEventType, Any, SourceConnector, DestinationConnector, Serializer, Filter, Transformer,
      UserDefinedTransformer, ResponseValidation, ResponseTransformer, AttachmentHandler,
-     DeployScript, PreprocessorScript, PostprocessorScript, UndeployScript);
+     DeployScript, PreprocessorScript, PostprocessorScript, UndeployScript, Warning);
 ENUM(ErrorKind, Processing, Postprocessor, Response);
 ENUM(EventLevel, Information, Warning, Error);
 ENUM(EventOutcome, Success, Failure);
@@ -258,6 +258,7 @@ ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
 ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
 ENUM(RuleOperator, None, And, Or);
+ENUM(SendRetry, Allowed, Never);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
 ENUM(SourceLocation::Kind, Script, Rule, Step, CodeTemplate);
@@ -310,16 +311,16 @@ STRUCT(ChannelAccess, kind, target, where);
 STRUCT(ChannelReview, name, accesses);
 STRUCT(ChannelFailure, id, error);
 STRUCT(SourceLocation, context, kind, index, name, line);
-STRUCT(Response, status, message, statusMessage, error, check, errorLocation);
+STRUCT(Response, status, message, statusMessage, error, check, errorLocation, retry);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
 STRUCT(Reprocessing, messageId, target);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
-       outputDurability, duringOutage, origin, attachments, inputId);
+       outputDurability, duringOutage, origin, attachments, inputId, error);
 STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
-       errorCode, sendDate, responseDate, receivedDate, filteredBy);
+       errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
        originalId, origin);
 STRUCT(MessagePage, messages, more, newestId, lowestId);
@@ -328,14 +329,14 @@ STRUCT(ContentCondition, text, kind, types, wanted, field);
 STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
-       isProcessed, contents, columns, limit, routedFrom);
+       isProcessed, contents, columns, limit, routedFrom, hasWarning);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,
        transformed, encoded, sent, response, responseDataType, responseTransformed,
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
-       damage, filteredBy, deferredTransformed, deferredSent);
+       damage, filteredBy, deferredTransformed, deferredSent, warnings);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments);
@@ -373,10 +374,10 @@ STRUCT(AlertAction, protocol, recipient);
 STRUCT(AlertActionGroup, actions, subject, bodyTemplate);
 STRUCT(Alert, id, name, enabled, trigger, actionGroups, document);
 STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
-       scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms, scriptSeconds,
-       scriptMegabytes, messageSeconds, messageMegabytes, newChannelColumns, smtpHost, smtpPort,
-       smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword, environmentName,
-       environmentColor);
+       warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,
+       scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, newChannelColumns,
+       smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword,
+       environmentName, environmentColor);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);

@@ -37,6 +37,8 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
         libraries = withBundledLibraries(config, libraries);
     ChannelServices services = m_services;
     services.scriptLimits = m_workspace.scriptLimits();
+    if (m_workspace.settings().warningsAsErrors)
+        services.warningPolicy = WarningPolicy::Fail;
     services.globalScripts = m_globalScripts.texts();
     services.codeTemplates = codeTemplatesOf(config.id, libraries);
     services.resources = m_workspace.locatedResources();

@@ -63,6 +63,7 @@ QString searchCriteria(const MessageQuery &query)
         {!query.originalId.isEmpty(), "original ID"},
         {!query.importId.isEmpty(), "import ID"},
         {query.hasError.has_value(), "error"},
+        {query.hasWarning.has_value(), "warning"},
         {query.hasAttachment.has_value(), "attachment"},
         {query.isProcessed.has_value(), "processed"},
     };

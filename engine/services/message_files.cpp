@@ -53,6 +53,7 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     case ContentType::ProcessingError: return text(row.processingError);
     case ContentType::PostprocessorError: return text(row.postprocessorError);
     case ContentType::ResponseError: return text(row.responseError);
+    case ContentType::Warnings: return text(row.warnings.join(u'\n'));
     case ContentType::FilteredBy: break;
     }
     return std::nullopt;

@@ -125,21 +125,26 @@ Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
     return {};
 }
 
-Result<void> addFilterRules(const ChannelRows &channel, const QString &ids, Summaries &rows)
+Result<void> addRulesAndWarnings(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    Result<QSqlQuery> rules = channel.connection.query(
-        u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type = %4"_s.arg(
+    Result<QSqlQuery> found = channel.connection.query(
+        u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4, %5)"_s.arg(
             contentColumns, QString::number(channel.local), ids,
-            QString::number(int(ContentType::FilteredBy))));
-    if (!rules)
-        return rules.error();
-    while (rules->next()) {
-        const auto row = rows.find(rules->value(0).toLongLong());
-        const Result<QByteArray> content = contentOf(channel, *rules);
+            QString::number(int(ContentType::FilteredBy)),
+            QString::number(int(ContentType::Warnings))));
+    if (!found)
+        return found.error();
+    while (found->next()) {
+        const auto row = rows.find(found->value(0).toLongLong());
+        const Result<QByteArray> content = contentOf(channel, *found);
         if (row == rows.end() || !content)
             continue;
         for (ConnectorSummary &connector : row->second.connectors) {
-            if (connector.metaDataId == rules->value(1).toInt())
+            if (connector.metaDataId != found->value(1).toInt())
+                continue;
+            if (ContentType(found->value(2).toInt()) == ContentType::Warnings)
+                connector.warnings = QString::fromUtf8(*content).split(u'\n');
+            else
                 connector.filteredBy = rulesFromStored(*content);
         }
     }
@@ -386,7 +391,7 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
         return added.error();
     // A damaged page of content must not hide the list. load() reports it for each message.
     for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows),
-                                      addFilterRules(channel, ids, rows)}) {
+                                      addRulesAndWarnings(channel, ids, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }

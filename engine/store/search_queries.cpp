@@ -87,6 +87,11 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
     if (query.hasAttachment)
         add("d_ma", {}, *query.hasAttachment);
+    if (query.hasWarning)
+        add("d_mc",
+            u" AND x.content_type = %1"_s.arg(int(ContentType::Warnings))
+                + connectorClause(u"x.metadata_id"_s, query.connectors),
+            *query.hasWarning);
     if (query.hasError && !*query.hasError)
         add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, false);
     if (!query.withoutStatuses.empty())

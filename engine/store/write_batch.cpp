@@ -219,6 +219,14 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
                                            allErrorKinds.toInt() & ~written});
 }
 
+void WriteBatch::storeWarnings(const ConnectorMessage &owner)
+{
+    if (!owner.warnings.isEmpty())
+        storeContent(owner, ContentType::Warnings, owner.warnings.join(u'\n').toUtf8());
+    else if (m_settings.enabled)
+        dropContent(owner, ContentType::Warnings);
+}
+
 template<typename Kind>
 std::vector<WriteBatch::Operation>::iterator WriteBatch::find(const ConnectorMessage &owner)
 {

@@ -91,6 +91,8 @@ public:
     /// Stores or clears the errors of the given kinds. Other kinds are untouched, because the
     /// receiving thread and the source queue may write a source's errors concurrently.
     void storeErrors(const ConnectorMessage &owner, ErrorKinds kinds = allErrorKinds);
+    /// Stores the warnings, or deletes the stored ones if there are none.
+    void storeWarnings(const ConnectorMessage &owner);
     /// Stores the custom metadata. Null values do not overwrite stored ones, unless those are
     /// encrypted: then `owner` must have all its values.
     void storeMetaData(const ConnectorMessage &owner);

@@ -44,7 +44,8 @@ QStringList errorTypeLabels()
             AlertForm::tr("Deploy script"),
             AlertForm::tr("Preprocessor script"),
             AlertForm::tr("Postprocessor script"),
-            AlertForm::tr("Undeploy script")};
+            AlertForm::tr("Undeploy script"),
+            AlertForm::tr("Message warning")};
 }
 
 QLabel *fieldHeading(const QString &text, QWidget *field)
@@ -198,7 +199,9 @@ void AlertForm::connectFields()
                 alert.trigger.types.erase(type);
                 return;
             }
-            alert.trigger.types.erase(ErrorEventType::Any); // It would make the choice pointless.
+            // Any would make the choice of an error type pointless.
+            if (type != ErrorEventType::Warning)
+                alert.trigger.types.erase(ErrorEventType::Any);
             alert.trigger.types.insert(type);
         });
     });

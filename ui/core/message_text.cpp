@@ -56,6 +56,7 @@ QString contentLabel(ContentType type)
     case ContentType::PostprocessorError: return MessageTextTr::tr("Postprocessor error");
     case ContentType::ResponseError: return MessageTextTr::tr("Response error");
     case ContentType::SourceMap: return MessageTextTr::tr("Source map");
+    case ContentType::Warnings: return MessageTextTr::tr("Warnings");
     case ContentType::FilteredBy: break;
     }
     return {};
@@ -141,6 +142,8 @@ QString connectorNote(const ConnectorSummary &connector)
     case MessageStatus::Transformed:
     case MessageStatus::Sent: break;
     }
+    if (!connector.warnings.isEmpty())
+        return MessageTextTr::tr("Warning: %1").arg(connector.warnings.join(u' '));
     return connector.sendAttempts > 1 ? attemptsText(connector.sendAttempts) : QString();
 }
 
@@ -165,6 +168,10 @@ QString messageNote(const MessageSummary &message)
             : MessageTextTr::tr("Filtered by %1").arg(rulesText(source.filteredBy));
     if (source.status == MessageStatus::Received && !message.processed)
         return MessageTextTr::tr("Received, not processed yet");
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (!connector.warnings.isEmpty())
+            return MessageTextTr::tr("Warning: %1").arg(connector.warnings.join(u' '));
+    }
     for (const ConnectorSummary &connector : message.connectors) {
         if (!connector.filteredBy.empty())
             return connectorLabel(connector.metaDataId, connector.connectorName)

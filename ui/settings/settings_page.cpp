@@ -317,6 +317,11 @@ void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
                                 tr("Clear global map on redeploy of all channels"));
     m_portability = addCheck(layout, u"portabilityWarnings"_s,
                              tr("Warn about features that do not work on OIE"));
+    m_warningsAsErrors = addCheck(layout, u"warningsAsErrors"_s,
+                                  tr("Treat message warnings as errors"));
+    m_warningsAsErrors->setToolTip(
+        tr("A message that is empty, or has replaced characters or unset "
+           "variables, is not sent. Applies from the next deployment."));
 }
 
 void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
@@ -474,6 +479,7 @@ SettingsPage::State SettingsPage::formState() const
     workspace.deployAtStart = m_deployAtStart->isChecked();
     workspace.clearGlobalMapAtRedeploy = m_clearGlobalMap->isChecked();
     workspace.portabilityWarnings = m_portability->isChecked();
+    workspace.warningsAsErrors = m_warningsAsErrors->isChecked();
     workspace.newChannelColumns = m_columns->columns();
     workspace.scriptsMayUseFiles = m_files->isChecked();
     workspace.scriptsMayUseNetwork = m_network->isChecked();
@@ -505,6 +511,7 @@ void SettingsPage::showState(const State &state)
     m_deployAtStart->setChecked(state.workspace.deployAtStart);
     m_clearGlobalMap->setChecked(state.workspace.clearGlobalMapAtRedeploy);
     m_portability->setChecked(state.workspace.portabilityWarnings);
+    m_warningsAsErrors->setChecked(state.workspace.warningsAsErrors);
     m_columns->setColumns(state.workspace.newChannelColumns);
     m_files->setChecked(state.workspace.scriptsMayUseFiles);
     m_network->setChecked(state.workspace.scriptsMayUseNetwork);

@@ -115,6 +115,7 @@ private:
     QCheckBox *m_deployAtStart = nullptr;
     QCheckBox *m_clearGlobalMap = nullptr;
     QCheckBox *m_portability = nullptr;
+    QCheckBox *m_warningsAsErrors = nullptr;
     MetaDataColumnsTable *m_columns = nullptr;
     QCheckBox *m_files = nullptr;
     QCheckBox *m_network = nullptr;

@@ -2,7 +2,6 @@
 #include "engine/channel/spi/connector_context.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 
 namespace millrace {
 
@@ -33,22 +32,6 @@ Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTa
     if (const Result<void> checked = rendered.check(target); !checked)
         return checked.error();
     return rendered.text;
-}
-
-QByteArray ConnectorContext::encode(const QByteArray &text, const Charset &charset,
-                                    const ConnectorMessage *message) const
-{
-    qsizetype replacedCount = 0;
-    QByteArray bytes = charset.fromUtf8(text, &replacedCount);
-    if (replacedCount > 0) {
-        Log::warning("connector", u"Characters that the encoding lacks were replaced by \"?\""_s,
-                     {{"channel", m_channelName},
-                      {"connector", QString::number(m_config.metaDataId)},
-                      {"message", message ? QString::number(message->messageId) : QString()},
-                      {"encoding", QString::fromLatin1(charset.name())},
-                      {"count", QString::number(replacedCount)}});
-    }
-    return bytes;
 }
 
 } // namespace millrace

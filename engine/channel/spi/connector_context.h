@@ -139,13 +139,6 @@ public:
     Result<QByteArray> render(const TemplateText &text, TemplateTarget target,
                               const ValueMap &sourceMap = {}) const;
 
-    // Content
-
-    /// Encodes outgoing `text` and logs a warning if `charset` lacks some of its characters, which
-    /// become '?'. The warning links to `message`, which may be null.
-    QByteArray encode(const QByteArray &text, const Charset &charset,
-                      const ConnectorMessage *message) const;
-
     // Other channels and events
 
     /// Sends `message` through channel `target` and waits for its response. Fails with NotFound if

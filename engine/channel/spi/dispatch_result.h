@@ -25,6 +25,8 @@ public:
     std::function<void()> notDelivered;
     /// Returns the source's message with the maps of all destinations. May be null.
     std::function<ConnectorMessage()> merged = {};
+    /// Adds a warning about the reply to the message. Call it before `delivered`. May be null.
+    std::function<void(const QString &)> warn = {};
     /// Declared last so that it is released while the callbacks still keep the channel running.
     FairSemaphore::Permit permit;
 };
@@ -34,6 +36,7 @@ struct Delivery
 {
     bool attempted = false;
     QString error; ///< Stored as the message's Response Error unless it is empty.
+    QStringList warnings = {}; ///< Added to those of the message.
 };
 
 /// Options for a payload that is read while it is being processed.

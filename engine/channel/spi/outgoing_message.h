@@ -4,6 +4,7 @@
 #include "engine/model/message.h"
 #include "engine/model/property_tree.h"
 #include "engine/script/script_context.h"
+#include "engine/text/charset.h"
 
 #include <functional>
 #include <vector>
@@ -32,7 +33,13 @@ struct OutgoingMessage
     /// channel then supplies the response.
     std::function<Result<std::vector<Attachment>>(const QByteArray &)> splitAtAttachments =
         &unsplit;
+    /// Stores a warning about what is going to be sent. This fails if warnings are errors: send
+    /// nothing, and the channel supplies the response. For a warning about the peer's response, use
+    /// ConnectorMessage::addWarning().
+    std::function<Result<void>(const QString &)> warn = &ignore;
 
+    /// The default of warn.
+    static Result<void> ignore(const QString &) { return {}; }
     /// The default of reattach.
     static Result<QByteArray> unchanged(const QByteArray &content) { return content; }
     /// The default of splitAtAttachments.
@@ -40,6 +47,10 @@ struct OutgoingMessage
     {
         return std::vector<Attachment>{{{}, {}, content}};
     }
+
+    /// Encodes `text`. Characters that `charset` lacks become '?', in which case this calls warn
+    /// and fails if that does.
+    Result<QByteArray> encode(const QByteArray &text, const Charset &charset) const;
 
     /// Returns the rendered property at `path`, or `defaultValue` if it is missing.
     QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const

@@ -3,7 +3,6 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
-#include "engine/connectors/base64_text.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
 #include "engine/connectors/file/remote_location.h"
@@ -11,6 +10,7 @@
 #include "engine/connectors/file_names.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/connectors/template_bytes.h"
 #include "engine/connectors/tls_properties.h"
 
 #include <QFile>
@@ -364,12 +364,13 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     for (Attachment &part : *parts) {
         if (part.streamed)
             continue;
-        const std::optional<QByteArray> bytes = message.properties->flag("binary", false)
-            ? bytesFromBase64(part.content)
-            : context().encode(part.content, m_charset, message.message);
+        const Result<QByteArray> bytes = templateBytes(
+            message, part.content,
+            message.properties->flag("binary", false) ? ContentForm::Binary : ContentForm::Text,
+            m_charset);
         if (!bytes)
             return sendFailure(MessageStatus::Error, transport, u"Error writing file"_s,
-                               u"the template is not base64"_s);
+                               bytes.error().message);
         part.content = *bytes;
     }
     const Output content(std::move(*parts), stop);

@@ -2,6 +2,7 @@
 #include "engine/connectors/http/http_reply_builder.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/encoded_text.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/name_values.h"
 #include "engine/net/http_content.h"
@@ -72,7 +73,10 @@ Result<HttpReply> HttpReplyBuilder::build(const DispatchResult &result) const
         const HttpContentType type = HttpContentType::parse(typeText);
         if (!type.parameters.contains("charset"))
             typeText += "; charset=" + m_charsetName;
-        reply.body = m_context.encode(text, type.charset(m_charset), &message);
+        const EncodedText encoded(text, type.charset(m_charset));
+        if (!encoded.warning.isEmpty() && result.warn)
+            result.warn(encoded.warning);
+        reply.body = encoded.bytes;
         // Headers copied from another response may describe a compression that has been undone.
         removeHeader(reply.headers, "Content-Encoding");
     }

@@ -29,10 +29,22 @@ HttpAuthentication authenticationOf(const PropertyTree &properties)
         : HttpAuthentication::Basic;
 }
 
+// Like encodedForm(), but warns of replaced characters. Fails as OutgoingMessage::encode() does.
+Result<QByteArray> checkedForm(const OutgoingMessage &message, const HttpHeaders &parameters,
+                               const Charset &charset)
+{
+    for (const auto &[name, value] : parameters) {
+        if (const Result<QByteArray> encoded = message.encode(name + '=' + value, charset);
+            !encoded)
+            return encoded.error();
+    }
+    return encodedForm(parameters, charset);
+}
+
 // Sets the body and Content-Type if the method has a body. Fails with Invalid.
-Result<void> addBody(HttpRequest &request, const ConnectorContext &context,
-                     const OutgoingMessage &message, const HttpHeaders &parameters,
-                     const Charset &charset, const QByteArray &charsetName)
+Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
+                     const HttpHeaders &parameters, const Charset &charset,
+                     const QByteArray &charsetName)
 {
     QByteArray contentType = message.value("contentType").trimmed();
     if (contentType.isEmpty())
@@ -48,17 +60,23 @@ Result<void> addBody(HttpRequest &request, const ConnectorContext &context,
     const bool isForm = !isMultipart
         && type.mimeType.startsWith("application/x-www-form-urlencoded");
     const QByteArray text = message.value("content");
+    const Result<QByteArray> form = checkedForm(message, parameters, textCharset);
+    if (!form)
+        return form.error();
     if (isForm && !parameters.empty()) { // Without parameters, the content is the form.
-        request.body = encodedForm(parameters, textCharset);
+        request.body = *form;
     } else if (isBinary) {
         request.body = bytesFromBase64(text);
         if (!request.body)
             return Error{ErrorCode::Invalid, u"the content is not base64"_s};
     } else {
-        request.body = context.encode(text, textCharset, message.message);
+        const Result<QByteArray> encoded = message.encode(text, textCharset);
+        if (!encoded)
+            return encoded.error();
+        request.body = *encoded;
     }
     if (!isForm)
-        request.url = withQuery(request.url, encodedForm(parameters, textCharset));
+        request.url = withQuery(request.url, *form);
     if (isMultipart) {
         if (contentType.contains('\r') || contentType.contains('\n'))
             return Error{ErrorCode::Invalid, u"the content type contains a line break"_s};
@@ -137,12 +155,15 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
-        if (const Result<void> added = addBody(request, context, message, parameters, textCharset,
+        if (const Result<void> added = addBody(request, message, parameters, textCharset,
                                                charsetName);
             !added)
             return added.error();
     } else {
-        request.url = withQuery(request.url, encodedForm(parameters, textCharset));
+        const Result<QByteArray> form = checkedForm(message, parameters, textCharset);
+        if (!form)
+            return form.error();
+        request.url = withQuery(request.url, *form);
     }
     return request;
 }

@@ -383,7 +383,10 @@ Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
     if (!attachments)
         return attachments.error();
     const QByteArray type = settings.flag("html", false) ? "text/html" : "text/plain";
-    const QByteArray body = withMailLineBreaks(settings.value("body"));
+    const Result<QByteArray> body = message.encode(withMailLineBreaks(settings.value("body")),
+                                                   *charset);
+    if (!body)
+        return body.error();
     return Mail{.from = settings.string("from"),
                 .to = settings.string("to"),
                 .cc = settings.string("cc"),
@@ -392,8 +395,7 @@ Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
                 .subject = settings.string("subject"),
                 .headers = nameValues(context(), message,
                                       {"headers", "isUseHeadersVariable", "headersVariable"}),
-                .body = {context().encode(body, *charset, message.message),
-                         type + "; charset=" + charset->name()},
+                .body = {*body, type + "; charset=" + charset->name()},
                 .attachments = std::move(*attachments)};
 }
 
@@ -411,7 +413,10 @@ Result<std::vector<MailPart>> SmtpSender::attachmentsOf(const OutgoingMessage &m
                                                         : QByteArray("text/plain");
         const HttpContentType type = HttpContentType::parse(part.contentType);
         if (type.mimeType.startsWith("text/") || type.mimeType == "application/xml") {
-            part.content = context().encode(entry.content, type.charset(charset), message.message);
+            const Result<QByteArray> encoded = message.encode(entry.content, type.charset(charset));
+            if (!encoded)
+                return encoded.error();
+            part.content = *encoded;
             const QString declared = QString::fromLatin1(type.parameters.value("charset"));
             if (declared.isEmpty())
                 part.contentType += "; charset=" + charset.name();

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/spi/encoded_text.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/frame_source.h"
@@ -625,11 +626,19 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
     const QString error = reply(connection, result.response->message);
     if (!error.isEmpty())
         failed(connection.peer.text(), error);
+    if (result.warn)
+        std::ranges::for_each(replyWarnings(*result.response), result.warn);
     if (result.delivered)
         result.delivered(error);
     return error.isEmpty() || m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection
         ? Next::Read
         : Next::Close;
+}
+
+QStringList TcpListener::replyWarnings(const Response &response) const
+{
+    const QString warning = EncodedText(response.message, m_charset).warning;
+    return warning.isEmpty() ? QStringList() : QStringList{warning};
 }
 
 // Returns an error message, or an empty string on success.
@@ -656,7 +665,7 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
                               : tls.error().message;
     if (!error.isEmpty())
         failed(SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(), error);
-    return {true, error};
+    return {true, error, replyWarnings(response)};
 }
 
 QString TcpListener::replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
@@ -679,9 +688,8 @@ QString TcpListener::replyOnNewConnection(const QByteArray &message, const Share
 QString TcpListener::send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal)
 {
     const bool isBinary = m_settings.contentForm == ContentForm::Binary;
-    const std::optional<QByteArray> content = isBinary
-        ? bytesFromBase64(message)
-        : context().encode(message, m_charset, nullptr);
+    const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message)
+                                                       : m_charset.fromUtf8(message);
     if (!content)
         return u"the reply is not base64, as binary data has to be"_s;
     if (!m_settings.frame.canCarry(*content))

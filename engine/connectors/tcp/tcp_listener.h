@@ -91,6 +91,7 @@ private:
     Next handleBatch(Connection &connection);
     Next deliver(Connection &connection, const DispatchResult &result);
     RawMessage envelope(const Connection &connection) const;
+    QStringList replyWarnings(const Response &response) const;
     QString reply(Connection &connection, const QByteArray &message);
     QString replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
                                  const StopSignal &abortSignal);

@@ -3,11 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/connectors/base64_text.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
 #include "engine/connectors/tcp_connect.h"
+#include "engine/connectors/template_bytes.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/response_validator.h"
@@ -368,12 +368,12 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
         return failure(MessageStatus::Queued, endpoint(), u"Error sending message"_s,
                        key.error().message);
     const QByteArray text = message.value("template");
-    const std::optional<QByteArray> content = m_settings.dataTypeBinary
-        ? bytesFromBase64(text)
-        : context().encode(text, m_charset, message.message);
+    const Result<QByteArray> content = templateBytes(
+        message, text, m_settings.dataTypeBinary ? ContentForm::Binary : ContentForm::Text,
+        m_charset);
     if (!content)
         return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
-                       u"the template is not base64"_s);
+                       content.error().message);
     if (!m_settings.frame.canCarry(*content))
         return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
                        u"the content contains the start or end bytes of the frame"_s);

@@ -68,7 +68,9 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
         choices.push_back({QDate::currentDate().toString(Qt::ISODate),
                            FilterCompletionTr::tr("a date, or \"date time\"")});
         break;
-    case FilterKey::Has: choices = {{u"error"_s, {}}, {u"attachment"_s, {}}}; break;
+    case FilterKey::Has:
+        choices = {{u"error"_s, {}}, {u"warning"_s, {}}, {u"attachment"_s, {}}};
+        break;
     case FilterKey::Processed:
         choices = {{u"yes"_s, {}}, {u"no"_s, FilterCompletionTr::tr("still processing")}};
         break;

@@ -240,10 +240,12 @@ private:
         const bool has = !m_term->isNegated;
         if (value().compare(QLatin1String("error"), Qt::CaseInsensitive) == 0)
             m_query.hasError = has;
+        else if (value().compare(QLatin1String("warning"), Qt::CaseInsensitive) == 0)
+            m_query.hasWarning = has;
         else if (value().compare(QLatin1String("attachment"), Qt::CaseInsensitive) == 0)
             m_query.hasAttachment = has;
         else
-            return MessageFilterTr::tr("has: expects error or attachment");
+            return MessageFilterTr::tr("has: expects error, warning or attachment");
         return {};
     }
 

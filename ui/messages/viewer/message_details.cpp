@@ -183,7 +183,6 @@ void MessageDetails::fillErrors()
     heading.setForeground(tokens[Token::Text]);
     QTextCharFormat body;
     body.setFont(editorFont());
-    body.setForeground(tokens[Token::Error]);
     const auto linkFormat = [&tokens](const QString &address) {
         QTextCharFormat link;
         link.setAnchor(true);
@@ -197,6 +196,7 @@ void MessageDetails::fillErrors()
     for (const ConnectorMessage &connector :
          m_message ? m_message->connectorMessages : std::vector<ConnectorMessage>()) {
         const QString inResponse = errorOfResponse(connector);
+        const QString warnings = connector.warnings.join(u'\n');
         const QMap<ErrorKind, SourceLocation> &locations = connector.errorLocations;
         const std::tuple<QString, const QString *, SourceLocation> kinds[] = {
             {tr("Processing error"), &connector.processingError,
@@ -205,6 +205,7 @@ void MessageDetails::fillErrors()
              locations.value(ErrorKind::Postprocessor)},
             {tr("Response error"), &connector.responseError, locations.value(ErrorKind::Response)},
             {tr("Response"), &inResponse, {}},
+            {tr("Warnings"), &warnings, {}},
         };
         for (const auto &[kind, text, location] : kinds) {
             if (text->isEmpty())
@@ -226,6 +227,7 @@ void MessageDetails::fillErrors()
             cursor.insertBlock(QTextBlockFormat());
             const QString whole = m_mask ? m_mask->hidden(*text) : *text;
             const int start = cursor.position();
+            body.setForeground(tokens[text == &warnings ? Token::Warning : Token::Error]);
             cursor.insertText(shownError(whole), body);
             // Masking keeps the offsets, but can hide a name that a link needs.
             for (const StackFrame &frame : stackFrames(shownError(*text), location.context)) {

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/message_warnings.h"
+
+namespace millrace {
+
+namespace {
+
+// The source map tells, because it is all that remains of the request when it is reprocessed.
+bool isRequestWithoutBody(const RawMessage &raw)
+{
+    const QString method = raw.sourceMap.value(u"method"_s).toText();
+    return method == u"GET" || method == u"HEAD" || method == u"DELETE" || method == u"OPTIONS";
+}
+
+} // namespace
+
+bool hasUndecodableBytes(const QByteArray &text)
+{
+    // Searching for one byte is much faster. Connectors that build XML write a reference.
+    return !text.isValidUtf8() || (text.contains('\xef') && text.contains("\ufffd"))
+        || (text.startsWith('<') && text.contains("&#65533;"));
+}
+
+QStringList inputWarnings(const RawMessage &raw)
+{
+    if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
+        return {u"The message is empty."_s};
+    if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
+        return {u"The message has bytes that are invalid in the source's encoding (U+FFFD)."_s};
+    return {};
+}
+
+Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy)
+{
+    if (warnings.isEmpty() || policy == WarningPolicy::Deliver)
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"Not sent, because warnings are errors (warningsAsErrors): "_s
+                     + warnings.join(u' ')};
+}
+
+} // namespace millrace

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Finds doubtful content and applies the WarningPolicy; see docs/message_processing.md. The
+/// functions are thread-safe.
+
+#include "engine/model/message.h"
+
+namespace millrace {
+
+/// Returns whether decoded `text` has U+FFFD, or malformed UTF-8, which becomes that once a script
+/// reads it.
+bool hasUndecodableBytes(const QByteArray &text);
+/// Returns the warnings about what a source received.
+QStringList inputWarnings(const RawMessage &raw);
+/// Fails with Invalid if `policy` does not let a message with these warnings be sent.
+Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy);
+
+} // namespace millrace

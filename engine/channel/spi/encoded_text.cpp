@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/spi/encoded_text.h"
+
+#include "engine/base/literals.h"
+
+namespace millrace {
+
+EncodedText::EncodedText(const QByteArray &utf8, const Charset &charset)
+{
+    qsizetype replacedCount = 0;
+    bytes = charset.fromUtf8(utf8, &replacedCount);
+    if (replacedCount > 0)
+        warning = u"Outgoing characters that %1 lacks were replaced by \"?\"."_s.arg(
+            QString::fromLatin1(charset.name()));
+}
+
+} // namespace millrace

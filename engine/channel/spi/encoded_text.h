@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/text/charset.h"
+
+namespace millrace {
+
+/// Text as it is sent to a peer. Destinations use OutgoingMessage::encode() instead.
+struct EncodedText
+{
+    /// Encodes `utf8`. Characters that `charset` lacks become '?'.
+    EncodedText(const QByteArray &utf8, const Charset &charset);
+
+    QByteArray bytes;
+    QString warning; ///< Set if characters were replaced, and to be stored with the message.
+};
+
+} // namespace millrace
