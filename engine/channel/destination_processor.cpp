@@ -46,6 +46,11 @@ QString normalizeStatus(Response &response, bool queueEnabled)
     return reason;
 }
 
+bool mayRepeat(const Response &response)
+{
+    return response.status != MessageStatus::Sent && response.retry == SendRetry::Allowed;
+}
+
 // Templates can draw on the maps as well as on the content.
 qint64 inputBytesOf(const ConnectorMessage &message)
 {
@@ -172,7 +177,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
             return queueUnsent();
         response = send(**properties);
     }
-    if (response.status != MessageStatus::Sent && halted())
+    if (mayRepeat(response) && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
 }
@@ -222,7 +227,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
         response = attempt(**properties);
     }
-    if (response.status != MessageStatus::Sent && halted())
+    if (mayRepeat(response) && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
 }
@@ -285,8 +290,7 @@ Response DestinationProcessor::send(const PropertyTree &properties)
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(properties);
-        if (response.status == MessageStatus::Sent || response.retry == SendRetry::Never
-            || left <= 0)
+        if (!mayRepeat(response) || left <= 0)
             return response;
         if (m_parts.execution == Execution::Preview
                 ? halted()

@@ -18,4 +18,13 @@ inline Response sendFailure(MessageStatus status, const QString &transportName, 
     return response;
 }
 
+/// Turns the failure `response` into an ERROR that is not retried, because the peer may have acted
+/// on the request.
+inline Response withoutRetry(Response response)
+{
+    response.status = MessageStatus::Error;
+    response.retry = SendRetry::Never;
+    return response;
+}
+
 } // namespace millrace

@@ -5,11 +5,14 @@
 #include "engine/model/credentials.h"
 #include "engine/net/curl_session.h"
 #include "engine/net/http_authentication.h"
+#include "engine/net/http_content.h"
+#include "engine/text/deflate.h"
 
 #include <QUrl>
 #include <QUuid>
 
 #include <algorithm>
+#include <limits>
 
 namespace millrace {
 
@@ -41,6 +44,54 @@ Result<QByteArrayList> headerLines(HttpHeaders headers)
     return lines;
 }
 
+// libcurl rejects unknown encodings, although some servers name a charset there. So it decodes only
+// for a request that chooses its own encodings, such as Brotli.
+bool acceptsDefaultEncodings(const HttpRequest &request)
+{
+    return !request.bodySink && !hasHeader(request.headers, "Accept-Encoding");
+}
+
+// Leaves an unknown encoding as it is. Fails with Exhausted beyond `maxBytes`, or with Invalid.
+Result<QByteArray> withoutEncoding(const QByteArray &body, const QByteArray &encoding,
+                                   qint64 maxBytes)
+{
+    if (encoding == "gzip" || encoding == "x-gzip")
+        return gunzipped(body, maxBytes);
+    if (encoding != "deflate" || body.isEmpty())
+        return body;
+    // Some servers omit the container (RFC 9110, section 8.4.1.2).
+    for (const DeflateFormat format : {DeflateFormat::Zlib, DeflateFormat::Raw}) {
+        const InflateResult inflated = inflateBytes(body, format, maxBytes);
+        if (inflated.status == InflateResult::Status::Complete)
+            return inflated.data;
+        if (inflated.status == InflateResult::Status::TooLarge)
+            return Error{ErrorCode::Exhausted, u"the body is too large"_s};
+    }
+    return Error{ErrorCode::Invalid, u"the body is not valid deflate data"_s};
+}
+
+// Undoes the encodings, last one first. A limit of 0 means none. Fails as withoutEncoding() does.
+Result<void> decodeResponseBody(HttpResponse &response, qint64 maxBytes)
+{
+    QByteArrayList encodings;
+    for (const auto &header : response.headers) {
+        if (headerNamed("Content-Encoding")(header))
+            encodings += header.second.toLower().split(',');
+    }
+    constexpr qsizetype maxEncodings = 5; // Each one multiplies the work.
+    if (encodings.size() > maxEncodings)
+        return Error{ErrorCode::Invalid, u"the body has too many encodings"_s};
+    while (!encodings.isEmpty()) {
+        const Result<QByteArray> body = withoutEncoding(
+            response.body, encodings.takeLast().trimmed(),
+            maxBytes > 0 ? maxBytes : std::numeric_limits<int>::max());
+        if (!body)
+            return body.error();
+        response.body = *body;
+    }
+    return {};
+}
+
 void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
 {
     constexpr long oneDay = 24L * 3600 * 1000; // To libcurl, 0 means five minutes.
@@ -53,6 +104,8 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     transfer.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     if (!request.bodySink)
         transfer.set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
+    if (acceptsDefaultEncodings(request))
+        transfer.set(CURLOPT_HTTP_CONTENT_DECODING, 0L);
     // Adding an empty line enables cookies. CURLOPT_COOKIEFILE leaks on reset in libcurl 7.88.
     if (request.keepsCookies)
         transfer.set(CURLOPT_COOKIELIST, "");
@@ -270,6 +323,7 @@ HttpClient::~HttpClient() = default;
 
 Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &cancellation)
 {
+    m_initialResponse = m_latestHead = {};
     if (!isHttpToken(request.method)) {
         return fail(HttpFailure::InvalidRequest,
                     {ErrorCode::Invalid,
@@ -277,6 +331,8 @@ Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &c
     }
     for (int redirects = 0; redirects <= request.maxRedirects; ++redirects) {
         Result<HttpResponse> response = sendAuthenticated(request, cancellation);
+        if (redirects == 0)
+            m_initialResponse = m_latestHead;
         if (!response || !shouldRedirect(request, *response))
             return response;
         applyRedirect(request, *response);
@@ -325,10 +381,22 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     transfer.set(CURLOPT_HEADERDATA, &collector);
 
     const Result<void> done = transfer.perform(cancellation);
+    m_latestHead = {};
+    // An early status says nothing about a request that was not sent completely.
+    if (!collector.response.statusLine.isEmpty() && feeder.lastRead
+        && transfer.code() != CURLE_SEND_ERROR)
+        m_latestHead = {
+            transfer.responseCode(), collector.response.statusLine, collector.response.headers, {}};
     if (!feeder.lastRead)
         return fail(HttpFailure::Other, feeder.lastRead.error());
     if (!collector.sinkResult)
         return fail(HttpFailure::Other, collector.sinkResult.error());
+    if (done && acceptsDefaultEncodings(request)) {
+        const Result<void> decoded = decodeResponseBody(collector.response, collector.maxBytes);
+        if (!decoded && decoded.error().code != ErrorCode::Exhausted)
+            return fail(HttpFailure::Other, {ErrorCode::Io, decoded.error().message});
+        collector.isTooLarge = !decoded;
+    }
     if (collector.isTooLarge) {
         return fail(HttpFailure::ResponseTooLarge,
                     {ErrorCode::Io,

@@ -186,6 +186,14 @@ bool startsLikeHtml(const QByteArray &body)
     return html.match(QString::fromUtf8(body.left(4096))).hasMatch();
 }
 
+bool hasPasswordField(const QByteArray &body)
+{
+    static const QRegularExpression field(
+        uR"(<input\b[^<>]*?[\s"'/]type\s*+=\s*+["']?password\b)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return field.match(QString::fromLatin1(body)).hasMatch();
+}
+
 Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes)
 {
     QByteArray content;

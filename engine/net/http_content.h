@@ -62,6 +62,8 @@ Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentTy
 
 /// Returns whether `body` begins with an HTML document, whatever its declared type.
 bool startsLikeHtml(const QByteArray &body);
+/// Returns whether `body` has an HTML password field, as a login page does.
+bool hasPasswordField(const QByteArray &body);
 
 /// Decompresses all of `data`. Fails with Invalid, or with Exhausted beyond `maxBytes`.
 Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes);

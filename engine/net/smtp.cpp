@@ -93,6 +93,8 @@ private:
                 ::shutdown(socket.get(), SHUT_RDWR);
         });
         const Result<void> done = m_transfer.perform(cancellation);
+        if (m_isAccepted) // libcurl insists on a complete reply with code 250.
+            return {};
         if (!done && cancellation.token.stop_requested())
             return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
         if (m_isLoginMissing)
@@ -129,6 +131,9 @@ private:
         const bool isRead = dialog.m_transfer.runGuarded([&] {
             dialog.m_transfer.noteActivity();
             dialog.m_hasLoggedIn |= QByteArrayView(line, qsizetype(size)).startsWith("235");
+            const QByteArrayView reply(line, qsizetype(size));
+            if (std::exchange(dialog.m_awaitsVerdict, reply.startsWith("354")))
+                dialog.m_isAccepted = dialog.m_unsent.isEmpty() && reply.startsWith("25");
             if (size > 0 && (line[0] == '4' || line[0] == '5'))
                 dialog.m_refusal = QString::fromUtf8(line, qsizetype(size)).left(200).simplified();
         });
@@ -151,6 +156,8 @@ private:
     QString m_refusal;
     bool m_hasLoggedIn = false;
     bool m_isLoginMissing = false;
+    bool m_awaitsVerdict = false; // The next reply answers the content.
+    bool m_isAccepted = false;
     CurlSession m_session;
     CurlTransfer m_transfer;
 };

@@ -146,7 +146,6 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isSent");
         for (const auto &[line, isSent] : {std::pair("200 OK", true),
                                            {"204 No Content", true},
-                                           {"302 Found", true},
                                            {"399 Odd", true},
                                            {"400 Bad Request", false},
                                            {"404 Not Found", false},
@@ -484,31 +483,30 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("statusLine");
         QTest::addColumn<QByteArray>("location");
-        QTest::addColumn<bool>("isSent");
-        const auto row = [](const char *name, const char *line, const char *location, bool isSent) {
-            QTest::newRow(name) << QByteArray(line) << QByteArray(location) << isSent;
+        const auto row = [](const char *name, const char *line, const char *location) {
+            QTest::newRow(name) << QByteArray(line) << QByteArray(location);
         };
-        row("301", "301 Moved Permanently", "/new?token=secret", false);
-        row("307", "307 Temporary Redirect", "/new", false);
-        row("308", "308 Permanent Redirect", "/new", false);
-        row("302 to a final slash", "302 Found", "/in/", false);
-        row("302 to HTTPS", "302 Found", "https://127.0.0.1/in", false);
-        row("302 to another server", "302 Found", "http://127.0.0.2/login", false);
-        row("300", "300 Multiple Choices", "/new", false);
-        row("304", "304 Not Modified", "/in", false);
-        row("302 to the same page", "302 Found", "/in?saved", true);
-        row("302 to a result", "302 Found", "/in/42", true);
+        row("301", "301 Moved Permanently", "/new?token=secret");
+        row("307", "307 Temporary Redirect", "/new");
+        row("308", "308 Permanent Redirect", "/new");
+        row("302 to a final slash", "302 Found", "/in/");
+        row("302 to HTTPS", "302 Found", "https://127.0.0.1/in");
+        row("302 to another server", "302 Found", "http://127.0.0.2/login");
+        row("300", "300 Multiple Choices", "/new");
+        row("304", "304 Not Modified", "/in");
+        row("302 to the same page", "302 Found", "/in?saved");
+        row("302 to a result", "302 Found", "/in/42");
     }
     void contentForAMovedUrlIsNotSent()
     {
         QFETCH(const QByteArray, statusLine);
         QFETCH(const QByteArray, location);
-        QFETCH(const bool, isSent);
         HttpPeer peer(HttpPeer::always(HttpPeer::reply(statusLine, {"Location: " + location}, {})));
         use(peer.url("/in"));
         const Response response = send("content");
-        QCOMPARE(response.status, isSent ? MessageStatus::Sent : MessageStatus::Queued);
-        QCOMPARE(response.statusMessage.contains(u"redirects"), !isSent);
+        QCOMPARE(response.status,
+                 statusLine.startsWith("302") ? MessageStatus::Error : MessageStatus::Queued);
+        QVERIFY(response.statusMessage.contains(u"redirects"));
         QVERIFY(!response.error.contains(u"secret"));
     }
 
@@ -545,17 +543,17 @@ private Q_SLOTS:
         QTest::newRow("half a header")
             << QByteArray("HTTP/1.1 200 O") << false << u"sent no data"_s;
         QTest::newRow("half a body")
-            << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf") << false
+            << QByteArray("HTTP/1.1 503 No\r\nContent-Length: 100\r\n\r\nhalf") << false
             << u"sent no data"_s;
         QTest::newRow("closed at once") << QByteArray() << true << QString();
         QTest::newRow("cut body") << QByteArray(
-            "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf")
+            "HTTP/1.1 503 No\r\nContent-Length: 100\r\n\r\nhalf")
                                   << true << QString();
         QTest::newRow("cut chunk")
-            << QByteArray("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nff\r\nhalf") << true
+            << QByteArray("HTTP/1.1 503 No\r\nTransfer-Encoding: chunked\r\n\r\nff\r\nhalf") << true
             << QString();
         QTest::newRow("no HTTP") << QByteArray("MSH|^~\\&|\r\n\r\n") << true << QString();
-        QTest::newRow("too long") << HttpPeer::reply("200 OK", {}, "twelve bytes").bytes << true
+        QTest::newRow("too long") << HttpPeer::reply("503 No", {}, "twelve bytes").bytes << true
                                   << u"exceeds the limit of 10 bytes"_s;
     }
     void failuresAreQueued()

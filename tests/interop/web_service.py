@@ -178,7 +178,7 @@ def sender_retries_only_what_can_succeed(box):
     service.routes["/soap"] = (307, {"Location": other.url + "/soap"}, "")
     box.send("out", b"kept")
     until(lambda: len(service.seen) > 2, "a retry")
-    service.routes["/soap"] = (302, {"Location": "moved"}, "")
+    service.routes["/soap"] = (301, {"Location": "moved"}, "")
     box.wait_for("out", sent=1, queued=0)
     assert service.seen[-1][0] == "/moved" and b"<a>kept</a>" in service.seen[-1][2]
     expect(other.seen, [])
@@ -188,9 +188,9 @@ def sender_retries_only_what_can_succeed(box):
 def login_pages_do_not_accept_one_way_calls(box):
     service, page = Service(box), "<!DOCTYPE html><title>Sign in</title>"
     box.serve(sender(box, "out", service.url + "/wsdl", oneWay=True))
-    moved = (302, {"Location": "/login"}, "")
+    moved = (307, {"Location": "/login"}, "")
     for soap, login, status in [(moved, page, "ERROR"), (moved, '{"error": "sign in"}', "ERROR"), ((200, {}, page), "", "ERROR"),
-                                (moved, envelope(""), "SENT"), ((202, {}, ""), "", "SENT"), ((200, {}, "OK"), "", "SENT")]:
+                                (moved, envelope(""), "SENT"), ((202, {}, ""), "", "SENT"), ((200, {}, "OK"), "", "ERROR")]:
         service.routes |= {"/soap": soap, "/login": (200, {}, login)}
         box.send("out", b"x")
         expect((soap, login, last_result(box, "out")["status"]), (soap, login, status))

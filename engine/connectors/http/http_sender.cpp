@@ -277,20 +277,14 @@ Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
     return testUrlConnection(properties.value("host"), *tls, request.stop);
 }
 
-// Returns where `response` says that `request` must be sent instead. 302 is also how forms confirm
-// a request, so it counts only if it names another server or adds a final slash.
+// Returns where `response` says that `request` must be sent instead.
 std::optional<QUrl> movedTo(const HttpRequest &request, const HttpResponse &response)
 {
     const int status = response.statusCode;
-    if (status < 300 || status > 308 || (status == 304 && request.method == "GET"))
+    if (status < 300 || status > 308 || status == 303 || (status == 304 && request.method == "GET"))
         return std::nullopt;
-    const QUrl from = QUrl::fromEncoded(request.url);
-    const QUrl to = from.resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
-    const bool isSameServer = from.scheme() == to.scheme() && from.host() == to.host()
-        && from.port() == to.port();
-    if (status == 303 || (status == 302 && isSameServer && to.path() != from.path() + u'/'))
-        return std::nullopt;
-    return to;
+    return QUrl::fromEncoded(request.url)
+        .resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
 }
 
 void setResponseVariables(const HttpResponse &answer, ValueMap &map)
@@ -298,6 +292,32 @@ void setResponseVariables(const HttpResponse &answer, ValueMap &map)
     map.insert(u"responseStatusCode"_s, qint32(answer.statusCode));
     map.insert(u"responseStatusLine"_s, QString::fromUtf8(answer.statusLine));
     map.insert(u"responseHeaders"_s, MultiMap::fromPairs(MultiMap::Kind::Headers, answer.headers));
+}
+
+void setHttpFailure(Response &response, const QString &reason)
+{
+    const QByteArray content = response.message;
+    response = sendFailure(MessageStatus::Queued, u"HTTP Sender"_s, reason);
+    response.message = content;
+}
+
+// The outcome of a request that got `head`, with status 2xx or 303, and then failed with `error`.
+Response unreadResponse(const HttpRequest &request, const HttpResponse &head, const Error &error,
+                        const OutgoingMessage &message)
+{
+    setResponseVariables(head, message.message->connectorMap);
+    const QString what =
+        u"The server answered with status %1, but its response could not be read"_s.arg(
+            head.statusCode);
+    const bool needsResponse = head.statusCode == 303 || request.method == "GET"
+        || message.properties->flag("destinationConnectorProperties/validateResponse", false);
+    if (needsResponse)
+        return withoutRetry(
+            sendFailure(MessageStatus::Error, u"HTTP Sender"_s, what, error.message));
+    message.message->addWarning(what + u'.');
+    Response response;
+    response.statusMessage = what + u": "_s + error.message;
+    return response;
 }
 
 } // namespace
@@ -404,7 +424,12 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     context().connectionChanged(ConnectionState::Sending, endpoint());
     std::unique_ptr<HttpClient> client = m_clients.take();
     Result<HttpResponse> answer = client->send(*request, {.token = stop});
+    const HttpResponse initial = client->initialResponse();
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
+    if (!answer && (initial.statusCode / 100 == 2 || initial.statusCode == 303)) {
+        context().connectionChanged(ConnectionState::Idle, endpoint());
+        return unreadResponse(*request, initial, answer.error(), message);
+    }
     if (!answer && answer.error().code == ErrorCode::Stopped)
         return failure(MessageStatus::Queued, u"the channel was halted"_s);
     if (!answer)
@@ -416,13 +441,18 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     }
     Response response = responseOf(*answer, message);
     if (const std::optional<QUrl> target = movedTo(*request, *answer)) {
-        response.status = MessageStatus::Queued;
-        response.statusMessage = u"The server redirects the request with status %1 to %2."_s.arg(
-            QString::number(answer->statusCode),
-            target->toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
-        response.error = u"HTTP Sender error\nERROR MESSAGE: "_s + response.statusMessage;
+        setHttpFailure(response,
+                       u"The server redirects the request with status %1 to %2."_s.arg(
+                           QString::number(answer->statusCode),
+                           target->toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)));
+    } else if (initial.statusCode == 303 && hasPasswordField(answer->body)) {
+        setHttpFailure(response,
+                       u"The server redirects the request with status 303 to a login page."_s);
     }
-    return response;
+    // Forms confirm a request with these, and login gateways turn it away with them.
+    const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
+    return mayBeAccepted && response.status != MessageStatus::Sent ? withoutRetry(response)
+                                                                   : response;
 }
 
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const

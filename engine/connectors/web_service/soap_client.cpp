@@ -22,13 +22,6 @@ bool isSameSoapServer(const QUrl &from, const QUrl &to)
             || (from.scheme() == to.scheme() && from.port(defaultPort) == to.port(defaultPort)));
 }
 
-// A login page, for example, answers any request in this way.
-bool isSuccessWithoutSoap(const HttpResponse &response)
-{
-    return response.statusCode / 100 == 2 && !response.body.trimmed().isEmpty()
-        && !SoapEnvelope::read({response.headers, response.body});
-}
-
 QString displayedSoapUrl(const QUrl &url)
 {
     return url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery);
@@ -98,18 +91,14 @@ Result<HttpResponse> SoapClient::post(HttpClient &http, const WsdlPort &port,
             ErrorCode::Invalid,
             u"the WSDL uses HTTPS, but the address in it does not; set the Location URI"_s};
 
-    // HttpClient would follow 301 and 302 with a GET, which drops the message.
+    // HttpClient would follow 301 with a GET, which drops the message.
     for (int redirects = 0;; ++redirects) {
         Result<HttpResponse> response = http.send(request, {.token = m_stop});
         if (!response)
             return response;
         const QUrl from = QUrl::fromEncoded(request.url);
-        if (redirects > 0 && isSuccessWithoutSoap(*response))
-            return Error{ErrorCode::Io,
-                         u"the service redirects to %1, which does not respond with SOAP"_s.arg(
-                             displayedSoapUrl(from))};
         if (redirects == maxSoapRedirects || !hasHeader(response->headers, "Location")
-            || !QList<int>{301, 302, 307, 308}.contains(response->statusCode))
+            || !QList<int>{301, 307, 308}.contains(response->statusCode))
             return response;
         const QUrl to = from.resolved(
             QUrl::fromEncoded(headerValue(response->headers, "Location")));

@@ -283,6 +283,12 @@ Response invocationFailure(MessageStatus status, const QString &detail)
     return sendFailure(status, u"Web Service Sender"_s, u"Error invoking web service"_s, detail);
 }
 
+// Whether the service may have acted on a request that got this status.
+bool mayHaveAccepted(int statusCode)
+{
+    return statusCode / 100 == 2 || statusCode == 302 || statusCode == 303;
+}
+
 Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
 {
     const Result<SoapEnvelope> envelope = SoapEnvelope::read({answer.headers, answer.body});
@@ -295,7 +301,7 @@ Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
     } else if (!envelope && startsLikeHtml(answer.body)) {
         response = invocationFailure(MessageStatus::Queued,
                                      u"the response is not SOAP but a web page"_s);
-    } else if (settings.flag("oneWay", false)) {
+    } else if (settings.flag("oneWay", false) && (envelope || answer.body.trimmed().isEmpty())) {
         response.statusMessage = u"Invoked one way operation successfully."_s;
     } else if (answer.body.isEmpty() && (answer.statusCode == 202 || answer.statusCode == 204)) {
         response.statusMessage = u"The service accepted the request without a response."_s;
@@ -307,6 +313,10 @@ Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
         response.message = R"(<?xml version="1.0" encoding="UTF-8" standalone="no"?>)"
             + envelope->root().toXml();
     }
+    const bool isLoginPage = !envelope && answer.statusCode == 200 && hasPasswordField(answer.body);
+    if (response.status == MessageStatus::Queued && mayHaveAccepted(answer.statusCode)
+        && !isLoginPage)
+        return withoutRetry(response);
     return response;
 }
 
@@ -397,8 +407,13 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     }
     std::unique_ptr<HttpClient> http = m_clients.take();
     const Result<HttpResponse> answer = client.post(*http, *port, *request);
-    if (!answer)
-        return invocationFailure(MessageStatus::Queued, answer.error().message);
+    if (!answer) {
+        const Response failure = invocationFailure(MessageStatus::Queued, answer.error().message);
+        const bool wasAttempted = answer.error().code != ErrorCode::Invalid;
+        return wasAttempted && mayHaveAccepted(http->initialResponse().statusCode)
+            ? withoutRetry(failure)
+            : failure;
+    }
     m_clients.put(std::move(http));
     const Budget::Suspension suspension; // The message is delivered, even if the channel halts now.
     return soapResponse(*answer, *message.properties);
