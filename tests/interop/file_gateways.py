@@ -108,6 +108,17 @@ def a_page_is_no_listing_or_content(box, server):
     expect(files.received(box), [CONTENT.decode()])
 
 
+def a_plain_200_is_verified(box, server):
+    server.start()
+    box.serve(server.writer())
+    server.intercepted = {"PUT": (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}')}
+    box.send("writer", b"a=1")
+    files.stays_queued(box, "no visible effect")
+    server.intercepted = {}
+    box.wait_for("writer", sent=1)
+
+
+files.check_server(WebDav, [a_plain_200_is_verified])
 for kind in WebDav, S3:
     files.check_server(kind, [a_page_is_no_successful_write, a_page_is_no_listing_or_content])
 if __name__ == "__main__":

@@ -25,7 +25,7 @@ public:
 
     Result<void> remove(const QByteArray &path) override
     {
-        return change(requestFor("DELETE", path));
+        return takeAway(requestFor("DELETE", path), path);
     }
 
 private:
@@ -75,8 +75,15 @@ private:
         request.body = file.content;
         if (file.mode == UploadMode::Create)
             request.headers.emplace_back("If-None-Match", "*");
-        if (const Result<void> done = change(request); !done)
-            return done.error();
+        const Result<HttpResponse> response = send(request);
+        if (!response)
+            return response.error();
+        const bool namesVersion = response->body.isEmpty() && hasHeader(response->headers, "ETag");
+        if (!confirmsChange(*response) && !namesVersion) {
+            const Result<FileEntry> entry = entryAt(path);
+            if (!entry || entry->state.size != file.content.size())
+                return unconfirmedChange(request);
+        }
         return ValueMap();
     }
 
@@ -85,7 +92,7 @@ private:
         HttpRequest request = requestFor("MOVE", from);
         request.headers.emplace_back("Destination", urlOf(to));
         request.headers.emplace_back("Overwrite", "F"); // It would also replace a whole folder.
-        return change(request);
+        return takeAway(request, from);
     }
 
     Result<void> createFolder(const QByteArray &path) override
@@ -141,6 +148,33 @@ private:
         request.authentication = HttpAuthentication::DigestOrBasic;
         request.credentials = {server().userName, server().password};
         return request;
+    }
+
+    // Servers use these (RFC 4918, section 9). A plain 200 may also come from a gateway.
+    static bool confirmsChange(const HttpResponse &response)
+    {
+        return response.statusCode == 201 || response.statusCode == 204;
+    }
+
+    static Error unconfirmedChange(const HttpRequest &request)
+    {
+        return {ErrorCode::Io,
+                u"%1 had no visible effect; a gateway may have answered it"_s.arg(
+                    QString::fromLatin1(request.method))};
+    }
+
+    // Sends a request after which `path` must be gone.
+    Result<void> takeAway(const HttpRequest &request, const QByteArray &path)
+    {
+        const Result<HttpResponse> response = send(request);
+        if (!response)
+            return response.error();
+        if (confirmsChange(*response))
+            return {};
+        const Result<FileEntry> entry = entryAt(path);
+        if (entry || entry.error().code != ErrorCode::NotFound)
+            return unconfirmedChange(request);
+        return {};
     }
 
     Result<void> change(const HttpRequest &request)
