@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <cctype>
 #include <cstring>
 #include <string_view>
 #include <utility>
@@ -33,14 +34,26 @@ qsizetype partialMatch(QByteArrayView bytes, const QByteArray &delimiter)
 // Bounds the look-ahead after start bytes, which keeps scanning linear.
 constexpr qsizetype maxHeaderPadding = 256;
 constexpr qsizetype headerNameSize = 3;
+constexpr size_t delimiterCount = 4; // The field separator and three encoding characters.
 
 // How much of an HL7 v2 header is present.
 enum class HeaderMatch {
     None,
     Prefix, // The bytes end before the name is complete.
-    Name, // The name, but not the standard field separator.
+    Name, // The name, but not its delimiters.
     Full
 };
+
+// Prose can have punctuation after a name, so other separators than '|' need more evidence.
+bool startsWithDelimiters(std::string_view text)
+{
+    const std::string_view head = text.substr(0, delimiterCount);
+    const auto isDelimiter = [head](char c) {
+        return std::ispunct(uchar(c)) && std::ranges::count(head, c) == 1;
+    };
+    return head.starts_with('|')
+        || (head.size() == delimiterCount && std::ranges::all_of(head, isDelimiter));
+}
 
 // Looks for a header at the start of `bytes`, after any byte order mark and white space.
 HeaderMatch matchHeader(QByteArrayView bytes)
@@ -53,8 +66,8 @@ HeaderMatch matchHeader(QByteArrayView bytes)
     for (const char *each : {"MSH", "BHS", "FHS"}) {
         const std::string_view name(each);
         if (text.starts_with(name))
-            return text.substr(name.size()).starts_with('|') ? HeaderMatch::Full
-                                                             : HeaderMatch::Name;
+            return startsWithDelimiters(text.substr(name.size())) ? HeaderMatch::Full
+                                                                  : HeaderMatch::Name;
         if (name.starts_with(text))
             return HeaderMatch::Prefix;
     }
@@ -107,7 +120,8 @@ qsizetype FrameReader::settledSize() const
         return size;
     const qsizetype settled = size
         - std::max(partialMatch(m_buffer, m_format.end), partialMatch(m_buffer, m_format.start));
-    const qsizetype reach = m_format.start.size() + maxHeaderPadding + headerNameSize;
+    const qsizetype reach = m_format.start.size() + maxHeaderPadding + headerNameSize
+        + qsizetype(delimiterCount);
     const qsizetype undecided = findInnerFrame(
         m_format, m_buffer, std::max(m_scanned, size - reach), HeaderMatch::Prefix);
     return undecided < 0 ? settled : std::min(settled, undecided);
