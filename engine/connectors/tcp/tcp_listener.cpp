@@ -585,6 +585,8 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     RawMessage message = envelope(connection);
     message.content = message.form == ContentForm::Binary ? std::move(content)
                                                           : m_charset.toUtf8(content);
+    if (connection.reader.endsWithConnection() && connection.socket.wasCutOff())
+        message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
     const Result<DispatchResult> result = context().dispatch(std::move(message));
     if (!result) {
         // Close without replying, so that the peer cannot assume that the message was accepted.
@@ -599,7 +601,10 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
 
 TcpListener::Next TcpListener::handleBatch(Connection &connection)
 {
-    FrameSource frame(connection.reader, [&] { return receiveDespiteStop(connection); });
+    FrameSource frame(connection.reader, [&] {
+        const SocketOutcome outcome = receiveDespiteStop(connection);
+        return connection.socket.wasCutOff() ? SocketOutcome::Failed : outcome;
+    });
     Utf8Source text(frame, m_charset);
     Next next = Next::Read;
     StreamOptions options;

@@ -382,7 +382,7 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
     const std::stop_callback wake(stop, [&stopSignal] { stopSignal.raise(); });
     const bool reuses = m_settings.serverMode || m_settings.keepConnectionOpen;
     const Request request{m_settings.frame.frame(*content),
-                          reuses ? controlIdOf(text, {}) : QByteArray()};
+                          reuses ? controlIdOf(text, {}) : QByteArray(), message.message};
     Response response = m_settings.serverMode
         ? sendToClients(*message.message, request, stopSignal, stop)
         : sendToServer(*key, request, stopSignal);
@@ -492,7 +492,7 @@ Response TcpSender::exchange(PooledConnection &connection, const Request &reques
     }
     QByteArrayList &earlierIds = connection.requestIds;
     earlierIds.removeOne(request.controlId);
-    const Response response = receiveReply(connection, stop, isReusable);
+    const Response response = receiveReply(connection, *request.message, stop, isReusable);
     if (!request.controlId.isEmpty())
         earlierIds.append(request.controlId);
     if (earlierIds.size() > maxRememberedIds)
@@ -500,8 +500,8 @@ Response TcpSender::exchange(PooledConnection &connection, const Request &reques
     return response;
 }
 
-Response TcpSender::receiveReply(PooledConnection &connection, const StopSignal &stop,
-                                 bool &isReusable)
+Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage &message,
+                                 const StopSignal &stop, bool &isReusable)
 {
     const QString what = u"Error receiving response"_s;
     Socket &socket = connection.socket;
@@ -532,6 +532,9 @@ Response TcpSender::receiveReply(PooledConnection &connection, const StopSignal 
     }
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;
+        if (socket.wasCutOff())
+            message.addWarning(
+                u"The response may be incomplete: TLS ended without its closing message."_s);
         Response response;
         response.message = m_charset.toUtf8(*content);
         response.statusMessage = u"Message successfully sent."_s;

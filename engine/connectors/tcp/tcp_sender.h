@@ -63,6 +63,7 @@ private:
     {
         QByteArray frame;
         QByteArray controlId; ///< Empty unless connections are reused.
+        ConnectorMessage *message = nullptr; ///< Receives warnings about the response.
     };
 
     Result<void> listen();
@@ -72,7 +73,8 @@ private:
     Result<Socket> connect(const ConnectionKey &key, const StopSignal &stop);
     Response exchange(PooledConnection &connection, const Request &request, const StopSignal &stop,
                       bool &isReusable);
-    Response receiveReply(PooledConnection &connection, const StopSignal &stop, bool &isReusable);
+    Response receiveReply(PooledConnection &connection, ConnectorMessage &message,
+                          const StopSignal &stop, bool &isReusable);
     Response failure(MessageStatus status, const QString &peer, const QString &what,
                      const QString &detail = {});
 
