@@ -27,6 +27,7 @@ struct PooledConnection
 {
     Socket socket;
     QByteArrayList requestIds = {}; ///< Recent requests, to which late replies may still arrive.
+    QByteArray lastVerdict = {}; ///< What the latest reply said, to recognize a repetition.
 };
 
 /// Which connections take() may return. Own allows only those that the calling thread put back,

@@ -76,6 +76,17 @@ QString senderAddress(const PropertyTree &properties)
         : hostAndPort(properties, "remoteAddress", "remotePort");
 }
 
+// How long a better response may take after a repeated one, if no timeout is set.
+constexpr Socket::Timeout repeatedReplyWait{5000};
+
+// Returns the MSA segment of an HL7 v2 acknowledgment, or nothing.
+QByteArray verdictOf(QByteArray reply)
+{
+    reply.replace('\n', '\r').prepend('\r').append('\r');
+    const qsizetype start = reply.indexOf("\rMSA") + 1;
+    return start > 0 ? reply.sliced(start, reply.indexOf('\r', start) - start) : QByteArray();
+}
+
 } // namespace
 
 Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties,
@@ -509,26 +520,41 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     FrameReader reader(m_settings.frame, m_settings.maxFrameBytes);
     QByteArray buffer(m_settings.bufferSize, Qt::Uninitialized);
     std::optional<QByteArray> content;
+    std::optional<QByteArray> repeated;
     SocketOutcome outcome = SocketOutcome::Done;
     // The response must begin within the timeout, even if the peer sends other bytes. After that,
     // the timeout applies only to inactivity.
     const Deadline deadline(m_settings.responseTimeout);
     while (!content && !reader.isTooLong() && outcome == SocketOutcome::Done) {
         QByteArrayView received;
-        outcome = socket.receive(
-            buffer, received,
-            reader.isInFrame() ? m_settings.responseTimeout : deadline.remaining(), stop);
+        const Socket::Timeout wait = repeated && m_settings.responseTimeout.count() == 0
+            ? repeatedReplyWait
+            : deadline.remaining();
+        outcome = socket.receive(buffer, received,
+                                 reader.isInFrame() ? m_settings.responseTimeout : wait, stop);
         reader.feed(received);
         content = outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut
             ? reader.takeUnterminated()
             : reader.takeFrame();
         // In HL7's enhanced mode, a peer acknowledges each message twice.
-        while (content && !connection.requestIds.isEmpty()
-               && connection.requestIds.contains(acknowledgedControlId(m_charset.toUtf8(*content))))
+        while (
+            content && !connection.requestIds.isEmpty()
+            && connection.requestIds.contains(acknowledgedControlId(m_charset.toUtf8(*content)))) {
+            if (!connection.lastVerdict.isEmpty()
+                && verdictOf(m_charset.toUtf8(*content)) == connection.lastVerdict)
+                repeated = content;
             content = reader.takeFrame();
+        }
         if (!content && outcome == SocketOutcome::Done && !reader.isInFrame()
             && deadline.hasPassed())
             outcome = SocketOutcome::TimedOut;
+    }
+    // Nothing better came, so this peer gives every message the same acknowledgment.
+    if (!content && repeated && outcome == SocketOutcome::TimedOut && !reader.isInFrame()) {
+        content = repeated;
+        connection.requestIds.removeOne(acknowledgedControlId(m_charset.toUtf8(*content)));
+        message.addWarning(
+            u"The only response repeats the acknowledgment of an earlier message."_s);
     }
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;
@@ -537,6 +563,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
                 u"The response may be incomplete: TLS ended without its closing message."_s);
         Response response;
         response.message = m_charset.toUtf8(*content);
+        connection.lastVerdict = verdictOf(response.message);
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
