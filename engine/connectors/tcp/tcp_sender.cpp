@@ -461,6 +461,10 @@ Response TcpSender::sendToClients(ConnectorMessage &message, const Request &requ
         return *queued;
     if (sentCount == 0)
         return responses.front();
+    // Clients have no identity, so a retry could only repeat the message for all of them.
+    if (sentCount < std::ssize(responses))
+        message.addWarning(
+            u"Only %1 of %2 clients took the message."_s.arg(sentCount).arg(responses.size()));
     Response response = *std::ranges::find(responses, MessageStatus::Sent, &Response::status);
     response.statusMessage = u"Message successfully sent to %1 of %2"_s.arg(sentCount).arg(
         responses.size());
