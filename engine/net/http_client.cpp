@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/http_client.h"
 
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/model/credentials.h"
 #include "engine/net/curl_session.h"
@@ -73,6 +74,7 @@ Result<QByteArray> withoutEncoding(const QByteArray &body, const QByteArray &enc
 // Undoes the encodings, last one first. A limit of 0 means none. Fails as withoutEncoding() does.
 Result<void> decodeResponseBody(HttpResponse &response, qint64 maxBytes)
 {
+    const Budget::Suspension suspension; // The request is delivered, even if the channel halts now.
     QByteArrayList encodings;
     for (const auto &header : response.headers) {
         if (headerNamed("Content-Encoding")(header))
