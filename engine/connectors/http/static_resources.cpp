@@ -2,6 +2,8 @@
 #include "engine/connectors/http/static_resources.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/channel/spi/encoded_text.h"
 #include "engine/connectors/http_source.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/shared_properties.h"
@@ -146,8 +148,10 @@ Result<bool> StaticResources::send(HttpExchange &exchange, const Resource &resou
     reply.headers.emplace_back("Content-Type",
                                type->isEmpty() ? "text/plain; charset=" + m_charset.name() : *type);
     if (isCustom) {
-        reply.body = m_context->encode(*value, HttpContentType::parse(*type).charset(m_charset),
-                                       nullptr);
+        const EncodedText encoded(*value, HttpContentType::parse(*type).charset(m_charset));
+        if (!encoded.warning.isEmpty()) // There is no message to store it with.
+            Log::warning("connector", encoded.warning, {{"channel", m_context->channelName()}});
+        reply.body = encoded.bytes;
         compressIfAccepted(reply, exchange.request());
         const Result<void> sent = exchange.respond(reply);
         return sent ? Result<bool>(true) : sent.error();
