@@ -3,11 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/connectors/base64_text.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
 #include "engine/connectors/tcp_connect.h"
+#include "engine/connectors/template_bytes.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/response_validator.h"
@@ -74,6 +74,17 @@ QString senderAddress(const PropertyTree &properties)
     return properties.flag("serverMode", false)
         ? hostAndPort(properties, "localAddress", "localPort")
         : hostAndPort(properties, "remoteAddress", "remotePort");
+}
+
+// How long a better response may take after a repeated one, if no timeout is set.
+constexpr Socket::Timeout repeatedReplyWait{5000};
+
+// Returns the MSA segment of an HL7 v2 acknowledgment, or nothing.
+QByteArray verdictOf(QByteArray reply)
+{
+    reply.replace('\n', '\r').prepend('\r').append('\r');
+    const qsizetype start = reply.indexOf("\rMSA") + 1;
+    return start > 0 ? reply.sliced(start, reply.indexOf('\r', start) - start) : QByteArray();
 }
 
 } // namespace
@@ -368,12 +379,12 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
         return failure(MessageStatus::Queued, endpoint(), u"Error sending message"_s,
                        key.error().message);
     const QByteArray text = message.value("template");
-    const std::optional<QByteArray> content = m_settings.dataTypeBinary
-        ? bytesFromBase64(text)
-        : context().encode(text, m_charset, message.message);
+    const Result<QByteArray> content = templateBytes(
+        message, text, m_settings.dataTypeBinary ? ContentForm::Binary : ContentForm::Text,
+        m_charset);
     if (!content)
         return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
-                       u"the template is not base64"_s);
+                       content.error().message);
     if (!m_settings.frame.canCarry(*content))
         return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
                        u"the content contains the start or end bytes of the frame"_s);
@@ -382,7 +393,7 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
     const std::stop_callback wake(stop, [&stopSignal] { stopSignal.raise(); });
     const bool reuses = m_settings.serverMode || m_settings.keepConnectionOpen;
     const Request request{m_settings.frame.frame(*content),
-                          reuses ? controlIdOf(text, {}) : QByteArray()};
+                          reuses ? controlIdOf(text, {}) : QByteArray(), message.message};
     Response response = m_settings.serverMode
         ? sendToClients(*message.message, request, stopSignal, stop)
         : sendToServer(*key, request, stopSignal);
@@ -450,6 +461,10 @@ Response TcpSender::sendToClients(ConnectorMessage &message, const Request &requ
         return *queued;
     if (sentCount == 0)
         return responses.front();
+    // Clients have no identity, so a retry could only repeat the message for all of them.
+    if (sentCount < std::ssize(responses))
+        message.addWarning(
+            u"Only %1 of %2 clients took the message."_s.arg(sentCount).arg(responses.size()));
     Response response = *std::ranges::find(responses, MessageStatus::Sent, &Response::status);
     response.statusMessage = u"Message successfully sent to %1 of %2"_s.arg(sentCount).arg(
         responses.size());
@@ -492,7 +507,7 @@ Response TcpSender::exchange(PooledConnection &connection, const Request &reques
     }
     QByteArrayList &earlierIds = connection.requestIds;
     earlierIds.removeOne(request.controlId);
-    const Response response = receiveReply(connection, stop, isReusable);
+    const Response response = receiveReply(connection, *request.message, stop, isReusable);
     if (!request.controlId.isEmpty())
         earlierIds.append(request.controlId);
     if (earlierIds.size() > maxRememberedIds)
@@ -500,8 +515,8 @@ Response TcpSender::exchange(PooledConnection &connection, const Request &reques
     return response;
 }
 
-Response TcpSender::receiveReply(PooledConnection &connection, const StopSignal &stop,
-                                 bool &isReusable)
+Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage &message,
+                                 const StopSignal &stop, bool &isReusable)
 {
     const QString what = u"Error receiving response"_s;
     Socket &socket = connection.socket;
@@ -509,31 +524,50 @@ Response TcpSender::receiveReply(PooledConnection &connection, const StopSignal 
     FrameReader reader(m_settings.frame, m_settings.maxFrameBytes);
     QByteArray buffer(m_settings.bufferSize, Qt::Uninitialized);
     std::optional<QByteArray> content;
+    std::optional<QByteArray> repeated;
     SocketOutcome outcome = SocketOutcome::Done;
     // The response must begin within the timeout, even if the peer sends other bytes. After that,
     // the timeout applies only to inactivity.
     const Deadline deadline(m_settings.responseTimeout);
     while (!content && !reader.isTooLong() && outcome == SocketOutcome::Done) {
         QByteArrayView received;
-        outcome = socket.receive(
-            buffer, received,
-            reader.isInFrame() ? m_settings.responseTimeout : deadline.remaining(), stop);
+        const Socket::Timeout wait = repeated && m_settings.responseTimeout.count() == 0
+            ? repeatedReplyWait
+            : deadline.remaining();
+        outcome = socket.receive(buffer, received,
+                                 reader.isInFrame() ? m_settings.responseTimeout : wait, stop);
         reader.feed(received);
         content = outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut
             ? reader.takeUnterminated()
             : reader.takeFrame();
         // In HL7's enhanced mode, a peer acknowledges each message twice.
-        while (content && !connection.requestIds.isEmpty()
-               && connection.requestIds.contains(acknowledgedControlId(m_charset.toUtf8(*content))))
+        while (
+            content && !connection.requestIds.isEmpty()
+            && connection.requestIds.contains(acknowledgedControlId(m_charset.toUtf8(*content)))) {
+            if (!connection.lastVerdict.isEmpty()
+                && verdictOf(m_charset.toUtf8(*content)) == connection.lastVerdict)
+                repeated = content;
             content = reader.takeFrame();
+        }
         if (!content && outcome == SocketOutcome::Done && !reader.isInFrame()
             && deadline.hasPassed())
             outcome = SocketOutcome::TimedOut;
     }
+    // Nothing better came, so this peer gives every message the same acknowledgment.
+    if (!content && repeated && outcome == SocketOutcome::TimedOut && !reader.isInFrame()) {
+        content = repeated;
+        connection.requestIds.removeOne(acknowledgedControlId(m_charset.toUtf8(*content)));
+        message.addWarning(
+            u"The only response repeats the acknowledgment of an earlier message."_s);
+    }
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;
+        if (socket.wasCutOff())
+            message.addWarning(
+                u"The response may be incomplete: TLS ended without its closing message."_s);
         Response response;
         response.message = m_charset.toUtf8(*content);
+        connection.lastVerdict = verdictOf(response.message);
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
