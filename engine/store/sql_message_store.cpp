@@ -722,6 +722,9 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
         if (const auto known = m_closedStatistics.find(channelId);
             known != m_closedStatistics.end())
             return known->second;
+        if (const auto failed = m_unreadableStatistics.find(channelId);
+            failed != m_unreadableStatistics.end() && !failed->second.hasExpired())
+            return {};
     }
     ChannelStatistics statistics;
     const Result<void> read = m_writers->read(
@@ -737,12 +740,18 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
             statistics = std::move(loaded).value();
             return {};
         });
-    if (!read)
+    const std::unique_lock lock(m_mutex);
+    if (read) {
+        m_unreadableStatistics.erase(channelId);
+        m_closedStatistics[channelId] = statistics;
+        return statistics;
+    }
+    // Callers ask several times a second, and each attempt pauses the writers.
+    const QDeadlineTimer nextAttempt(std::chrono::seconds(1));
+    if (m_unreadableStatistics.insert_or_assign(channelId, nextAttempt).second)
         Log::error("store", u"Counters can't be read"_s,
                    {{"channel", channelId}, {"reason", read.error().message}});
-    const std::unique_lock lock(m_mutex);
-    m_closedStatistics[channelId] = statistics;
-    return statistics;
+    return {};
 }
 
 Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)

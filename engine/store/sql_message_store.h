@@ -7,6 +7,8 @@
 #include "engine/store/sql_configuration_store.h"
 #include "engine/store/sql_event_store.h"
 
+#include <QDeadlineTimer>
+
 #include <map>
 #include <shared_mutex>
 #include <stop_token>
@@ -108,9 +110,10 @@ private:
     const ContentCodec m_codec;
     Spool m_spool;
     const std::shared_ptr<SpooledAttachments> m_attachments; // Null if read-only.
-    mutable std::shared_mutex m_mutex; // Guards the two maps.
+    mutable std::shared_mutex m_mutex; // Guards the maps.
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;
     std::map<ChannelId, ChannelStatistics> m_closedStatistics;
+    std::map<ChannelId, QDeadlineTimer> m_unreadableStatistics; // When to try again.
     const std::unique_ptr<WriterPool> m_writers;
     std::unique_ptr<SearchIndexer> m_indexer;
     std::unique_ptr<Journal> m_journal; // Null if read-only, and on PostgreSQL.
