@@ -126,8 +126,7 @@ Result<void> GroupWriter::waitFor(Work &job)
 // Qt SQL ties queries to the thread that opened the connection.
 bool GroupWriter::runsOnAnyThread(const Work &job) const
 {
-    return job.write && job.write->needs != SqlWrite::Needs::Queries && m_connection
-        && !m_connection->isLost();
+    return job.write && job.write->needs != SqlWrite::Needs::Queries && hasUsableConnection();
 }
 
 // Returns true if the writer's own thread must process the queue now.
@@ -254,10 +253,19 @@ void GroupWriter::sleep(Lock &lock)
     }
 }
 
+// A session on a server keeps the settings that it began with, which may be why its writes fail.
+bool GroupWriter::hasUsableConnection() const
+{
+    constexpr int maxFailedGroups = 3;
+    return m_connection && !m_connection->isLost()
+        && (m_connection->isSqlite() || m_failedGroups < maxFailedGroups);
+}
+
 Result<void> GroupWriter::connect(const SqlTask &setUp)
 {
-    if (m_connection && !m_connection->isLost())
+    if (hasUsableConnection())
         return {};
+    m_failedGroups = 0;
     m_handler->releaseStatements();
     m_connection.reset();
     auto connection = SqlConnection::open(m_options.database, m_options.access);
@@ -289,6 +297,8 @@ void GroupWriter::passBarrier(Work &job)
         job.result = prepareConnection(Durability::Durable);
         if (job.result)
             job.result = job.task(*m_connection);
+        if (!job.result && job.result.error().code == ErrorCode::Io)
+            ++m_failedGroups;
         job.barrier->released.count_down();
     } else {
         job.barrier->arrived.count_down();
@@ -358,6 +368,7 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
     if (state)
         state = transaction.commit();
     if (state) {
+        m_failedGroups = 0;
         m_handler->afterCommit();
         return Outcome::Finished;
     }
@@ -367,6 +378,8 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
         return Outcome::Retry;
     if (isolation == Isolation::None && hasBegun && !isApplied && group.size() > 1)
         return Outcome::RetryWithSavepoints;
+    if (state.error().code == ErrorCode::Io)
+        ++m_failedGroups;
     failGroup(group,
               {isOutcomeUnknown ? ErrorCode::Timeout : state.error().code, state.error().message});
     return Outcome::Finished;

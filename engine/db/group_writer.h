@@ -97,6 +97,7 @@ private:
     Group takeGroup(On thread);
 
     // These run on the thread that is using the connection, without the lock.
+    bool hasUsableConnection() const;
     Result<void> connect(const SqlTask &setUp);
     Result<void> prepareConnection(Durability durability);
     void passBarrier(Work &job);
@@ -124,6 +125,7 @@ private:
 
     // Owned by the thread that set m_isWriting, and otherwise guarded by m_mutex:
     std::unique_ptr<SqlConnection> m_connection; // Null if reconnecting failed.
+    int m_failedGroups = 0; // In a row on m_connection, for other reasons than their data.
     const std::unique_ptr<WriteHandler> m_handler;
     std::optional<std::chrono::steady_clock::time_point> m_nextFlush;
     bool m_hasIdleWork = false;

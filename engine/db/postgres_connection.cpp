@@ -37,11 +37,11 @@ QString firstLine(const char *text)
 }
 
 // Matches the SQLSTATEs of connection errors and server shutdown. Errors without one are I/O errors
-// in libpq.
+// in libpq. A read-only session (25006) stays so even when the database accepts writes again.
 bool endsConnection(const QByteArray &state)
 {
     return state.isEmpty() || state.startsWith("08") || state == "57P01" || state == "57P02"
-        || state == "57P03";
+        || state == "57P03" || state == "25006";
 }
 
 Error databaseError(const QByteArray &state, const QString &text)
