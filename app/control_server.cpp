@@ -194,11 +194,25 @@ void ControlServer::answerSends()
     QCoreApplication::sendPostedEvents();
 }
 
+void ControlServer::status(const Reply &reply)
+{
+    whenReady(this, m_services.monitor.undelivered(), [this, reply](const auto &work) {
+        if (!work)
+            return reply(errorResponse(work.error()));
+        QJsonObject json = statusJson(m_services.channels.snapshots());
+        json.insert(u"undelivered"_s, undeliveredJson(*work));
+        const Result<QString> problem = m_services.monitor.storageProblem().result();
+        if (problem && !problem->isEmpty())
+            json.insert(u"storageProblem"_s, *problem);
+        reply(successResponse(json));
+    });
+}
+
 void ControlServer::answer(const QJsonObject &request, const Reply &reply)
 {
     const QString command = request.value(QLatin1String("command")).toString();
     if (command == QLatin1String("status")) {
-        reply(successResponse(statusJson(m_services.channels.snapshots())));
+        status(reply);
     } else if (command == QLatin1String("threads")) {
         whenReady(this, m_services.monitor.threadNames(), [reply](const auto &threads) {
             if (!threads)

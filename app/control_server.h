@@ -34,6 +34,7 @@ private:
     void replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply);
     void messageJob(const QString &command, const ChannelId &id, const QJsonObject &request,
                     const Reply &reply);
+    void status(const Reply &reply);
     void deploy(const ChannelId &id, const Reply &reply);
     void prune(const Reply &reply);
     void prunerSettings(const QJsonObject &changes, const Reply &reply);
@@ -47,7 +48,7 @@ private:
     std::vector<QFuture<Result<SendOutcome>>> m_sends; ///< Includes all that are unfinished.
 };
 
-/// Returns the output of `millrace status`.
+/// Returns the part of `millrace status` that describes the channels.
 QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels);
 
 } // namespace millrace

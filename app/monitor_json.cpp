@@ -87,6 +87,27 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
     return {{u"queues"_s, rows}};
 }
 
+QJsonObject undeliveredJson(const UndeliveredWork &work)
+{
+    QJsonArray items;
+    for (const UndeliveredItem &item : work.items) {
+        QJsonObject row{{u"store"_s, undeliveredStoreName(item.store)},
+                        {u"name"_s, item.name},
+                        {u"waiting"_s, item.waiting},
+                        {u"failed"_s, item.failed}};
+        if (!item.channelId.isEmpty()) {
+            row.insert(u"channelId"_s, item.channelId);
+            row.insert(u"metaDataId"_s, item.metaDataId);
+        }
+        items.append(row);
+    }
+    QJsonObject json{
+        {u"waiting"_s, work.waiting()}, {u"failed"_s, work.failed()}, {u"items"_s, items}};
+    if (!work.problem.isEmpty())
+        json.insert(u"problem"_s, work.problem);
+    return json;
+}
+
 QJsonObject traceJson(const MessageTrace &trace)
 {
     QJsonArray messages;

@@ -8,6 +8,7 @@
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 #include "engine/model/message_trace.h"
+#include "engine/model/undelivered.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -17,6 +18,8 @@ namespace millrace {
 /// Returns the output of `millrace queues`. `channels` supplies names and states.
 QJsonObject queuesJson(const std::vector<QueueState> &queues,
                        const std::vector<ChannelSnapshot> &channels);
+/// Returns the member `undelivered` of `millrace status`.
+QJsonObject undeliveredJson(const UndeliveredWork &work);
 /// Returns the output of `millrace trace`.
 QJsonObject traceJson(const MessageTrace &trace);
 /// Returns a phrase for each item of ChannelSnapshot::waitingFor.

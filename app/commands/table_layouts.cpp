@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/table_layouts.h"
 
+#include "engine/model/undelivered.h"
+
 #include <algorithm>
 #include <utility>
 
 namespace millrace::commands {
 
 namespace {
+
+// The table of channels shows these already.
+bool isDestinationQueue(const QJsonValue &item)
+{
+    return item[u"store"].toString() == undeliveredStoreName(UndeliveredStore::DestinationQueue);
+}
 
 struct CommandTables
 {
@@ -29,7 +37,9 @@ const std::vector<CommandTables> &commandTables()
             {"FILTERED", "statistics.filtered", Number}, {"QUEUED", "statistics.queued", Number},
             {"SENT", "statistics.sent", Number}, {"ERRORED", "statistics.error", Number},
             {"WAITING FOR", "waitingFor"}, {"STORAGE PROBLEM", "storageProblem"}},
-            "channels", "connectors"}}},
+            "channels", "connectors"}, {{
+            {"UNDELIVERED", "name"}, {"STORE", "store"}, {"WAITING", "waiting", Number},
+            {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isDestinationQueue}}},
         {"queues", "", {{{
             {"CHANNEL", "channel"}, {"ID", "metaDataId", Number}, {"CONNECTOR", "connectorName"},
             {"STATE", "state"}, {"QUEUED", "queued", Number},

@@ -7,6 +7,8 @@
 
 #include "app/command_line.h"
 
+#include <QJsonValue>
+
 #include <span>
 #include <vector>
 
@@ -31,6 +33,8 @@ struct TableLayout
     const char *rows = nullptr;
     /// If set, the array with this key holds further rows, which are indented under their row.
     const char *children = nullptr;
+    /// If set, selects the rows to leave out.
+    bool (*isOmitted)(const QJsonValue &row) = nullptr;
 };
 
 /// Returns the tables for the output of `line`, or none if it is not a list. A command that has

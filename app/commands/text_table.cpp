@@ -56,6 +56,8 @@ void TextTable::add(const QJsonObject &record)
     const QJsonArray rows = m_layout->rows ? valueAtPath(record, m_layout->rows).toArray()
                                            : QJsonArray{record};
     for (const QJsonValue &row : rows) {
+        if (m_layout->isOmitted && m_layout->isOmitted(row))
+            continue;
         addRow(row, record, {});
         if (!m_layout->children)
             continue;

@@ -7,6 +7,7 @@
 #include "engine/model/engine_state.h"
 #include "engine/model/event.h"
 #include "engine/model/message_trace.h"
+#include "engine/model/undelivered.h"
 
 #include <QFuture>
 
@@ -23,6 +24,12 @@ class MonitorService
 public:
     virtual ~MonitorService() = default;
 
+    /// Counts the undelivered messages in all stores. Finishes within seconds even if the database
+    /// does not answer; see UndeliveredWork::problem.
+    virtual QFuture<Result<UndeliveredWork>> undelivered() = 0;
+    /// Returns why the engine cannot store messages, or an empty string if it can. Does not wait
+    /// for the database.
+    virtual QFuture<Result<QString>> storageProblem() = 0;
     /// Returns the non-empty queues, sorted by channel name.
     virtual QFuture<Result<std::vector<QueueState>>> queues() = 0;
     /// Returns the global map, followed by the non-empty global channel maps of deployed channels.

@@ -5,6 +5,7 @@
 /// What the message service handler exchanges with its surroundings.
 
 #include "engine/as4/ebms/package.h"
+#include "engine/model/late_failure.h"
 
 #include <QDateTime>
 
@@ -42,6 +43,7 @@ struct MshOptions
                                const std::stop_token &)>
         notify;
     std::function<Timestamp()> now = QDateTime::currentMSecsSinceEpoch;
+    LateFailureSink onFailure = {}; ///< Learns of failed outbound transfers. Optional.
 };
 
 /// A message that a channel wants to send.

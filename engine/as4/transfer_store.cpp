@@ -65,6 +65,22 @@ Result<TransferStore::Pending> TransferStore::pending() const
     return found;
 }
 
+Result<std::vector<UndeliveredItem>> TransferStore::undelivered(SqlConnection &connection)
+{
+    Result<QSqlQuery> rows = connection.query(
+        u"SELECT profile, count(*) FILTER (WHERE expires = 0), count(*) FILTER (WHERE expires <> 0)"
+        " FROM as4_transfer WHERE expires IN (0, ?) GROUP BY profile ORDER BY profile"_s,
+        {neverExpires});
+    if (!rows)
+        return rows.error();
+    std::vector<UndeliveredItem> items;
+    while (rows->next()) {
+        items.push_back({UndeliveredStore::As4, rows->value(0).toString(),
+                         rows->value(1).toLongLong(), rows->value(2).toLongLong()});
+    }
+    return items;
+}
+
 Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
 {
     const Record &record = change.record;

@@ -2,6 +2,11 @@
 #pragma once
 
 #include "engine/as4/record.h"
+#include "engine/model/undelivered.h"
+
+namespace millrace {
+class SqlConnection;
+}
 
 namespace millrace::as4 {
 
@@ -24,6 +29,8 @@ public:
         qint64 lastSerial = 0; ///< The highest ID of an event or outbox item.
     };
     Result<Pending> pending() const;
+    /// Counts the unfinished and the failed transfers of each profile. Does not pause the writers.
+    static Result<std::vector<UndeliveredItem>> undelivered(SqlConnection &connection);
 
     /// Everything in `change` must have its ID. Also deletes the outbox item `sentItem`.
     Result<void> commit(const Change &change, qint64 sentItem = 0);

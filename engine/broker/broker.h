@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/broker/links.h"
+#include "engine/model/late_failure.h"
 
 #include <memory>
 
@@ -26,6 +27,7 @@ struct BrokerOptions
     Limits limits = {};
     std::function<Timestamp()> clock = {}; ///< If null, the system's.
     std::function<void(Step)> afterStep = {}; ///< Lets tests stop the process at each step.
+    LateFailureSink onFailure = {}; ///< Learns of dead and discarded messages. Optional.
 };
 
 /// Queues, topics and subscriptions with their messages, independent of the wire protocol. Nothing

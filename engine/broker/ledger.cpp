@@ -431,6 +431,12 @@ Result<void> Ledger::deadLetter(Change &change, Subscription &subscription, Plac
                       {"messageId", QString::number(sequenceOf(place))},
                       {"status", death.reason}});
     }
+    if (m_options.onFailure && (isLost || (isKept && death.reason != u"PURGED"_s))) {
+        using enum LateFailure::Kind;
+        m_options.onFailure({isKept ? DeadMessage : DiscardedMessage,
+                             reportedName(origin.name, origin.origin), sequenceOf(place),
+                             death.reason});
+    }
     ++origin.messagesDead;
     m_trace.recordDeath(sequenceOf(place), death.reason);
     remove(change, subscription, place);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/metrics/metrics_text.h"
+#include "engine/model/late_failure.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -109,12 +110,9 @@ void addBrokerMetrics(MetricsText &text, const broker::Status &status)
              qint64(!status.problem.isEmpty()));
     text.add("millrace_broker_connections", "Open connections of the broker.", {},
              qint64(status.connections.size()));
-    // Clients name the other destinations, possibly after message data, and can create any number.
     std::map<QString, broker::DestinationStatus> totals;
     for (const broker::DestinationStatus &each : status.destinations) {
-        const bool isConfigured = each.origin == broker::Origin::Administrator
-            || each.origin == broker::Origin::System;
-        broker::DestinationStatus &total = totals[isConfigured ? each.name.address() : u"other"_s];
+        broker::DestinationStatus &total = totals[reportedName(each.name, each.origin)];
         total.messages += each.messages;
         total.bytes += each.bytes;
         total.consumers += each.consumers;
@@ -139,6 +137,24 @@ void addPublisherMetrics(MetricsText &text, const publisher::ConnectionStatus &s
              status.storedBytes);
     text.add("millrace_publisher_sent_documents_total", "Documents that the broker accepted.",
              labels, status.sent);
+}
+
+void addUndeliveredMetrics(MetricsText &text, const UndeliveredWork &work)
+{
+    // Two connectors can have the same name, but two series cannot.
+    std::map<std::tuple<UndeliveredStore, QString, QString>, qint64> series;
+    for (const UndeliveredItem &item : work.items) {
+        series[{item.store, item.name, u"waiting"_s}] += item.waiting;
+        series[{item.store, item.name, u"failed"_s}] += item.failed;
+    }
+    for (const auto &[labels, count] : series) {
+        const auto &[store, name, state] = labels;
+        text.add("millrace_undelivered_messages", "Messages that were accepted and not passed on.",
+                 {{"store", undeliveredStoreName(store)}, {"name", name}, {"state", state}}, count);
+    }
+    text.add("millrace_undelivered_outdated",
+             "Whether some undelivered messages could not be counted.", {},
+             qint64(!work.problem.isEmpty()));
 }
 
 // Returns the result if it arrives in time, and records in `text` whether it did.
@@ -169,6 +185,9 @@ void MetricsCollector::collect(MetricsText &text)
         m_broker = m_services.broker.status();
     if (m_publisher.isFinished())
         m_publisher = m_services.publisher.status();
+    if (m_undelivered.isFinished())
+        m_undelivered = m_services.monitor.undelivered();
+    const auto undelivered = m_undelivered;
     const auto [queues, brokerStatus, publisherStatus] = std::tuple(m_queues, m_broker,
                                                                     m_publisher);
     lock.unlock();
@@ -182,6 +201,8 @@ void MetricsCollector::collect(MetricsText &text)
     const QDeadlineTimer deadline(std::chrono::seconds(2));
     if (const auto states = collected(text, u"queue_age"_s, queues, deadline))
         addQueueAges(text, channels, *states);
+    if (const auto work = collected(text, u"undelivered"_s, undelivered, deadline))
+        addUndeliveredMetrics(text, *work);
     if (const auto status = collected(text, u"broker"_s, brokerStatus, deadline))
         addBrokerMetrics(text, *status);
     if (const auto connections = collected(text, u"publisher"_s, publisherStatus, deadline)) {

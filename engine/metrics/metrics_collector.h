@@ -29,6 +29,7 @@ private:
     QFuture<Result<std::vector<QueueState>>> m_queues;
     QFuture<Result<broker::Status>> m_broker;
     QFuture<Result<std::vector<publisher::ConnectionStatus>>> m_publisher;
+    QFuture<Result<UndeliveredWork>> m_undelivered;
 };
 
 } // namespace millrace

@@ -12,8 +12,6 @@
 #include <QDateTime>
 #include <QRegularExpression>
 
-#include <algorithm>
-
 namespace millrace {
 
 namespace {
@@ -131,9 +129,8 @@ QByteArray MetricsServer::healthProblem() const
 {
     if (const Phase phase = m_phase; phase != Phase::Running)
         return phase == Phase::Starting ? "starting" : "stopping";
-    const bool canStore = std::ranges::all_of(m_services.channels.snapshots(), &QString::isEmpty,
-                                              &ChannelSnapshot::storageProblem);
-    return canStore ? "" : "storage problem";
+    const Result<QString> problem = m_services.monitor.storageProblem().result();
+    return problem && problem->isEmpty() ? "" : "storage problem";
 }
 
 } // namespace millrace

@@ -36,6 +36,7 @@ millrace_add_module(millrace_model
         setting_schema.cpp
         source_location.cpp
         storage_settings.cpp
+        undelivered.cpp
         value.cpp
         workspace.cpp
 )

@@ -29,6 +29,7 @@ struct PublisherOptions
     std::chrono::milliseconds blockTimeout = std::chrono::seconds(30);
     qint64 maxStoredBytes = qint64(8) << 30; ///< For each connection.
     AuditRetention retention = {};
+    LateFailureSink onFailure = {}; ///< Learns of parked documents. Optional.
 };
 
 /// Sends the documents of one connection to its broker in the order of publication, through the

@@ -108,6 +108,12 @@ Result<void> DocumentStore::commit(StoreChanges &changes)
     if (changes.clearedEntry != 0)
         write->add("UPDATE publish_audit SET content = NULL WHERE id = ?1", changes.clearedEntry);
     const Result<void> committed = m_writers.wait(m_writers.submit(std::move(write)));
+    for (const AuditRecord &record : changes.audited) {
+        if (committed && record.status == AuditStatus::TooManyTries && m_onFailure) {
+            m_onFailure({LateFailure::Kind::ParkedDocument, record.document.connection, record.id,
+                         record.error, record.document.publisher});
+        }
+    }
     if (m_lastEntry - m_prunedEntry >= entriesBetweenPrunes
         || now - m_prunedTime >= timeBetweenPrunes)
         (void)prune(); // A later commit tries again.
@@ -157,6 +163,25 @@ Result<std::map<QString, DocumentStore::Backlog>> DocumentStore::backlogs()
     if (!visited)
         return visited.error();
     return found;
+}
+
+Result<std::vector<UndeliveredItem>> DocumentStore::undelivered(SqlConnection &connection)
+{
+    Result<QSqlQuery> rows = connection.query(
+        u"SELECT connection_name, max(waiting), max(parked) FROM ("
+        "SELECT connection_name, count(*) AS waiting, 0 AS parked FROM outbound_document"
+        " GROUP BY connection_name UNION ALL SELECT connection_name, 0, count(*) FROM publish_audit"
+        " WHERE status = ? AND content IS NOT NULL GROUP BY connection_name"
+        ") AS counts GROUP BY connection_name ORDER BY connection_name"_s,
+        {storedStatuses[int(AuditStatus::TooManyTries)]});
+    if (!rows)
+        return rows.error();
+    std::vector<UndeliveredItem> items;
+    while (rows->next()) {
+        items.push_back({UndeliveredStore::OutboundStore, rows->value(0).toString(),
+                         rows->value(1).toLongLong(), rows->value(2).toLongLong()});
+    }
+    return items;
 }
 
 Result<std::vector<Document>> DocumentStore::select(const QString &condition,

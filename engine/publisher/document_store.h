@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/late_failure.h"
 #include "engine/model/publisher.h"
 
 #include <QVariantList>
@@ -13,6 +14,7 @@
 
 namespace millrace {
 class ContentCodec;
+class SqlConnection;
 class WriterPool;
 } // namespace millrace
 
@@ -71,8 +73,9 @@ public:
 
     /// The references must outlive this object.
     DocumentStore(WriterPool &writers, const ContentCodec &codec, std::function<Timestamp()> now,
-                  AuditRetention retention)
-        : m_writers(writers), m_codec(codec), m_now(std::move(now)), m_retention(retention)
+                  AuditRetention retention, LateFailureSink onFailure = {})
+        : m_writers(writers), m_codec(codec), m_now(std::move(now)), m_retention(retention),
+          m_onFailure(std::move(onFailure))
     {}
 
     /// Continues the numbering. Call it first.
@@ -90,6 +93,8 @@ public:
 
     /// Returns what is stored, by connection.
     Result<std::map<QString, Backlog>> backlogs();
+    /// Counts the stored and the parked documents of each connection. Does not pause the writers.
+    static Result<std::vector<UndeliveredItem>> undelivered(SqlConnection &connection);
     /// Lists documents with numbers above `after`, without their messages.
     Result<std::vector<Document>> list(const QString &connection, qint64 after, int limit);
     /// Returns up to `limit` documents with numbers in (`after`, `last`] with their messages. It
@@ -109,6 +114,7 @@ private:
     const ContentCodec &m_codec;
     const std::function<Timestamp()> m_now;
     const AuditRetention m_retention;
+    const LateFailureSink m_onFailure;
     std::atomic<qint64> m_lastNumber = 0;
     std::atomic<qint64> m_lastEntry = 0;
     std::atomic<qint64> m_prunedEntry = 0;

@@ -61,7 +61,8 @@ Result<QByteArray> contentOf(const Document &document)
 
 Publisher::Publisher(SqlMessageStore &database, PublisherOptions options)
     : m_options(std::move(options)), m_catalog(database.configuration()),
-      m_store(database.writers(), database.codec(), m_options.now, m_options.retention)
+      m_store(database.writers(), database.codec(), m_options.now, m_options.retention,
+              m_options.onFailure)
 {}
 
 Result<void> Publisher::load()

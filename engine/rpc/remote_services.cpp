@@ -457,6 +457,8 @@ class RemoteMonitorService final : public MonitorService, private Proxy
 public:
     explicit RemoteMonitorService(const Backend &backend) : Proxy(backend, "monitor") {}
 
+    QFuture<Result<UndeliveredWork>> undelivered() override { return call(__func__); }
+    QFuture<Result<QString>> storageProblem() override { return call(__func__); }
     QFuture<Result<std::vector<QueueState>>> queues() override { return call(__func__); }
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override { return call(__func__); }
     QFuture<Result<std::vector<QString>>> threadNames() override { return call(__func__); }

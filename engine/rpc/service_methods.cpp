@@ -271,6 +271,8 @@ Methods serviceMethods(const EngineServices &services)
     folder.add("load", &FolderService::load, Everything);
 
     const Table monitor{methods, services.monitor, u"monitor."_s};
+    monitor.add("undelivered", &MonitorService::undelivered);
+    monitor.add("storageProblem", &MonitorService::storageProblem);
     monitor.add("queues", &MonitorService::queues);
     monitor.add("sharedMaps", &MonitorService::sharedMaps);
     monitor.add("threadNames", &MonitorService::threadNames);

@@ -180,6 +180,7 @@ ENUM(as4::TokenForm, BinaryToken, PkiPath, IssuerSerial, KeyIdentifier);
 ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingForReceipt,
      Acknowledged, Sent, Failed, Receiving, Joining, WaitingForChannel, Delivered, Duplicate,
      Expired, Rejected);
+ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4);
 ENUM(broker::DestinationKind, Queue, Topic);
 ENUM(broker::Disposal, Discard, DeadMessageQueue);
 ENUM(broker::LimitBehavior, FlowControl, RejectNewest, RemoveOldest, RemoveLowPriority);
@@ -384,6 +385,8 @@ STRUCT(Revision, number, time, name, cause, needsReview);
 STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace, files,
        changedTests, canKeepWorkspace, canTakeFiles);
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets);
+STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
+STRUCT(UndeliveredWork, items, problem);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
        nextAttempt);
 STRUCT(SharedMapState, channelId, values);

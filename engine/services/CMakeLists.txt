@@ -49,6 +49,7 @@ millrace_add_module(millrace_services
         global_scripts.cpp
         heartbeat.cpp
         import_screen.cpp
+        late_failure_reporter.cpp
         local_as4_service.cpp
         local_broker_service.cpp
         local_channel_service.cpp
@@ -82,11 +83,13 @@ millrace_add_module(millrace_services
         shared_code.cpp
         standby.cpp
         status_reporter.cpp
+        store_monitor.cpp
         test_repository.cpp
         test_peer/exchange_log.cpp
         test_peer/test_listener.cpp
         test_peer/test_messages.cpp
         test_peer/test_sender.cpp
+        undelivered_account.cpp
         workspace_as4.cpp
         workspace_files.cpp
         workspace_keys.cpp

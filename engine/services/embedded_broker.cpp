@@ -58,8 +58,11 @@ Result<void> EmbeddedBroker::load()
     const Result<broker::Settings> saved = settings();
     if (!saved)
         return saved.error();
-    auto started = broker::Server::start(
-        {m_store.database(), m_store.writers(), m_store.codec(), {}, saved->limits});
+    auto started = broker::Server::start({.database = m_store.database(),
+                                          .writers = m_store.writers(),
+                                          .codec = m_store.codec(),
+                                          .limits = saved->limits,
+                                          .onFailure = m_onFailure});
     if (!started)
         return started.error();
     m_server = std::move(*started);
@@ -72,6 +75,12 @@ Result<broker::Server *> EmbeddedBroker::server()
     if (const Result<void> loaded = load(); !loaded)
         return loaded.error();
     return m_server.get();
+}
+
+bool EmbeddedBroker::isLoaded() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_server != nullptr;
 }
 
 Result<broker::ListenOptions> EmbeddedBroker::listenOptions(const broker::Settings &settings) const

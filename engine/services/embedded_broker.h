@@ -17,9 +17,10 @@ class SqlMessageStore;
 class EmbeddedBroker
 {
 public:
-    /// The arguments must outlive this object.
-    EmbeddedBroker(SqlMessageStore &store, const CertificateStore &certificates)
-        : m_store(store), m_certificates(certificates)
+    /// The references must outlive this object.
+    EmbeddedBroker(SqlMessageStore &store, const CertificateStore &certificates,
+                   LateFailureSink onFailure)
+        : m_store(store), m_certificates(certificates), m_onFailure(std::move(onFailure))
     {}
 
     /// Starts a stopped broker and returns a connection to it. Fails with Io while it is offline.
@@ -27,6 +28,7 @@ public:
     Result<Socket> connectLocally();
     /// Loads the broker, without going online. The server lives as long as this object.
     Result<broker::Server *> server();
+    bool isLoaded() const;
     /// Adds the state, the URL and any problem with the port.
     void describe(broker::Status &status) const;
 
@@ -44,6 +46,7 @@ private:
 
     SqlMessageStore &m_store;
     const CertificateStore &m_certificates;
+    const LateFailureSink m_onFailure;
     mutable std::mutex m_mutex; ///< Guards the members below.
     broker::State m_state = broker::State::Stopped;
     std::optional<int> m_port; ///< Overrides the setting.

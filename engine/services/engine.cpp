@@ -24,6 +24,7 @@
 #include "engine/services/event_log.h"
 #include "engine/services/global_scripts.h"
 #include "engine/services/heartbeat.h"
+#include "engine/services/late_failure_reporter.h"
 #include "engine/services/local_as4_service.h"
 #include "engine/services/local_broker_service.h"
 #include "engine/services/local_channel_service.h"
@@ -49,7 +50,9 @@
 #include "engine/services/reserved_files.h"
 #include "engine/services/script_channels.h"
 #include "engine/services/status_reporter.h"
+#include "engine/services/store_monitor.h"
 #include "engine/services/test_repository.h"
+#include "engine/services/undelivered_account.h"
 #include "engine/services/workspace_as4.h"
 #include "engine/services/workspace_files.h"
 #include "engine/services/workspace_keys.h"
@@ -201,13 +204,16 @@ struct Engine::Components
     std::optional<EventLog> eventLog; // Empty if read-only.
     std::unique_ptr<EventListener> readOnlyEventLog;
     CertificateStore certificates{store->configuration(), events};
-    EmbeddedBroker embeddedBroker{*store, certificates};
-    publisher::Publisher documents{*store, workspacePublisherOptions(certificates, [this] {
-                                       return embeddedBroker.connectLocally();
-                                   })};
+    LateFailureReporter lateFailures{events};
+    EmbeddedBroker embeddedBroker{*store, certificates, lateFailures.sink()};
+    publisher::Publisher documents{
+        *store,
+        workspacePublisherOptions(
+            certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink())};
     // Refers to a later member, and is stopped before that is destroyed.
     WorkspaceAs4 as4Handler{*store, certificates, router,
-                            [this] { return embeddedBroker.connectLocally(); }};
+                            [this] { return embeddedBroker.connectLocally(); },
+                            lateFailures.sink()};
     const ConnectorRegistry connectors = builtinConnectors(
         workspaceLimits(reservedFiles, certificates,
                         {.maxFrameBytes = options.maxFrameBytes,
@@ -234,7 +240,8 @@ struct Engine::Components
     const std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     ConnectionLog connections{events};
     MessageRouter router{repository, deployments, transitions, *waits, connections};
-    StatusReporter status{repository, deployments, connections, connectors, *store};
+    StoreMonitor storeMonitor{store->writers(), repository, deployments, events};
+    StatusReporter status{repository, deployments, connections, connectors, *store, storeMonitor};
 
     const RegistryDataTypes scriptDataTypes{dataTypes};
     // Refers to a later member. Channels run scripts only while the deployer exists.
@@ -263,6 +270,7 @@ struct Engine::Components
     MessageAudit audit{events};
     const MessageTracer tracer{repository, connectors, *store};
     ReaderThread reader{*store};
+    UndeliveredAccount undelivered{status, *store, embeddedBroker};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
     LocalChannelService channelService{runner,     repository, status,
@@ -281,8 +289,8 @@ struct Engine::Components
                                      events,
                                      options.dataDir};
     LocalMonitorService monitorService{
-        runner, reader, status,       deployer, globalMap, connections, store->eventStore(),
-        alerts, tracer, reservedFiles};
+        runner, reader, status,        deployer,   globalMap, connections, store->eventStore(),
+        alerts, tracer, reservedFiles, undelivered};
     LocalStorageService storageService{runner, *store, repository, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit, repository,
@@ -365,6 +373,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                                             components->events);
         }
         components->folderService.start(options.folderPollInterval);
+        components->lateFailures.start(components->repository);
+        components->storeMonitor.start();
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session)
             components->as4Handler.msh().start();
@@ -406,6 +416,8 @@ Engine::~Engine()
     deployment().undeployAll().waitForFinished();
     d->as4Handler.msh().stop();
     d->documents.stop();
+    d->lateFailures.stop();
+    d->storeMonitor.stop();
 }
 
 const EngineServices &Engine::services() const

@@ -14,6 +14,7 @@
 #include "engine/services/request_runner.h"
 #include "engine/services/reserved_files.h"
 #include "engine/services/status_reporter.h"
+#include "engine/services/undelivered_account.h"
 
 #include <QFile>
 
@@ -95,17 +96,25 @@ bool snapshotScriptObjects(Value &value)
 
 } // namespace
 
-LocalMonitorService::LocalMonitorService(RequestRunner &runner, ReaderThread &reader,
-                                         const StatusReporter &status,
-                                         const ChannelDeployer &deployer,
-                                         const SharedMap &globalMap,
-                                         const ConnectionLog &connections, EventStore &events,
-                                         const AlertManager &alerts, const MessageTracer &tracer,
-                                         const ReservedFiles &reserved)
+LocalMonitorService::LocalMonitorService(
+    RequestRunner &runner, ReaderThread &reader, const StatusReporter &status,
+    const ChannelDeployer &deployer, const SharedMap &globalMap, const ConnectionLog &connections,
+    EventStore &events, const AlertManager &alerts, const MessageTracer &tracer,
+    const ReservedFiles &reserved, UndeliveredAccount &undelivered)
     : m_runner(runner), m_reader(reader), m_status(status), m_deployer(deployer),
       m_globalMap(globalMap), m_connections(connections), m_events(events), m_alerts(alerts),
-      m_tracer(tracer), m_reserved(reserved)
+      m_tracer(tracer), m_reserved(reserved), m_undelivered(undelivered)
 {}
+
+QFuture<Result<UndeliveredWork>> LocalMonitorService::undelivered()
+{
+    return m_undelivered.read();
+}
+
+QFuture<Result<QString>> LocalMonitorService::storageProblem()
+{
+    return readyFuture(Result(m_status.storageProblem()));
+}
 
 QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queues()
 {

@@ -15,6 +15,7 @@ class RequestRunner;
 class ReservedFiles;
 class SharedMap;
 class StatusReporter;
+class UndeliveredAccount;
 
 /// Implements MonitorService for the engine in this process.
 ///
@@ -27,8 +28,10 @@ public:
                         const ChannelDeployer &deployer, const SharedMap &globalMap,
                         const ConnectionLog &connections, EventStore &events,
                         const AlertManager &alerts, const MessageTracer &tracer,
-                        const ReservedFiles &reserved);
+                        const ReservedFiles &reserved, UndeliveredAccount &undelivered);
 
+    QFuture<Result<UndeliveredWork>> undelivered() override;
+    QFuture<Result<QString>> storageProblem() override;
     QFuture<Result<std::vector<QueueState>>> queues() override;
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
@@ -53,6 +56,7 @@ private:
     const AlertManager &m_alerts;
     const MessageTracer &m_tracer;
     const ReservedFiles &m_reserved;
+    UndeliveredAccount &m_undelivered;
 };
 
 } // namespace millrace

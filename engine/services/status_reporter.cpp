@@ -6,6 +6,7 @@
 #include "engine/services/channel_repository.h"
 #include "engine/services/connection_log.h"
 #include "engine/services/deployment_registry.h"
+#include "engine/services/store_monitor.h"
 #include "engine/store/message_store.h"
 
 #include <algorithm>
@@ -126,7 +127,24 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
         addConnector(destination);
     if (channel)
         addRuntimeState(result, *channel);
+    if (channel && result.storageProblem.isEmpty())
+        result.storageProblem = m_storeMonitor.problem();
     return result;
+}
+
+QString StatusReporter::storageProblem() const
+{
+    for (const ChannelId &id : m_repository.ids()) {
+        const auto channel = m_deployments.channel(id);
+        if (!channel)
+            continue;
+        for (const QString &problem :
+             {channel->sourceHold(), channel->parts().storeOutage->problem()}) {
+            if (!problem.isEmpty())
+                return problem;
+        }
+    }
+    return m_storeMonitor.problem();
 }
 
 Timestamp StatusReporter::nextAttempt(const ChannelId &id, MetaDataId destination) const

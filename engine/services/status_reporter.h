@@ -11,6 +11,7 @@ class ConnectionLog;
 class ConnectorRegistry;
 class DeploymentRegistry;
 class MessageStore;
+class StoreMonitor;
 
 /// Combines the saved configuration, deployment state, connection states and statistics of
 /// channels into snapshots. Reads only from memory and cannot fail. Thread-safe.
@@ -20,13 +21,15 @@ public:
     /// The arguments must outlive this object.
     StatusReporter(const ChannelRepository &repository, const DeploymentRegistry &deployments,
                    const ConnectionLog &connections, const ConnectorRegistry &connectors,
-                   MessageStore &store)
+                   MessageStore &store, const StoreMonitor &storeMonitor)
         : m_repository(repository), m_deployments(deployments), m_connections(connections),
-          m_connectors(connectors), m_store(store)
+          m_connectors(connectors), m_store(store), m_storeMonitor(storeMonitor)
     {}
 
     /// Returns a snapshot of each channel, sorted by name.
     std::vector<ChannelSnapshot> snapshots() const;
+    /// Returns why the engine or one of its channels cannot store, or an empty string.
+    QString storageProblem() const;
     /// Returns when a destination's queue will next retry a message, or zero if it is not waiting.
     Timestamp nextAttempt(const ChannelId &id, MetaDataId destination) const;
 
@@ -38,6 +41,7 @@ private:
     const ConnectionLog &m_connections;
     const ConnectorRegistry &m_connectors;
     MessageStore &m_store;
+    const StoreMonitor &m_storeMonitor;
 };
 
 } // namespace millrace

@@ -53,7 +53,8 @@ Result<void> notifyBroker(const amqp::ConnectLocally &connectLocally,
 } // namespace
 
 WorkspaceAs4::WorkspaceAs4(SqlMessageStore &store, const CertificateStore &certificates,
-                           MessageRouter &router, amqp::ConnectLocally connectLocally)
+                           MessageRouter &router, amqp::ConnectLocally connectLocally,
+                           LateFailureSink onFailure)
     : m_router(router), m_connectLocally(std::move(connectLocally)),
       m_configuration(store.configuration(), store.spool()),
       m_transport(store.spool(), std::bind_front(&CertificateStore::find, &certificates)),
@@ -63,7 +64,8 @@ WorkspaceAs4::WorkspaceAs4(SqlMessageStore &store, const CertificateStore &certi
              .configuration = [this] { return m_configuration.current(); },
              .findCertificate = std::bind_front(&CertificateStore::find, &certificates),
              .post = std::bind_front(&as4::HttpTransport::post, &m_transport),
-             .notify = std::bind_front(&WorkspaceAs4::notify, this)})
+             .notify = std::bind_front(&WorkspaceAs4::notify, this),
+             .onFailure = std::move(onFailure)})
 {}
 
 Result<void> WorkspaceAs4::load()

@@ -21,7 +21,8 @@ public:
     /// The references must outlive this object, except `router`, which is used only while the
     /// handler is started or a channel is deployed.
     WorkspaceAs4(SqlMessageStore &store, const CertificateStore &certificates,
-                 MessageRouter &router, amqp::ConnectLocally connectLocally);
+                 MessageRouter &router, amqp::ConnectLocally connectLocally,
+                 LateFailureSink onFailure);
 
     /// Reads the configuration and the unfinished transfers. Fails with Corrupt or Io.
     Result<void> load();

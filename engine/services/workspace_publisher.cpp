@@ -7,7 +7,8 @@
 namespace millrace {
 
 publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &certificates,
-                                                      amqp::ConnectLocally connectLocally)
+                                                      amqp::ConnectLocally connectLocally,
+                                                      LateFailureSink onFailure)
 {
     const auto connect = [&certificates, connectLocally](
                              const publisher::Connection &connection,
@@ -30,7 +31,7 @@ publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &ce
         }
         return amqp::Client::connect(options, stop);
     };
-    return {.connect = connect};
+    return {.connect = connect, .onFailure = std::move(onFailure)};
 }
 
 Result<publisher::Receipt> WorkspaceScriptPublisher::publish(

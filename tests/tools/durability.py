@@ -6,11 +6,12 @@
     durability.py --millrace BIN --suite ext4            (as root: mounts real images)
     on_postgres.py --millrace BIN durability.py --suite postgres
 """
-import argparse, base64, contextlib, copy, http.client, json, os, pathlib, re, select, shutil, socket
+import argparse, base64, contextlib, copy, http.client, json, os, pathlib, re, select, shutil, signal, socket
 import socketserver, sqlite3, subprocess, sys, tempfile, threading, traceback
 import xml.etree.ElementTree as xml
 from unittest import mock
 
+from on_postgres import programs
 from rig import HERE, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port, until
 
 CLASSES = {"File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP Sender": "TcpDispatcher",
@@ -200,9 +201,9 @@ def full_disk_delivers_once(site, queued):
     until(lambda: site.offer(b"second"), "the source to resume")
     site.wait_for_sent(2)
     expect(site.delivered, [b"first", b"second"])
+    until(lambda: site.get("/healthz") == "ok\n", "the next trial write")
     status = site.status()
     expect((status["state"], status.get("storageProblem"), status["statistics"]["sent"]), ("STARTED", None, 2))
-    expect(site.get("/healthz"), "ok\n")
     site.engine.stop()
     events = site.cli("events")
     for name in "Database unavailable", "Database available", "Disk space low", "Disk space available":
@@ -337,6 +338,61 @@ def lost_commits_deliver_once(site, queued):
     expect(site.status()["statistics"], in_memory)
 
 
+def sql(site, *statements):
+    """Runs statements in the workspace's PostgreSQL database, and returns the output."""
+    statements = "SET default_transaction_read_only = off", *statements
+    return subprocess.check_output([programs() / "psql", "-XqAt", "-v", "ON_ERROR_STOP=1", (site.data / "database").read_text().strip(),
+                                    *(f"--command={each}" for each in statements)], text=True).strip()
+
+
+ENGINE_SESSIONS = "FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'millrace'"
+
+
+@contextlib.contextmanager
+def unwritable_file(site):
+    (site.top / "full").touch()
+    yield
+    (site.top / "full").unlink()
+
+
+@contextlib.contextmanager
+def session_setting(site, setting):
+    database = sql(site, "SELECT current_database()")
+    sql(site, f"ALTER DATABASE {database} SET {setting}", f"SELECT pg_terminate_backend(pid) {ENGINE_SESSIONS}")
+    yield
+    sql(site, "SET ROLE NONE", f"ALTER DATABASE {database} RESET ALL")
+
+
+@contextlib.contextmanager
+def frozen_sessions(site):
+    with contextlib.ExitStack() as thaw:
+        for process in map(int, sql(site, f"SELECT pid {ENGINE_SESSIONS}").split()):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(process, signal.SIGSTOP)
+                thaw.callback(os.kill, process, signal.SIGCONT)
+        yield
+
+
+OUTAGES = {"unwritable": unwritable_file, "frozen": frozen_sessions,
+           "read-only": lambda site: session_setting(site, "default_transaction_read_only = on"),
+           "unprivileged": lambda site: session_setting(site, "role = pg_read_all_data")}
+
+
+def idle_engine_reports_outage(site, outage):
+    site.channel("production", [site.sender(queued=False)])
+    site.start()
+    assert "storageProblem" not in site.status()
+    with OUTAGES[outage](site):
+        until(lambda: site.get("/healthz") == "storage problem\n", "the health check to fail")
+        status = json.loads(site.cli("status"))
+        assert status["storageProblem"] and status["channels"][0]["storageProblem"]
+        until(lambda: "Database unavailable" in (site.data / "serve.log").read_text(), "the report")
+    until(lambda: site.get("/healthz") == "ok\n", "the health check to pass")
+    until(lambda: site.offer(b"after"), "an acknowledgment")
+    until(lambda: "Database available" in site.cli("events"), "the events")
+    assert "Database unavailable" in site.cli("events")
+
+
 SUITES = {
     "simulated": [
         (sent_files_survive_power_loss, "production", False, 100), (sent_files_survive_power_loss, "development", True, 5),
@@ -344,8 +400,9 @@ SUITES = {
         (full_disk_delivers_once, True), (full_disk_delivers_once, False),
         (full_disk_does_not_block, "halt"), (full_disk_does_not_block, "stop"), (deleting_uses_the_reserve,),
         (batch_resumes, "production", 500), (batch_resumes, "raw"), (batch_resumes, "disabled"),
-        (batch_resumes, "metadata", 20, True), (kept_batch_is_read_again,)],
-    "postgres": [(lost_commits_deliver_once, True), (lost_commits_deliver_once, False), (batch_resumes, "production")],
+        (batch_resumes, "metadata", 20, True), (kept_batch_is_read_again,), (idle_engine_reports_outage, "unwritable")],
+    "postgres": [(lost_commits_deliver_once, True), (lost_commits_deliver_once, False), (batch_resumes, "production"),
+                 *((idle_engine_reports_outage, outage) for outage in ("read-only", "unprivileged", "frozen"))],
     "ext4": [(ext4_power_loss,), (ext4_full_disk, "messages", "--status", "SENT"),
              (ext4_full_disk, "others", "--status", "SENT"), (ext4_full_disk, "others", "--all", "--restart")],
 }

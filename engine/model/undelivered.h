@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The messages that the engine has accepted and not yet passed on, as plain values. See
+/// docs/operations.md.
+
+#include "engine/base/ids.h"
+
+#include <vector>
+
+namespace millrace {
+
+/// What holds an undelivered message.
+enum class UndeliveredStore {
+    SourceQueue,
+    DestinationQueue,
+    Broker,
+    DeadMessageQueue,
+    OutboundStore,
+    As4,
+};
+
+/// Returns the name that `millrace status` and the metrics use, such as "outbound_store".
+QString undeliveredStoreName(UndeliveredStore store);
+
+/// The undelivered messages of one queue, topic, publisher connection or AS4 profile.
+struct UndeliveredItem
+{
+    UndeliveredStore store = UndeliveredStore::SourceQueue;
+    /// Such as "Lab / Destination 1" or "queue://orders". Never chosen by a peer.
+    QString name = {};
+    qint64 waiting = 0; ///< These will be delivered once their recipient takes them.
+    qint64 failed = 0; ///< These stay until someone resubmits or deletes them.
+    ChannelId channelId = {}; ///< Empty unless this is the queue of a connector.
+    MetaDataId metaDataId = 0;
+
+    bool operator==(const UndeliveredItem &) const = default;
+};
+
+/// Everything undelivered in a workspace.
+struct UndeliveredWork
+{
+    std::vector<UndeliveredItem> items = {}; ///< None is empty.
+    /// Why the database could not be read. Some items are then the last known ones.
+    QString problem = {};
+
+    /// These return the sums over all items.
+    qint64 waiting() const;
+    qint64 failed() const;
+    bool operator==(const UndeliveredWork &) const = default;
+};
+
+} // namespace millrace

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/undelivered.h"
+
+#include <QFuture>
+#include <QThreadPool>
+
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+
+namespace millrace {
+
+class EmbeddedBroker;
+class SqlMessageStore;
+class StatusReporter;
+
+/// Counts the undelivered messages of all stores, for every summary that shows them. It reads on
+/// its own thread and connections, so it does not pause the writers. Thread-safe.
+class UndeliveredAccount
+{
+public:
+    /// The arguments must outlive this object.
+    UndeliveredAccount(const StatusReporter &status, SqlMessageStore &store, EmbeddedBroker &broker)
+        : m_status(status), m_store(store), m_broker(broker)
+    {}
+
+    /// Returns the result of a count that begins after this call. If that fails or takes more than
+    /// three seconds, returns the last known figures with UndeliveredWork::problem.
+    QFuture<Result<UndeliveredWork>> read();
+
+private:
+    class Counter;
+
+    void countOnRequest(const std::stop_token &stop);
+
+    const StatusReporter &m_status;
+    SqlMessageStore &m_store;
+    EmbeddedBroker &m_broker;
+
+    std::mutex m_mutex; ///< Guards the members up to m_thread.
+    std::condition_variable_any m_changed;
+    qint64 m_lastRequest = 0;
+    qint64 m_lastAnswered = 0;
+    UndeliveredWork m_work;
+    std::jthread m_thread; ///< Started by the first request.
+    QThreadPool m_waiters; ///< Not shared, since other requests can hang with the database.
+};
+
+} // namespace millrace
