@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The user follows messages on the Broker and AS4 pages, as the user guide describes.
 #include "engine/api/broker_service.h"
+#include "engine/api/publisher_service.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/admin/row_table.h"
 #include "ui/messages/viewer/content_pane.h"
+#include "ui/shell/queues_panel.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QLabel>
 
 namespace tst_watch_messaging {
 
@@ -62,6 +67,29 @@ private Q_SLOTS:
 
         QVERIFY(window.run(u"broker.purge"_s) && window.clickLink(u"Discard messages"_s));
         QCOMPARE(window.find<RowTable>("brokerMessages")->model()->rowCount(), 0);
+    }
+
+    void summariesIncludeTheOutboundStore()
+    {
+        ExampleWindow window({1280, 720});
+        const EngineServices &services = window.engine().services();
+        QVERIFY(await(services.broker.goOffline()));
+        QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text})));
+        QVERIFY(await(services.publisher.publish({u"order"_s, "1"})));
+        QVERIFY(window.open(u"dashboard"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(window->findChild<QLabel *>(u"statusQueued"_s)->text(),
+                                  u"1 queued"_s, pollTimeoutMs);
+        QVERIFY(window->findChild<MessageBar *>(u"dashboardUndelivered"_s)
+                    ->text()
+                    .contains(u"1 waiting, 0 failed"_s));
+
+        QVERIFY(window.run(u"view.panel.queues"_s));
+        const StateModel *queues = window->findChild<QueuesPanel *>()->model();
+        QTRY_COMPARE_WITH_TIMEOUT(queues->rowCount(), 1, pollTimeoutMs);
+        QCOMPARE(queues->row(queues->index(0, 0)).cells.first(3),
+                 QStringList({u"Outbound store"_s, u"local"_s, u"1"_s}));
+        QVERIFY(window.clickLink(u"Outbound store"_s));
+        QCOMPARE(window->pages()->current()->location().subpath, QStringList{u"outbound"_s});
     }
 
     // The UI may be on another machine, or run as another user.

@@ -19,6 +19,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
         save_bar.cpp
         script_target.cpp
         state_model.cpp
+        undelivered_feed.cpp
         value_text.cpp
         write_file.cpp
 )

@@ -2,6 +2,7 @@
 #include "ui/dashboard/dashboard_page.h"
 
 #include "engine/base/literals.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_view.h"
 #include "ui/theme/fonts.h"
@@ -22,6 +23,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <set>
 
 namespace millrace::ui {
 
@@ -39,6 +41,16 @@ QModelIndexList selectedRowsOf(const QTreeView *view)
             rows << range.model()->index(row, 0, range.parent());
     }
     return rows;
+}
+
+// The statistics of a channel lack its source queue unless the channel has been started.
+bool isInQueuedColumn(const UndeliveredItem &item, const ChannelList &channels)
+{
+    const ChannelSnapshot *channel = channels.find(item.channelId);
+    return channel
+        && (item.store == UndeliveredStore::DestinationQueue
+            || (channel->state != ChannelState::Undeployed
+                && channel->state != ChannelState::Stopped));
 }
 
 QToolButton *makeButton(QWidget *parent, const QString &name, const QString &text)
@@ -60,7 +72,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
       m_period(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
       m_view(new DashboardView(this)), m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
       m_emptyLink(new LinkButton({}, m_empty)), m_problem(new MessageBar(this)),
-      m_storageProblem(new MessageBar(this))
+      m_storageProblem(new MessageBar(this)), m_undelivered(new MessageBar(this))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
@@ -82,6 +94,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     m_problem->setDismissable(false);
     m_storageProblem->setDismissable(false);
     m_storageProblem->setObjectName(u"dashboardStorageProblem"_s);
+    m_undelivered->setDismissable(false);
+    m_undelivered->setObjectName(u"dashboardUndelivered"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -89,6 +103,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     layout->addWidget(m_storageProblem);
     layout->addWidget(m_empty);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_undelivered);
     layout->addWidget(m_problem);
 
     connect(m_emptyLink, &LinkButton::clicked, this, [this] {
@@ -397,6 +412,30 @@ void DashboardPage::showStorageProblem()
         m_storageProblem->show(MessageBar::Kind::Error, tr("New messages cannot be received."),
                                waiting->storageProblem);
     }
+}
+
+void DashboardPage::showUndelivered(const UndeliveredWork &work)
+{
+    std::set<UndeliveredStore> stores;
+    std::vector<NavigationTarget> targets;
+    std::vector<MessageBar::Link> links;
+    for (const UndeliveredItem &item : work.items) {
+        if (isInQueuedColumn(item, m_channels) || !stores.insert(item.store).second)
+            continue;
+        targets.push_back(UndeliveredFeed::target(item));
+        links.push_back({UndeliveredFeed::label(item.store),
+                         [this, target = targets.back()] { Q_EMIT navigationRequested(target); }});
+    }
+    const auto kind = work.failed() > 0 ? MessageBar::Kind::Error : MessageBar::Kind::Info;
+    const QString lead = tr("Undelivered: %1 waiting, %2 failed")
+                             .arg(grouped(work.waiting()), grouped(work.failed()));
+    if (targets.empty())
+        m_undelivered->dismiss();
+    else if (targets == m_undeliveredTargets && kind == m_undelivered->kind())
+        m_undelivered->setLead(lead); // Keeps the focus on a link, and screen readers quiet.
+    else
+        m_undelivered->show(kind, lead, {}, std::move(links));
+    m_undeliveredTargets = std::move(targets);
 }
 
 void DashboardPage::showEmptyState()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/undelivered.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/page.h"
 
@@ -45,6 +46,8 @@ public:
     /// Expands the channel's row to show its connectors.
     void expandChannel(const ChannelId &id);
     QTreeView *view() const;
+    /// Sums up `work` below the table, unless the column Queued already shows all of it.
+    void showUndelivered(const UndeliveredWork &work);
 
 Q_SIGNALS:
     /// Asks to open the Message Browser. Empty `statuses` and a `connector` of -1 match everything.
@@ -82,6 +85,8 @@ private:
     LinkButton *m_emptyLink;
     MessageBar *m_problem;
     MessageBar *m_storageProblem;
+    MessageBar *m_undelivered;
+    std::vector<NavigationTarget> m_undeliveredTargets; ///< Of the links in m_undelivered.
     QString m_reportedProblem; ///< Already shown by the window, until the selection changes.
     QAction *m_startConnector = nullptr;
     QAction *m_stopConnector = nullptr;

@@ -81,6 +81,7 @@ MainWindow::MainWindow(const EngineServices &services,
     : m_services(services), m_attached(attached),
       m_localFolder(localFolder.isEmpty() ? services.dataDir : localFolder), m_language(*qApp),
       m_theme(*qApp), m_channels(services.channels, services.configuration), m_activity(m_channels),
+      m_undelivered(services.monitor, m_channels),
       m_commands(services.channels, services.deployment, services.messages, m_channels),
       m_maker(services.channels, services.deployment, services.messages, services.configuration,
               services.publisher, m_channels),
@@ -105,7 +106,7 @@ MainWindow::MainWindow(const EngineServices &services,
     makePanels();
     makeMenus();
     addEnvironmentLabel();
-    m_status = new StatusLine(statusBar(), m_channels, m_commands, m_theme);
+    m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_commands, m_theme);
     connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) {
         navigateTo(
             targetForMessages(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
@@ -189,8 +190,8 @@ void MainWindow::makeCentralWidget()
         m_unsaved->whenUsedEditsAreSaved({id}, deploy);
     };
     m_pages = new PageArea(pageTypes(),
-                           {m_services, m_theme, m_channels, m_activity, m_commands, m_documents,
-                            m_maker, *m_registry, m_problems, m_previews, deployGuard},
+                           {m_services, m_theme, m_channels, m_activity, m_undelivered, m_commands,
+                            m_documents, m_maker, *m_registry, m_problems, m_previews, deployGuard},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
@@ -408,7 +409,7 @@ void MainWindow::makePanels()
     connect(log, &LogPanel::countsChanged, errors,
             [errors](qint64 count) { errors->setCount(count); });
     auto *queued = new CountBadge(CountBadge::Kind::Warning);
-    auto *queues = new QueuesPanel(m_services, m_channels, m_commands);
+    auto *queues = new QueuesPanel(m_services, m_channels, m_undelivered, m_commands);
     for (QAction *action : queues->actions())
         m_registry->add(action);
     addPanel(queues, u"queues"_s, tr("Queues"), tr("Queued messages and their age"), queued);

@@ -7,6 +7,7 @@
 #include "ui/core/activity.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/navigation_target.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/document/channel_documents.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
@@ -125,6 +126,7 @@ private:
     Theme m_theme;
     ChannelList m_channels;
     Activity m_activity;
+    UndeliveredFeed m_undelivered;
     ChannelCommands m_commands;
     ChannelMaker m_maker;
     ChannelDocuments m_documents;

@@ -10,6 +10,7 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/core/command_registry.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/document/channel_documents.h"
 #include "ui/help/help_page.h"
@@ -76,6 +77,9 @@ Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *p
 Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new DashboardPage(context.channels, context.activity, context.commands, parent);
+    page->showUndelivered(context.undelivered.work());
+    QObject::connect(&context.undelivered, &UndeliveredFeed::changed, page,
+                     &DashboardPage::showUndelivered);
     CommandRegistry *registry = &context.registry;
     QObject::connect(page, &DashboardPage::importRequested, registry,
                      [registry] { registry->run(u"file.import"_s); });

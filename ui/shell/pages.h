@@ -21,6 +21,7 @@ class CommandRegistry;
 class Previews;
 class ProblemList;
 class Theme;
+class UndeliveredFeed;
 
 /// The shared objects that page factories may use. All of them outlive every page.
 struct PageContext
@@ -29,6 +30,7 @@ struct PageContext
     Theme &theme;
     ChannelList &channels;
     Activity &activity;
+    UndeliveredFeed &undelivered;
     ChannelCommands &commands;
     ChannelDocuments &documents;
     ChannelMaker &maker;

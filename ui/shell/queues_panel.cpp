@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/message_text.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/icons.h"
@@ -37,10 +38,27 @@ QString nextAttemptText(const QueueState &queue, const ConnectorSnapshot &connec
     return QueuesPanel::tr("In %1").arg(age(now - 999, queue.nextAttempt)); // Rounds up.
 }
 
+// Returns the row for either the waiting or the failed messages of a store.
+StateRow undeliveredRow(const UndeliveredItem &item)
+{
+    const QString state = item.failed > 0 ? QueuesPanel::tr("Failed") : QueuesPanel::tr("Waiting");
+    return {u"%1/%2/%3"_s.arg(undeliveredStoreName(item.store), state, item.name),
+            {UndeliveredFeed::label(item.store),
+             item.name,
+             grouped(item.waiting + item.failed),
+             {},
+             {},
+             {},
+             state,
+             {}},
+            UndeliveredFeed::target(item)};
+}
+
 } // namespace
 
 QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &channels,
-                         ChannelCommands &commands, QWidget *parent)
+                         const UndeliveredFeed &undelivered, ChannelCommands &commands,
+                         QWidget *parent)
     : StatePanel({u"queues"_s,
                   tr("Queues"),
                   tr("No messages are queued."),
@@ -51,13 +69,12 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
                   2},
                  parent),
       m_monitorService(services.monitor), m_deploymentService(services.deployment),
-      m_messageService(services.messages), m_channels(channels), m_commands(commands),
-      m_bar(new MessageBar(this)),
+      m_messageService(services.messages), m_channels(channels), m_undelivered(undelivered),
+      m_commands(commands), m_bar(new MessageBar(this)),
       m_retry(addCommand(u"queue.retry"_s, tr("Retry now"), u"refresh"_s, &QueuesPanel::retry)),
       m_startOrStop(addCommand(u"queue.startOrStop"_s, tr("Stop destination"), u"stop"_s,
                                &QueuesPanel::startOrStop)),
-      m_show(addCommand(u"queue.show"_s, tr("Show messages"), u"search"_s,
-                        &QueuesPanel::showMessages)),
+      m_show(addButton(u"queue.show"_s, tr("Show messages"), u"search"_s)),
       m_remove(addCommand(u"queue.remove"_s, tr("Remove messages…"), u"trash"_s,
                           &QueuesPanel::confirmRemoval))
 {
@@ -66,15 +83,17 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
     view()->setSelectionMode(QAbstractItemView::SingleSelection);
     view()->setContextMenuPolicy(Qt::ActionsContextMenu);
     view()->addActions(actions());
-    const auto follow = [this] {
-        qint64 queued = 0;
-        for (const ChannelSnapshot &channel : m_channels.all())
-            queued += channel.statistics.current.queued;
-        Q_EMIT countChanged(queued);
-        updateActions();
-    };
-    connect(&channels, &ChannelList::channelsChanged, this, follow);
-    connect(&channels, &ChannelList::listChanged, this, follow);
+    connect(m_show, &QAction::triggered, this, [this] {
+        if (const StateRow *row = current())
+            Q_EMIT navigationRequested(row->location);
+    });
+    connect(&undelivered, &UndeliveredFeed::changed, this, [this](const UndeliveredWork &work) {
+        Q_EMIT countChanged(work.waiting() + work.failed());
+        if (isVisible())
+            read();
+    });
+    connect(&channels, &ChannelList::channelsChanged, this, &QueuesPanel::updateActions);
+    connect(&channels, &ChannelList::listChanged, this, &QueuesPanel::updateActions);
     connect(view()->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &QueuesPanel::updateActions);
     updateActions();
@@ -83,12 +102,18 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
 QAction *QueuesPanel::addCommand(const QString &id, const QString &text, const QString &iconName,
                                  void (QueuesPanel::*run)(const QueueState &))
 {
-    auto *action = new QAction(icon(iconName), text, this);
-    action->setObjectName(id);
+    QAction *action = addButton(id, text, iconName);
     connect(action, &QAction::triggered, this, [this, run] {
         if (const QueueState *queue = selected())
             (this->*run)(QueueState(*queue));
     });
+    return action;
+}
+
+QAction *QueuesPanel::addButton(const QString &id, const QString &text, const QString &iconName)
+{
+    auto *action = new QAction(icon(iconName), text, this);
+    action->setObjectName(id);
     addAction(action);
     auto *button = new QToolButton(this);
     button->setObjectName(u"tool."_s + id);
@@ -137,6 +162,17 @@ const QueueState *QueuesPanel::selected() const
     return found != m_queues.end() && connectorOf(*found) ? &*found : nullptr;
 }
 
+// Returns whether MonitorService::queues() covers the item, even if it was read at another moment.
+bool QueuesPanel::hasQueueRow(const UndeliveredItem &item) const
+{
+    const ConnectorSnapshot *connector = connectorOf({item.channelId, item.metaDataId});
+    return connector
+        && (item.store == UndeliveredStore::DestinationQueue
+            || connector->statistics.current.queued > 0
+            || (connector->state != ChannelState::Undeployed
+                && connector->state != ChannelState::Stopped));
+}
+
 void QueuesPanel::showQueues()
 {
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
@@ -157,6 +193,15 @@ void QueuesPanel::showQueues()
              targetForMessages(queue.channelId,
                                isSource ? MessageStatus::Received : MessageStatus::Queued,
                                queue.metaDataId, connector->name)});
+    }
+    for (const UndeliveredItem &item : m_undelivered.work().items) {
+        if (hasQueueRow(item))
+            continue;
+        if (item.waiting > 0)
+            rows.push_back(
+                undeliveredRow({item.store, item.name, item.waiting, 0, item.channelId}));
+        if (item.failed > 0)
+            rows.push_back(undeliveredRow({item.store, item.name, 0, item.failed, item.channelId}));
     }
     const bool wasEmpty = view()->model()->rowCount() == 0;
     const QString before = current() ? current()->key : QString();
@@ -185,7 +230,7 @@ void QueuesPanel::updateActions()
         m_startOrStop->setToolTip(switchText);
         m_startOrStop->setIcon(icon(isStopped ? u"start"_s : u"stop"_s));
     }
-    m_show->setEnabled(queue != nullptr);
+    m_show->setEnabled(isVisible() && current());
     m_remove->setEnabled(isDestination);
 }
 
@@ -206,11 +251,6 @@ void QueuesPanel::startOrStop(const QueueState &queue)
     using enum ChannelCommands::ConnectorCommand;
     m_commands.run(connectorOf(queue)->state == ChannelState::Started ? Stop : Start,
                    queue.channelId, queue.metaDataId);
-}
-
-void QueuesPanel::showMessages(const QueueState &)
-{
-    Q_EMIT navigationRequested(current()->location);
 }
 
 void QueuesPanel::confirmRemoval(const QueueState &queue)

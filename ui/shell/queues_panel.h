@@ -9,9 +9,11 @@ namespace millrace::ui {
 class ChannelCommands;
 class ChannelList;
 class MessageBar;
+class UndeliveredFeed;
 
 /// The tool pane that lists the nonempty queues with the reason why they wait, and has the commands
-/// for the selected one. Those are its QWidget::actions().
+/// for the selected one. Those are its QWidget::actions(). Undelivered messages in other stores
+/// follow, with links to their pages.
 ///
 /// If a refresh fails, the previous rows remain. UI thread only.
 class QueuesPanel : public StatePanel
@@ -21,13 +23,14 @@ class QueuesPanel : public StatePanel
 public:
     /// The arguments must outlive this object.
     QueuesPanel(const EngineServices &services, const ChannelList &channels,
-                ChannelCommands &commands, QWidget *parent = nullptr);
+                const UndeliveredFeed &undelivered, ChannelCommands &commands,
+                QWidget *parent = nullptr);
 
     /// Hides the errors, which may be about any patient, except for their category.
     void setMasked(bool isMasked);
 
 Q_SIGNALS:
-    /// Reports the total number of queued messages, even while the pane is hidden.
+    /// Reports the total number of undelivered messages, even while the pane is hidden.
     void countChanged(qint64 queued);
 
 protected:
@@ -37,13 +40,14 @@ protected:
 private:
     QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
                         void (QueuesPanel::*run)(const QueueState &));
+    QAction *addButton(const QString &id, const QString &text, const QString &iconName);
+    bool hasQueueRow(const UndeliveredItem &item) const;
     void showQueues();
     void updateActions();
     const QueueState *selected() const;
     const ConnectorSnapshot *connectorOf(const QueueState &queue) const;
     void retry(const QueueState &queue);
     void startOrStop(const QueueState &queue);
-    void showMessages(const QueueState &queue);
     void confirmRemoval(const QueueState &queue);
     void remove(const QueueState &queue, Timestamp receivedBefore);
 
@@ -51,6 +55,7 @@ private:
     DeploymentService &m_deploymentService;
     MessageService &m_messageService;
     const ChannelList &m_channels;
+    const UndeliveredFeed &m_undelivered;
     ChannelCommands &m_commands;
     MessageBar *m_bar;
     QAction *m_retry;

@@ -2,6 +2,7 @@
 #include "ui/shell/status_line.h"
 
 #include "engine/base/literals.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/revision_text.h"
@@ -16,22 +17,26 @@
 namespace millrace::ui {
 
 StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
-                       const ChannelCommands &commands, const Theme &theme)
-    : QObject(bar), m_bar(bar), m_channels(channels), m_commands(commands), m_theme(theme),
-      m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)), m_queued(new QLabel(bar)),
-      m_errorChannels(new QMenu(bar)), m_errors(new QToolButton(bar))
+                       const UndeliveredFeed &undelivered, const ChannelCommands &commands,
+                       const Theme &theme)
+    : QObject(bar), m_bar(bar), m_channels(channels), m_undelivered(undelivered),
+      m_commands(commands), m_theme(theme), m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)),
+      m_queued(new QLabel(bar)), m_failed(new QLabel(bar)), m_errorChannels(new QMenu(bar)),
+      m_errors(new QToolButton(bar))
 {
     bar->setSizeGripEnabled(false);
     bar->setFixedHeight(scaled(26, bar));
     m_text->setObjectName(u"statusText"_s);
     m_text->setContentsMargins(scaled(8, bar), 0, 0, 0);
     bar->addWidget(m_text, 1);
-    for (QLabel *label : {m_count, m_queued}) {
+    for (QLabel *label : {m_count, m_queued, m_failed}) {
         label->setContentsMargins(scaled(8, bar), 0, scaled(8, bar), 0);
         bar->addPermanentWidget(label);
     }
     bar->addPermanentWidget(m_errors);
     m_queued->setObjectName(u"statusQueued"_s);
+    m_failed->setObjectName(u"statusFailed"_s);
+    m_failed->setToolTip(tr("Dead messages, parked documents and failed AS4 transfers"));
     m_errors->setObjectName(u"statusErrors"_s);
     m_errors->setAutoRaise(true);
     m_errors->setFocusPolicy(Qt::TabFocus);
@@ -43,6 +48,7 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     connect(&m_successTimer, &QTimer::timeout, this, [this] { showSuccess({}); });
     connect(&commands, &ChannelCommands::deployed, this, &StatusLine::showSuccess);
     connect(&commands, &ChannelCommands::failed, this, [this] { showSuccess({}); });
+    connect(&undelivered, &UndeliveredFeed::changed, this, &StatusLine::refresh);
     connect(&theme, &Theme::changed, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::channelsChanged, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::listChanged, this, &StatusLine::refresh);
@@ -80,12 +86,9 @@ QString StatusLine::channelText() const
 
 void StatusLine::refresh()
 {
-    qint64 queued = 0;
     qint64 errors = 0;
-    for (const ChannelSnapshot &channel : m_channels.all()) {
-        queued += channel.statistics.current.queued;
+    for (const ChannelSnapshot &channel : m_channels.all())
         errors += channel.statistics.current.error;
-    }
     const auto show = [this](QLabel *label, const QString &text, bool isEmphasized, Token ink) {
         QPalette palette; // only this role is set: all others follow the application
         palette.setColor(QPalette::WindowText, m_theme.tokens()[isEmphasized ? ink : Token::Text2]);
@@ -96,7 +99,12 @@ void StatusLine::refresh()
     };
     const auto count = qint64(m_channels.all().size());
     show(m_count, count == 1 ? tr("1 channel") : tr("%1 channels").arg(count), false, Token::Text2);
-    show(m_queued, tr("%1 queued").arg(grouped(queued)), queued > 0, Token::Warning);
+    const UndeliveredWork &work = m_undelivered.work();
+    const QString queued = work.problem.isEmpty() ? tr("%1 queued") : tr("%1 queued (outdated)");
+    show(m_queued, queued.arg(grouped(work.waiting())), work.waiting() > 0, Token::Warning);
+    m_queued->setToolTip(work.problem);
+    show(m_failed, tr("%1 failed").arg(grouped(work.failed())), true, Token::Error);
+    m_failed->setVisible(work.failed() > 0);
     refreshErrors(errors);
     if (m_success.isEmpty())
         show(m_text, m_pageText.isEmpty() ? channelText() : m_pageText, false, Token::Text2);

@@ -13,6 +13,8 @@ class QToolButton;
 
 namespace millrace::ui {
 
+class UndeliveredFeed;
+
 /// Keeps the status bar up to date. The left side shows the current page's status text or the
 /// selected channel's undeployed changes, and briefly a successful deployment; the right side shows
 /// workspace totals. No operation can fail. UI thread only.
@@ -21,10 +23,10 @@ class StatusLine : public QObject
     Q_OBJECT
 
 public:
-    /// Adds its widgets to `bar`, which takes ownership of this object. `channels`, `commands` and
-    /// `theme` must outlive this object.
-    StatusLine(QStatusBar *bar, const ChannelList &channels, const ChannelCommands &commands,
-               const Theme &theme);
+    /// Adds its widgets to `bar`, which takes ownership of this object. The other arguments
+    /// must outlive this object.
+    StatusLine(QStatusBar *bar, const ChannelList &channels, const UndeliveredFeed &undelivered,
+               const ChannelCommands &commands, const Theme &theme);
 
     /// Sets the current page's status text. If it is empty, the channel's status is shown.
     void setPageText(const QString &text);
@@ -42,6 +44,7 @@ private:
 
     QStatusBar *m_bar;
     const ChannelList &m_channels;
+    const UndeliveredFeed &m_undelivered;
     const ChannelCommands &m_commands;
     const Theme &m_theme;
     QString m_pageText;
@@ -50,6 +53,7 @@ private:
     QLabel *m_text;
     QLabel *m_count;
     QLabel *m_queued;
+    QLabel *m_failed;
     QMenu *m_errorChannels;
     QToolButton *m_errors;
 };

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/core/undelivered_feed.h"
+
+#include "engine/api/monitor_service.h"
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
+#include "ui/core/channel_list.h"
+
+#include <QTimer>
+
+namespace millrace::ui {
+
+UndeliveredFeed::UndeliveredFeed(MonitorService &monitor, const ChannelList &channels)
+    : m_monitor(monitor), m_channels(channels)
+{
+    auto *timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, &UndeliveredFeed::poll);
+    timer->start(std::chrono::seconds(2));
+    connect(&channels, &ChannelList::channelsChanged, this, &UndeliveredFeed::followQueues);
+    connect(&channels, &ChannelList::listChanged, this, &UndeliveredFeed::followQueues);
+    poll();
+}
+
+void UndeliveredFeed::followQueues()
+{
+    qint64 queued = 0;
+    for (const ChannelSnapshot &channel : m_channels.all())
+        queued += channel.statistics.current.queued;
+    if (!m_isReading && std::exchange(m_queued, queued) != queued)
+        poll();
+}
+
+void UndeliveredFeed::poll()
+{
+    if (std::exchange(m_isReading, true))
+        return;
+    const auto take = [this](const Result<UndeliveredWork> &read) {
+        m_isReading = false;
+        const UndeliveredWork next = read ? *read
+                                          : UndeliveredWork{m_work.items, read.error().message};
+        if (std::exchange(m_work, next) != next)
+            Q_EMIT changed(m_work);
+        followQueues();
+    };
+    whenReady(this, m_monitor.undelivered(), take, [this] { m_isReading = false; });
+}
+
+QString UndeliveredFeed::label(UndeliveredStore store)
+{
+    switch (store) {
+    case UndeliveredStore::SourceQueue: return tr("Source queue");
+    case UndeliveredStore::DestinationQueue: return tr("Destination queue");
+    case UndeliveredStore::Broker: return tr("Broker");
+    case UndeliveredStore::DeadMessageQueue: return tr("Dead messages");
+    case UndeliveredStore::OutboundStore: return tr("Outbound store");
+    case UndeliveredStore::As4: return tr("AS4 transfers");
+    }
+    Q_UNREACHABLE();
+}
+
+NavigationTarget UndeliveredFeed::target(const UndeliveredItem &item)
+{
+    switch (item.store) {
+    case UndeliveredStore::SourceQueue:
+    case UndeliveredStore::DestinationQueue: return {u"messages"_s, item.channelId, {}};
+    case UndeliveredStore::Broker: return {u"broker"_s, {}, {u"destinations"_s}};
+    case UndeliveredStore::DeadMessageQueue: return {u"broker"_s, {}, {u"dead"_s}};
+    case UndeliveredStore::OutboundStore:
+        return {u"broker"_s, {}, {item.failed > 0 ? u"audit"_s : u"outbound"_s}};
+    case UndeliveredStore::As4: return {u"as4"_s, {}, {u"transfers"_s}};
+    }
+    Q_UNREACHABLE();
+}
+
+} // namespace millrace::ui
+
+#include "moc_undelivered_feed.cpp"
