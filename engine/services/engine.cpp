@@ -374,10 +374,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         }
         components->folderService.start(options.folderPollInterval);
         components->lateFailures.start(components->repository);
-        components->storeMonitor.start();
         components->notifier.start();
-        if (options.lifetime == EngineOptions::Lifetime::Session)
+        if (options.lifetime == EngineOptions::Lifetime::Session) {
+            components->storeMonitor.start();
             components->as4Handler.msh().start();
+        }
     } else {
         components->recordEventsWhileReadOnly(*database);
     }

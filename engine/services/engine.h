@@ -17,7 +17,8 @@ struct EngineOptions
     /// ReadOnly takes no lock and sends no notifications, so it can inspect a workspace that
     /// another engine is running. It writes nothing but audit events.
     enum class Access { Run, ReadOnly };
-    /// An engine that exits after one command starts no AS4 transfers, which it would interrupt.
+    /// An engine that exits after one command starts no AS4 transfers, which it would interrupt,
+    /// and makes no trial writes.
     enum class Lifetime { Session, OneCommand };
     /// After a Takeover, the previous run was in another folder, so this one says nothing about it.
     enum class Start { Normal, Takeover };

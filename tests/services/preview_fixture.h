@@ -16,7 +16,11 @@ public:
     static inline const QByteArray sample = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|7|P|2.5\r"
                                             "PID|1||123||Doe^Jane\rOBX|1|ST|a||x\rOBX|2|ST|b||y\r";
 
-    PreviewFixture() : engine(std::move(Engine::open({.dataDir = path(u"data"_s)}).value()))
+    // The trial writes of a session would look like traces of a preview.
+    PreviewFixture()
+        : engine(std::move(Engine::open({.dataDir = path(u"data"_s),
+                                         .lifetime = EngineOptions::Lifetime::OneCommand})
+                               .value()))
     {
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/hl7_no_steps/channel.xml"));
         if (!file.open(QIODevice::ReadOnly))
