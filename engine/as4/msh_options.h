@@ -43,7 +43,7 @@ struct MshOptions
                                const std::stop_token &)>
         notify;
     std::function<Timestamp()> now = QDateTime::currentMSecsSinceEpoch;
-    LateFailureSink onFailure = {}; ///< Learns of failed outbound transfers. Optional.
+    LateFailureSink onFailure = {}; ///< Learns of transfers that are given up. Optional.
 };
 
 /// A message that a channel wants to send.

@@ -85,7 +85,12 @@ Result<void> TransferTable::commit(Change change, const std::optional<OutboxLane
         m_outbox[{item.kind, item.target}].push_back(item);
     const Active *before = active(record.id);
     const bool hasNewState = !before || before->record.state != record.state;
-    if (before && record.state == TransferState::Failed && m_options.onFailure) {
+    // The partner may have a receipt for a message that was waiting for its channel.
+    const bool isGivenUp = before
+        && (record.state == TransferState::Failed
+            || (record.state == TransferState::Rejected
+                && before->record.state == TransferState::WaitingForChannel));
+    if (isGivenUp && m_options.onFailure) {
         m_options.onFailure({LateFailure::Kind::FailedTransfer, record.profile, record.id,
                              record.error, record.channelId, record.channelMessageId});
     }
