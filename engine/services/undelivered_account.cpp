@@ -173,7 +173,7 @@ QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()
     }
     m_changed.notify_all();
     const SharedPromise<Result<UndeliveredWork>> promise;
-    m_waiters.start([this, request, deadline, promise] {
+    const std::future<void> waiter = m_waiters.run([this, request, deadline, promise] {
         std::unique_lock lock(m_mutex);
         const bool isAnswered = m_changed.wait_until(lock, deadline,
                                                      [&] { return m_lastAnswered >= request; });
@@ -183,6 +183,8 @@ QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()
             work.problem = u"The database has not answered in time."_s;
         promise(std::move(work));
     });
+    if (!waiter.valid())
+        promise(UndeliveredWork{.problem = u"No thread is available for counting."_s});
     return promise.future();
 }
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/base/worker_pool.h"
 #include "engine/model/undelivered.h"
 
 #include <QFuture>
-#include <QThreadPool>
 
 #include <condition_variable>
 #include <mutex>
@@ -46,7 +46,7 @@ private:
     qint64 m_lastAnswered = 0;
     UndeliveredWork m_work;
     std::jthread m_thread; ///< Started by the first request.
-    QThreadPool m_waiters; ///< Not shared, since other requests can hang with the database.
+    WorkerPool m_waiters; ///< These answer in time even while m_thread hangs.
 };
 
 } // namespace millrace
