@@ -252,6 +252,8 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
                                                           warnings);
     if (!properties)
         return properties;
+    for (const QString &warning : std::as_const(warnings))
+        m_message.addWarning(warning);
     const auto toSent = [&outgoing, rendered = *properties] {
         return Content{outgoing.toSent(*rendered), {}};
     };
@@ -376,6 +378,7 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
             response.statusMessage =
                 u"The message was sent, but its response cannot be validated"_s;
             response.error = response.statusMessage + u". "_s + templates.error()->message;
+            response.retry = SendRetry::Never;
         }
         if (response.status != MessageStatus::Sent)
             publishError(m_parts, m_message, ErrorEventType::ResponseValidation,
