@@ -121,6 +121,13 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         return first.error();
     BatchPosition &place = envelope.batch.emplace(*first);
     answer.messageId = place.firstId.value_or(0);
+    // A peer takes the only reply as a receipt for the whole batch, so that waits for the end.
+    std::optional<DispatchResult> reply;
+    const auto fail = [&reply](const Error &error) {
+        if (reply && reply->response)
+            reply->notDelivered();
+        return error;
+    };
     auto content = splitter.next();
     while (content && *content) {
         auto following = splitter.next();
@@ -130,26 +137,31 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         place.bytes += envelope.content.size();
         auto result = dispatch(envelope);
         if (!result)
-            return result.error();
+            return fail(result.error());
         if (options.onErrorResponse && result->response
             && result->response->status == MessageStatus::Error)
             options.onErrorResponse();
 
         const bool answers = parts.sourceSettings.firstResponse ? !place.firstId : place.isLast;
-        if (answers && options.reply)
-            options.reply(*result);
-        else if (result->response)
-            result->notDelivered();
-        if (answers && !options.reply)
-            answer = answerOf(*result);
-
         if (!place.firstId)
             place.firstId = result->messageId;
+        if (answers && options.reply) {
+            if (!place.isLast)
+                result->permit.release(); // The next message needs it.
+            reply.emplace(std::move(*result));
+        } else {
+            if (result->response)
+                result->notDelivered();
+            if (answers)
+                answer = answerOf(*result);
+        }
         ++place.sequenceId;
         content = std::move(following);
     }
     if (!content)
-        return content.error();
+        return fail(content.error());
+    if (reply)
+        options.reply(*reply);
     return answer;
 }
 

@@ -153,14 +153,14 @@ private Q_SLOTS:
         QCOMPARE(result->messageId, 1);
     }
 
-    void aConnectionIsAnsweredAsSoonAsTheMessageHasEnded_data()
+    void aConnectionIsAnsweredOnceTheWholeBatchIsStored_data()
     {
         QTest::addColumn<QByteArray>("firstResponse");
         QTest::addColumn<int>("answering");
         QTest::newRow("first") << QByteArray("true") << 1;
         QTest::newRow("last") << QByteArray("false") << 3;
     }
-    void aConnectionIsAnsweredAsSoonAsTheMessageHasEnded()
+    void aConnectionIsAnsweredOnceTheWholeBatchIsStored()
     {
         QFETCH(QByteArray, firstResponse);
         QFETCH(int, answering);
@@ -172,14 +172,14 @@ private Q_SLOTS:
         options.origin = BatchOrigin::Connection;
         options.reply = [&](const DispatchResult &result) {
             QCOMPARE(result.response->message, "reply " + QByteArray::number(answering));
-            QVERIFY(result.permit.held());
+            QCOMPARE(result.permit.held(), answering == 3);
             arrivedAtReply << b.got().size();
             result.delivered({});
         };
         const auto result = b.dispatch(three, options);
         QVERIFY(result);
         QVERIFY(!result->response);
-        QCOMPARE(arrivedAtReply, QList<qsizetype>{answering});
+        QCOMPARE(arrivedAtReply, QList<qsizetype>{3});
         QCOMPARE(b.got().size(), 3);
         for (MessageId id = 1; id <= 3; ++id) {
             const ConnectorMessage source = b.h.load(id).connectorMessages.front();

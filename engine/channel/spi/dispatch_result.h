@@ -41,8 +41,8 @@ struct StreamOptions
 {
     BatchOrigin origin = BatchOrigin::Payload;
     qint64 maxMessageBytes = 0; ///< A longer message fails the batch; 0 means no limit.
-    /// Called on the dispatching thread as soon as the message that answers the batch has been
-    /// processed. If it is null, the dispatch returns that message's result instead.
+    /// Called on the dispatching thread with the message that answers the batch, once the whole
+    /// batch is stored. If it is null, the dispatch returns that message's result instead.
     std::function<void(const DispatchResult &)> reply = {};
     /// If set, messages that an earlier dispatch of the same input accepted are skipped, until
     /// ConnectorContext::forgetInput(). At most 64 characters; must change with the content.
