@@ -215,16 +215,39 @@ private Q_SLOTS:
 
     void defaultsAreEveryFiveSeconds()
     {
-        QCOMPARE(next({}, "2026-11-30T08:00:00.250"), u"Mon 2026-11-30 08:00:05.250"_s);
+        QCOMPARE(next({}, "2026-11-30T08:00:00.250"), u"Mon 2026-11-30 08:00:05.000"_s);
         QVERIFY(!schedule({}).pollsOnStart());
         QVERIFY(schedule(settings({{"pollOnStart", "true"}})).pollsOnStart());
+    }
+
+    void aRestartDoesNotShiftAnInterval()
+    {
+        const auto everyHours = [](int hours) {
+            return settings({{"pollingFrequency", QByteArray::number(hours * 3'600'000)}});
+        };
+        QCOMPARE(next(everyHours(24), "2026-11-30T23:59:55"), u"Tue 2026-12-01 00:00:00.000"_s);
+        QCOMPARE(next(everyHours(7), "2026-11-30T13:00:00"), u"Mon 2026-11-30 14:00:00.000"_s);
+        QCOMPARE(next(everyHours(7), "2026-11-30T21:00:00"), u"Tue 2026-12-01 00:00:00.000"_s);
+        PropertyTree weekly = everyHours(7 * 24);
+        for (const char *start : {"2026-11-28T03:00:00", "2026-12-02T03:00:00"})
+            QCOMPARE(next(weekly, start), u"Thu 2026-12-03 00:00:00.000"_s);
+        leaveOut(weekly, "S------");
+        for (const char *start : {"2026-11-29T00:00:00", "2026-12-05T03:00:00"})
+            QCOMPARE(next(weekly, start), u"Sun 2026-12-06 00:00:00.000"_s);
+    }
+
+    void aDailyIntervalPollsOnceOnALongDay()
+    {
+        const auto daily = PollSchedule::from(settings({{"pollingFrequency", "86400000"}}),
+                                              QTimeZone("Europe/Berlin"));
+        QCOMPARE(text(daily->next(at("2026-10-24T22:00:00"))), u"Sun 2026-10-25 23:00:00.000"_s);
     }
 
     void intervalOnActiveDays()
     {
         PropertyTree properties = settings({{"pollingFrequency", "60000"}});
         leaveOut(properties, "-MTWTF-");
-        QCOMPARE(next(properties, "2026-11-27T23:58:30"), u"Fri 2026-11-27 23:59:30.000"_s);
+        QCOMPARE(next(properties, "2026-11-27T23:58:30"), u"Fri 2026-11-27 23:59:00.000"_s);
         QCOMPARE(next(properties, "2026-11-27T23:59:30"), u"Mon 2026-11-30 00:00:00.000"_s);
         QCOMPARE(next(properties, "2026-11-30T00:00:00"), u"Mon 2026-11-30 00:01:00.000"_s);
     }
@@ -237,7 +260,7 @@ private Q_SLOTS:
         QCOMPARE(next(properties, "2026-11-30T03:00:00"), u"Mon 2026-11-30 08:30:00.000"_s);
         QCOMPARE(next(properties, "2026-11-30T08:30:00"), u"Mon 2026-11-30 08:40:00.000"_s);
         QCOMPARE(next(properties, "2026-11-30T16:50:00"), u"Mon 2026-11-30 17:00:00.000"_s);
-        QCOMPARE(next(properties, "2026-11-30T16:55:00"), u"Tue 2026-12-01 08:30:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T17:00:00"), u"Tue 2026-12-01 08:30:00.000"_s);
     }
 
     void activeHoursOverMidnightBelongToTheFirstDay()
@@ -377,7 +400,7 @@ private Q_SLOTS:
         });
         QVERIFY(m_source->start().ok());
         m_clock->advanceTo(5600);
-        QCOMPARE(began, std::vector<Timestamp>({1000, 4500, 5500}));
+        QCOMPARE(began, std::vector<Timestamp>({1000, 4500, 5000}));
     }
 
     void stopAsksTheRunningPollToEndAndWaitsForIt()

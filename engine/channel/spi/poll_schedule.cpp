@@ -13,6 +13,7 @@ namespace millrace {
 
 namespace {
 
+constexpr qint64 millisecondsPerDay = 86'400'000;
 const QByteArray poll = "pollConnectorProperties/";
 const QByteArray advanced = "pollConnectorProperties/pollConnectorPropertiesAdvanced/";
 
@@ -177,9 +178,39 @@ bool PollSchedule::isActive(Timestamp time) const
         || (now <= last && isActiveDay(local.date().addDays(-1)));
 }
 
+// Returns the first multiple of the interval after `last`, whether or not that time is active.
+Timestamp PollSchedule::nextMultiple(Timestamp last) const
+{
+    const auto originOn = [this](QDate day) {
+        const QDateTime origin(day, QTime(0, 0).addSecs(m_firstMinute * 60), m_zone);
+        return origin.isValid() // A change to daylight saving time may skip it.
+            ? origin.toMSecsSinceEpoch()
+            : day.startOfDay(m_zone).toMSecsSinceEpoch() + m_firstMinute * 60000;
+    };
+    const auto countedFrom = [&](Timestamp origin) {
+        return origin + ((last - origin) / m_interval + 1) * m_interval;
+    };
+    if (m_interval > millisecondsPerDay)
+        return countedFrom(originOn(QDate(1970, 1, 1)));
+    QDate day = QDateTime::fromMSecsSinceEpoch(last, m_zone).date();
+    if (originOn(day) > last)
+        day = day.addDays(-1);
+    const Timestamp nextOrigin = originOn(day.addDays(1));
+    if (m_interval == millisecondsPerDay) // Also once on a day of 25 hours.
+        return nextOrigin;
+    return std::min(countedFrom(originOn(day)), nextOrigin);
+}
+
 std::optional<Timestamp> PollSchedule::next(Timestamp last) const
 {
-    const Timestamp from = last + m_interval;
+    if (m_interval > millisecondsPerDay) {
+        // The previous multiple may still be waiting for the active hours.
+        const Timestamp previous = nextMultiple(last) - m_interval;
+        const std::optional<Timestamp> postponed = m_times.front().next(previous, m_zone);
+        if (!isActive(previous) && postponed && *postponed > last)
+            return postponed;
+    }
+    const Timestamp from = m_interval > 0 ? nextMultiple(last) : last;
     if (m_interval > 0 && isActive(from))
         return from;
     std::optional<Timestamp> first;

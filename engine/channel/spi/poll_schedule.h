@@ -13,9 +13,11 @@ namespace millrace {
 /// Computes polling times from `<pollConnectorProperties>`. Immutable, so it can be used from any
 /// thread.
 ///
-/// An interval counts from the start of the previous poll and applies during the active hours of
-/// active days. Active hours that cross midnight belong to the day on which they begin. A time
-/// schedule polls once on each active day. Cron schedules ignore active days and hours.
+/// An interval counts from midnight, or from the start of the active hours, so restarts do not
+/// shift it. One of more than a day counts from that time on 1 January 1970. It applies during the
+/// active hours of active days. Active hours that cross midnight belong to the day on which they
+/// begin. A time schedule polls once on each active day. Cron schedules ignore active days and
+/// hours.
 class PollSchedule
 {
 public:
@@ -39,6 +41,7 @@ private:
     QString dayFields() const;
     bool isActiveDay(const QDate &date) const;
     bool isActive(Timestamp time) const;
+    Timestamp nextMultiple(Timestamp last) const;
 
     QTimeZone m_zone;
     bool m_pollsOnStart = false;
