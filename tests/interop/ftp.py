@@ -5,7 +5,7 @@
 import sys
 
 import file_servers as files
-from harness import expect, main
+from harness import expect, main, until
 from certificates import Authority, tls_plugin
 
 SERVER = """
@@ -36,6 +36,10 @@ def refusable(command, original):
     return answer
 for command in "MLSD", "NLST", "LIST":    # A file with the name of the command holds its reply.
     setattr(handler, "ftp_" + command, refusable(command, getattr(handler, "ftp_" + command)))
+def size(self, path, original=handler.ftp_SIZE):    # The file "a.7" is said to have 7 bytes.
+    claimed = path.rpartition(".")[2]
+    return self.respond("213 " + claimed) if claimed.isdigit() else original(self, path)
+handler.ftp_SIZE = size
 servers.FTPServer(("127.0.0.1", int(port)), handler).serve_forever()
 """
 
@@ -54,6 +58,10 @@ class ActiveFtpWithoutMlsd(Ftp):
     def __init__(self, box):
         super().__init__(box)
         self.settings["passive"] = False
+
+
+class FtpWithOnlyList(Ftp):
+    unsupported = ("MLSD", "NLST", "SIZE", "MDTM")
 
 
 class Ftps(Ftp):
@@ -94,7 +102,20 @@ def tells_a_refused_listing_from_an_empty_one(box, server):
     for reply in "550 No files found.", "450 No files found.":
         assert can_list(reply, "MLSD", "NLST"), reply
     server.put("out/a", [b""])
-    assert not can_list("550 Denied.", "MLSD", "NLST")
+    for command in "MLSD", "NLST":
+        (box.folder / command).write_text("550 Denied.")
+    box.serve(server.reader(host=server.host + "/out"))
+    until(lambda: files.received(box) == [""], "the file to be found with LIST")
+
+
+def a_wrong_size_holds_up_no_other_file(box, server):
+    server.start()
+    for name in "a.0", "b.1", "c.99", "d":
+        server.put("in/" + name, [name.encode()])
+    box.serve(server.reader())
+    until(lambda: server.names() == {"in/b.1", "in/c.99"}, "the readable files to be deleted")
+    expect(files.received(box), ["a.0", "d"])
+    assert "A file failed" in (box.data / "serve.log").read_text()
 
 
 def requires_a_valid_certificate(box, server):
@@ -113,7 +134,9 @@ def requires_a_valid_certificate(box, server):
 
 
 files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands,
-                         files.reports_a_name_that_the_server_garbles, tells_a_refused_listing_from_an_empty_one])
+                         files.reports_a_name_that_the_server_garbles, tells_a_refused_listing_from_an_empty_one,
+                         a_wrong_size_holds_up_no_other_file])
+files.check_server(FtpWithOnlyList, [files.reads_and_moves])
 files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.keeps_spaces_in_names,
                                           files.reports_a_name_that_the_server_garbles])
 files.check_server(Ftps, [files.reads_and_moves, requires_a_valid_certificate])

@@ -6,6 +6,7 @@
 
 #include <QDateTime>
 #include <QHash>
+#include <QRegularExpression>
 #include <QTimeZone>
 
 namespace millrace {
@@ -23,6 +24,47 @@ std::optional<Timestamp> ftpTime(const QByteArray &text)
     return time.toMSecsSinceEpoch() + text.mid(15).leftJustified(3, '0', true).toInt();
 }
 
+// Parses a line of LIST in the style of Unix. As in OIE, its time is taken as local.
+std::optional<FileEntry> unixListEntry(const QString &line, QDateTime &modified)
+{
+    static const QStringList months = u"jan feb mar apr may jun jul aug sep oct nov dec"_s.split(
+        u' ');
+    static const QRegularExpression form(
+        uR"(^([-a-z])\S{9,} .*?(\d+) +([A-Za-z]{3}) +(\d\d?) +(?:(\d{4})|(\d\d?):(\d\d)) (.+)$)"_s);
+    const QRegularExpressionMatch match = form.match(line);
+    if (!match.hasMatch())
+        return std::nullopt;
+    const auto number = [&match](int group) { return match.captured(group).toInt(); };
+    const int month = int(months.indexOf(match.captured(3).toLower())) + 1;
+    const QDate latest = QDate::currentDate().addDays(1); // The server's zone may be ahead.
+    QDate day(number(5) > 0 ? number(5) : latest.year(), month, number(4));
+    if (number(5) == 0 && (!day.isValid() || day > latest))
+        day = QDate(latest.year() - 1, month, number(4));
+    modified = QDateTime(day, QTime(number(6), number(7)));
+    if (line[0] != u'-' && line[0] != u'd')
+        return FileEntry();
+    return FileEntry{
+        match.captured(8).toLatin1(), line[0] == u'd', {match.captured(2).toLongLong()}};
+}
+
+// Like unixListEntry(), for the style of Windows.
+std::optional<FileEntry> windowsListEntry(const QString &line, QDateTime &modified)
+{
+    static const QRegularExpression form(
+        uR"(^(\d\d)-(\d\d)-(\d{2,4}) +(\d\d):(\d\d) ?([AP]M)? +(?:<DIR> +|(\d+) )(.+)$)"_s);
+    const QRegularExpressionMatch match = form.match(line);
+    if (!match.hasMatch())
+        return std::nullopt;
+    const auto number = [&match](int group) { return match.captured(group).toInt(); };
+    const int century = number(3) < 70 ? 2000 : number(3) < 100 ? 1900 : 0;
+    const QString half = match.captured(6);
+    const int hour = half.isEmpty() ? number(4) : number(4) % 12 + (half == u"PM"_s ? 12 : 0);
+    modified = QDateTime(QDate(century + number(3), number(1), number(2)), QTime(hour, number(5)));
+    return FileEntry{match.captured(8).toLatin1(),
+                     match.captured(7).isEmpty(),
+                     {match.captured(7).toLongLong()}};
+}
+
 // One request to libcurl, and what the server answered.
 struct FtpExchange
 {
@@ -38,6 +80,10 @@ struct FtpExchange
     CurlTransfer *transfer = nullptr;
 
     int status(const char *command) const { return replies.value(command).left(3).toInt(); }
+    bool lacks(const char *command) const
+    {
+        return status(command) / 10 == 50 || status(command) == 202;
+    }
     QByteArray answer(const char *command) const { return replies.value(command).mid(4).trimmed(); }
 
     static size_t onReceive(char *data, size_t, size_t size, void *target)
@@ -99,9 +145,18 @@ public:
     // Folders have no size, and so are not found.
     Result<FileEntry> entryAt(const QByteArray &path) override
     {
+        if (!m_examinesFiles)
+            return listedFile(path);
         FtpExchange exchange{.commands = {"TYPE I", "*SIZE " + path, "*MDTM " + path}};
         if (const Result<void> done = perform(exchange); !done)
             return done.error();
+        if (exchange.lacks("SIZE") || exchange.lacks("MDTM")) {
+            // 501 is about this name only.
+            m_examinesFiles = exchange.status("SIZE") == 501 || exchange.status("MDTM") == 501;
+            return listedFile(path);
+        }
+        if (exchange.status("SIZE") == 450 || exchange.status("MDTM") == 450)
+            return Error{ErrorCode::Busy, u"the file is locked"_s};
         if (exchange.status("SIZE") == 550 || exchange.status("MDTM") == 550)
             return Error{ErrorCode::NotFound, u"No such file or directory"_s};
         const std::optional<Timestamp> time = ftpTime(exchange.answer("MDTM"));
@@ -117,17 +172,22 @@ public:
     Result<void> remove(const QByteArray &path) override { return send({"DELE " + path}); }
 
 private:
-    // The output of LIST has no standard format, and its times are too coarse to order files by.
+    // LIST is the last resort: it has no standard format, and its times are coarse.
     Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
     {
         Result<QByteArrayList> lines = listing(folder, "MLSD");
         const bool hasFacts = lines || lines.error().code != ErrorCode::Invalid;
         if (!hasFacts)
-            lines = names(folder);
+            lines = listing(folder, "NLST");
+        // Some servers lack NLST, and some refuse it for a folder without files.
+        if (!lines && lines.error().code == ErrorCode::Invalid)
+            return listedEntries(folder, {});
         if (!lines)
             return lines.error();
         std::vector<FileEntry> entries;
         for (const QByteArray &line : std::as_const(*lines)) {
+            if (!hasFacts && !m_examinesFiles)
+                return listedEntries(folder, {});
             Result<FileEntry> entry = hasFacts ? Result<FileEntry>(entryFromFacts(line))
                                                : entryNamed(folder, lastPathSegment(line));
             if (!entry)
@@ -137,21 +197,45 @@ private:
         return entries;
     }
 
-    // Some servers refuse NLST for a folder without files, but they do answer LIST.
-    Result<QByteArrayList> names(const QByteArray &folder)
+    // Returns the entries of LIST whose names end with `suffix`.
+    Result<std::vector<FileEntry>> listedEntries(const QByteArray &folder, const QByteArray &suffix)
     {
-        Result<QByteArrayList> found = listing(folder, "NLST");
-        if (found || found.error().code != ErrorCode::Invalid)
-            return found;
         const Result<QByteArrayList> lines = listing(folder, "LIST");
         if (!lines)
-            return lines;
-        const auto isFile = [](const QByteArray &line) {
-            return !line.startsWith("total ") && !line.startsWith("dr") && !line.contains("<DIR>");
-        };
-        if (std::ranges::any_of(*lines, isFile))
-            return found;
-        return QByteArrayList();
+            return lines.error();
+        std::vector<FileEntry> entries;
+        for (const QByteArray &line : *lines) {
+            if (line.startsWith("total ") || !line.endsWith(suffix))
+                continue;
+            QDateTime modified;
+            std::optional<FileEntry> entry = unixListEntry(QString::fromLatin1(line), modified);
+            if (!entry)
+                entry = windowsListEntry(QString::fromLatin1(line), modified);
+            if (entry && modified.isValid())
+                entry->state.modified = modifiedAt(modified.toMSecsSinceEpoch());
+            if (!entry && !suffix.isEmpty())
+                return Error{ErrorCode::Busy, u"the server lists it in an unknown format"_s};
+            // Examining a file of unknown format reports it, without holding up the others.
+            entries.push_back(entry.value_or(
+                FileEntry{.name = line.mid(line.lastIndexOf(' ') + 1), .hasState = false}));
+        }
+        return entries;
+    }
+
+    // Works like entryAt() without SIZE and MDTM. Servers take an argument of LIST for a pattern,
+    // so this lists the whole folder.
+    Result<FileEntry> listedFile(const QByteArray &path)
+    {
+        const QByteArray name = lastPathSegment(path);
+        const Result<std::vector<FileEntry>> entries = listedEntries(parentPath(path), name);
+        if (!entries)
+            return entries.error();
+        const auto found = std::ranges::find(*entries, name, &FileEntry::name);
+        if (found == entries->end() && name.startsWith('.'))
+            return Error{ErrorCode::Busy, u"the server cannot tell whether a hidden file exists"_s};
+        if (found == entries->end() || found->isFolder)
+            return Error{ErrorCode::NotFound, u"No such file or directory"_s};
+        return FileEntry{.state = found->state};
     }
 
     // Fails with Invalid if the server refuses.
@@ -219,9 +303,12 @@ private:
         exchange.prepare = [text = range.text()](CurlTransfer &transfer) {
             if (!text.isEmpty())
                 transfer.setText(CURLOPT_RANGE, text);
+            else // libcurl would stop at the announced size, which may be wrong.
+                transfer.set(CURLOPT_IGNORE_CONTENT_LENGTH, 1L);
         };
         const Result<void> done = perform(exchange);
-        if (exchange.status("RETR") == 550) // Windows servers say this of a file that is in use.
+        // Windows servers answer 550 for a file that is in use.
+        if (exchange.status("RETR") == 550 || exchange.status("RETR") == 451)
             return Error{ErrorCode::Busy, u"the file is locked or not readable"_s};
         if (!done && exchange.received.size() <= range.length)
             return done.error();
@@ -337,6 +424,7 @@ private:
     const std::shared_ptr<std::optional<CurlSession>> m_session =
         std::make_shared<std::optional<CurlSession>>(std::in_place);
     bool m_isConnected = false;
+    bool m_examinesFiles = true; // False once the server has turned out to lack SIZE or MDTM.
 };
 
 } // namespace

@@ -23,6 +23,11 @@ public:
         : m_files(files), m_path(std::move(path)), m_state(std::move(state))
     {}
 
+    // For a file that has been fetched completely.
+    RangeSource(RemoteFileSystem &files, QByteArray content)
+        : m_files(files), m_state{}, m_range(std::move(content))
+    {}
+
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
         constexpr qint64 rangeBytes = 16 << 20;
@@ -111,10 +116,11 @@ Result<QByteArray> RemoteFileSystem::read(const QByteArray &path, const FileStat
 Result<std::unique_ptr<ByteSource>> RemoteFileSystem::open(const QByteArray &path,
                                                            const FileState &state)
 {
-    // Some gateways report a size of 0 for files that have content.
-    if (state.size == 0) {
-        if (const Result<QByteArray> empty = read(path, state); !empty)
-            return empty.error();
+    if (state.size == 0) { // The real size may be unknown, which rules out ranges.
+        const Result<QByteArray> content = read(path, state);
+        if (!content)
+            return content.error();
+        return std::unique_ptr<ByteSource>(std::make_unique<RangeSource>(*this, *content));
     }
     return std::unique_ptr<ByteSource>(std::make_unique<RangeSource>(*this, path, state));
 }
@@ -122,6 +128,10 @@ Result<std::unique_ptr<ByteSource>> RemoteFileSystem::open(const QByteArray &pat
 Result<QByteArray> RemoteFileSystem::readRange(const QByteArray &path, const FileState &state,
                                                FileRange range)
 {
+    // Some gateways report a size of 0 for files that have content.
+    constexpr qint64 largestUnknownSize = 128 << 20;
+    if (state.size == 0)
+        range.length = largestUnknownSize;
     Result<QByteArray> bytes = download(path, range);
     if (!bytes)
         return bytes;
@@ -131,8 +141,10 @@ Result<QByteArray> RemoteFileSystem::readRange(const QByteArray &path, const Fil
         return after.error();
     if (after && after->state != state)
         return Error{ErrorCode::Busy, u"the file was changed while it was read"_s};
-    if (bytes->size() != range.length) {
-        return Error{ErrorCode::Io,
+    if (state.size == 0 && bytes->size() <= range.length) {
+        bytes->squeeze();
+    } else if (bytes->size() != range.length) { // The server still answers, so this is no outage.
+        return Error{ErrorCode::Busy,
                      u"the server sent %1 than the %2 bytes that were expected"_s
                          .arg(bytes->size() < range.length ? u"fewer"_s : u"more"_s)
                          .arg(range.length)};
