@@ -16,6 +16,7 @@ millrace_add_module(millrace_base
         folder_lock.cpp
         log.cpp
         ordered_tasks.cpp
+        path_map.cpp
         private_files.cpp
         secret_key.cpp
         side_thread.cpp
