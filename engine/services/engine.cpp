@@ -6,6 +6,7 @@
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
+#include "engine/connectors/file/partial_write.h"
 #include "engine/db/sql_connection.h"
 #include "engine/script/host/runtime_code.h"
 #include "engine/script_database/sql_script_databases.h"
@@ -209,11 +210,13 @@ struct Engine::Components
     WorkspaceAs4 as4Handler{*store, certificates, router,
                             [this] { return embeddedBroker.connectLocally(); }};
     const ConnectorRegistry connectors = builtinConnectors(
-        workspaceLimits(reservedFiles, certificates,
-                        {.maxFrameBytes = options.maxFrameBytes,
-                         .knownHostsFile = QFile::encodeName(
-                             QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s)),
-                         .spool = &store->spool()}),
+        workspaceLimits(
+            reservedFiles, certificates,
+            {.maxFrameBytes = options.maxFrameBytes,
+             .knownHostsFile = QFile::encodeName(
+                 QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s)),
+             .spool = &store->spool(),
+             .recoveryFolder = QDir(options.dataDir).absoluteFilePath(u"millrace.writes"_s)}),
         [this] { return embeddedBroker.connectLocally(); },
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
@@ -343,6 +346,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         if (auto opened = components->attempts.open(options.dataDir + u"/millrace.attempts"_s);
             !opened)
             return opened.error();
+        PartialWriteRecord::undoAll(components->connectors.limits().recoveryFolder);
         components->eventLog.emplace(components->events, components->store->eventStore());
         const bool isTakeover = options.start == EngineOptions::Start::Takeover;
         const bool hasCrashed = !isTakeover && components->lock->wasAbandoned();

@@ -45,11 +45,13 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
     const QString spool = QDir(folder.absolutePath()).filePath(QLatin1String(Spool::folderName));
     m_spool = resolvedAsFolder(QFile::encodeName(spool));
     m_sandbox.protect(spool);
+    m_writes = resolvedAsFolder(QFile::encodeName(folder.filePath(u"millrace.writes"_s)));
 }
 
 Result<void> ReservedFiles::check(const QByteArray &path) const
 {
-    if (!contains(path) && !resolvedAsFolder(path).startsWith(m_spool))
+    const QByteArray resolved = resolvedAsFolder(path);
+    if (!contains(path) && !resolved.startsWith(m_spool) && !resolved.startsWith(m_writes))
         return {};
     return Error{ErrorCode::Invalid,
                  u"%1 is one of the workspace's own files"_s.arg(QFile::decodeName(path))};

@@ -25,6 +25,7 @@ private:
     QByteArrayList m_paths;
     QByteArrayList m_names; ///< Of the files and, for links, of their targets.
     QByteArray m_spool; ///< Resolved, with a trailing slash.
+    QByteArray m_writes; ///< ConnectorLimits::recoveryFolder, resolved, with a trailing slash.
     ScriptAccess m_sandbox;
 };
 

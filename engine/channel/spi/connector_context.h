@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/path_map.h"
 #include "engine/base/result.h"
 #include "engine/channel/spi/dispatch_result.h"
 #include "engine/channel/spi/outgoing_message.h"
@@ -32,7 +33,14 @@ struct ConnectorLimits
     QByteArray knownHostsFile = {};
     /// For the content of streamed attachments. Null if there is no workspace.
     Spool *spool = nullptr;
+    /// Where connectors record the effects that a crash may interrupt. It may not exist yet. Empty
+    /// if there is no workspace.
+    QString recoveryFolder = {};
+    /// Returns the map that a configured path must pass before checkPath. Thread-safe.
+    std::function<PathMap()> pathMap = &noPathMap;
 
+    /// The default of pathMap.
+    static PathMap noPathMap() { return {}; }
     /// The default of checkPath.
     static Result<void> allowAnyPath(const QByteArray &) { return {}; }
 };

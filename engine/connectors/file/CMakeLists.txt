@@ -11,6 +11,8 @@ millrace_add_module(millrace_connector_file
         file_writer.cpp
         local_file.cpp
         local_file_system.cpp
+        partial_write.cpp
         remote_location.cpp
         remote_writer.cpp
+        write_claims.cpp
 )

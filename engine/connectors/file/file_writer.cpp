@@ -6,6 +6,7 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
+#include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/file/remote_writer.h"
 #include "engine/connectors/file_names.h"
@@ -15,6 +16,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QScopeGuard>
 
 #include <atomic>
 #include <cerrno>
@@ -36,6 +38,17 @@ bool appends(const PropertyTree &settings)
         && !settings.flag("temporary", false);
 }
 
+// Returns the path, without a suffix, of this connector's files in the recovery folder.
+QString recoveryStem(const ConnectorContext &context)
+{
+    const QString &folder = context.limits().recoveryFolder;
+    if (folder.isEmpty())
+        return {};
+    return u"%1/%2.%3"_s.arg(folder,
+                             QString::fromLatin1(context.channelId().toUtf8().toPercentEncoding()),
+                             QString::number(context.config().metaDataId));
+}
+
 } // namespace
 
 // The bytes of one message, some of which may be streamed.
@@ -46,10 +59,37 @@ public:
         : m_parts(std::move(parts)), m_stop(std::move(stop))
     {}
 
-    // Adds to `written` what has reached the file, even after a failure.
-    Result<void> writeTo(const File &file, const QByteArray &path, qint64 &written) const
+    Blob blob() const
     {
+        Blob whole;
+        for (const Attachment &part : m_parts)
+            whole += part.streamed ? *part.streamed : Blob(part.content);
+        return whole;
+    }
+
+    // Where the bytes go, and where that is recorded.
+    struct Target
+    {
+        const File &file;
+        const QByteArray &path;
+        PartialWriteRecord &record;
+        PartialWriteRecord::Extent extent;
+        qint64 offset; // Negative for a pipe.
+    };
+
+    // Adds to `written` what has reached the file, even after a failure.
+    Result<void> writeTo(const Target &target, qint64 &written) const
+    {
+        const File &file = target.file;
+        const QByteArray &path = target.path;
+        const bool isIndivisible = m_parts.size() == 1 && !m_parts.front().streamed
+            && PartialWriteRecord::isIndivisible(target.offset, m_parts.front().content.size());
+        std::optional<PartialWriteRecord::Scope> recording;
+        if (!isIndivisible && target.offset >= 0)
+            recording.emplace(target.record, path, target.extent, target.offset, blob().size());
         const auto write = [&](QByteArrayView bytes) -> Result<void> {
+            if (recording)
+                recording->announce(bytes);
             const qsizetype count = file.write(bytes);
             written += count;
             return count == bytes.size() ? Result<void>() : fileError("cannot write to", path);
@@ -130,14 +170,15 @@ public:
             && status.st_dev == m_device && status.st_ino == m_inode;
     }
 
-    Result<void> append(const Output &content, Durability durability)
+    Result<void> append(const Output &content, Durability durability, PartialWriteRecord &record)
     {
         std::unique_lock lock(m_mutex);
         qint64 written = 0;
-        Result<void> outcome = content.writeTo(m_file, m_path, written);
+        const off_t start = lseek(m_file.fd(), 0, SEEK_END);
+        Result<void> outcome = content.writeTo(
+            {m_file, m_path, record, PartialWriteRecord::Extent::EndOfFile, start}, written);
         if (outcome && durability == Durability::Relaxed)
             return outcome;
-        const off_t end = lseek(m_file.fd(), 0, SEEK_CUR);
         if (outcome) {
             ++m_appended;
             lock.unlock();
@@ -146,10 +187,10 @@ public:
                 return outcome;
             lock.lock();
         }
-        // The message will be retried, so remove it unless another writer has appended since.
+        // The message will be retried, so remove it unless another writer has appended too.
         struct stat status = {};
-        if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == end) {
-            [[maybe_unused]] const int result = ftruncate(m_file.fd(), end - written);
+        if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == start + written) {
+            [[maybe_unused]] const int result = ftruncate(m_file.fd(), start);
         }
         return outcome;
     }
@@ -318,7 +359,8 @@ Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContex
 
 FileWriter::FileWriter(ConnectorContext &context, Charset charset)
     : DestinationConnector(context), m_charset(std::move(charset)),
-      m_urlPrefix(urlPrefix(context.config().properties))
+      m_urlPrefix(urlPrefix(context.config().properties)), m_partialWrite(recoveryStem(context)),
+      m_claims(recoveryStem(context))
 {}
 
 FileWriter::~FileWriter() = default;
@@ -336,7 +378,7 @@ Result<void> FileWriter::start()
     if (!tls)
         return tls.error();
     const std::lock_guard lock(m_mutex);
-    m_remote = std::make_shared<RemoteWriter>(context(), *tls);
+    m_remote = std::make_shared<RemoteWriter>(context(), *tls, m_claims);
     return {};
 }
 
@@ -413,8 +455,8 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
         allowed = context().limits().checkPath(nativePath + ".tmp");
     if (!allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
-    const Result<void> written = open ? open->append(content, message.durability)
-                                      : write(nativePath, content, settings, message.durability);
+    const Result<void> written = open ? open->append(content, message.durability, m_partialWrite)
+                                      : write(nativePath, content, message);
     if (written || written.error().code == ErrorCode::Corrupt)
         return written;
     const bool isFinal = isUnusableName(settings.trimmed("host"), settings.string("outputPattern"),
@@ -423,25 +465,41 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
 }
 
 Result<void> FileWriter::write(const QByteArray &path, const Output &content,
-                               const PropertyTree &settings, Durability durability)
+                               const OutgoingMessage &message)
 {
+    const PropertyTree &settings = *message.properties;
+    const Durability durability = message.durability;
     if (appends(settings))
         return append(path, content, durability);
 
     const bool isNew = settings.flag("errorOnExists", false);
     const bool isTemporary = settings.flag("temporary", false);
     std::unique_lock lock(m_replaceMutex);
-    if (isNew && isTemporary && ::access(path.constData(), F_OK) == 0) {
-        errno = EEXIST;
-        return fileError("cannot write", path);
+    int flags = isNew && !isTemporary ? O_EXCL : O_TRUNC;
+    if (isNew && ::access(path.constData(), F_OK) == 0) {
+        switch (earlierProgress(path, content, *message.message)) {
+        case WriteClaims::Progress::Foreign:
+            errno = EEXIST;
+            return fileError(isTemporary ? "cannot write" : "cannot open", path);
+        case WriteClaims::Progress::Complete:
+            return durability == Durability::Durable ? syncFile(QFile::decodeName(path))
+                                                     : Result<void>();
+        case WriteClaims::Progress::Partial: flags = O_TRUNC; break;
+        }
     }
+    if (isNew)
+        m_claims.add(path, *message.message, 0, content.blob());
+    auto withdrawal = qScopeGuard([&] { // A failure leaves no file, so a later one is not ours.
+        if (isNew)
+            m_claims.remove(path);
+    });
     const QByteArray target = isTemporary ? path + ".tmp" : path;
-    const Result<File> file = File::openForWriting(target,
-                                                   isNew && !isTemporary ? O_EXCL : O_TRUNC);
+    const Result<File> file = File::openForWriting(target, flags);
     if (!file)
         return file.error();
     qint64 size = 0;
-    Result<void> written = content.writeTo(*file, target, size);
+    Result<void> written = content.writeTo(
+        {*file, target, m_partialWrite, PartialWriteRecord::Extent::WholeFile, 0}, size);
     if (written && durability == Durability::Durable)
         written = syncDescriptor(file->fd(), QFile::decodeName(target));
     if (!written) {
@@ -454,9 +512,24 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
     lock.unlock();
     if (durability == Durability::Durable)
         written = syncFolderOf(QFile::decodeName(path));
-    if (!written && isNew) // The file would make every retry fail.
+    if (!written && isNew) // A second sync would not report the failure again.
         ::unlink(path.constData());
+    else
+        withdrawal.dismiss();
     return written;
+}
+
+WriteClaims::Progress FileWriter::earlierProgress(const QByteArray &path, const Output &content,
+                                                  const ConnectorMessage &message)
+{
+    const std::optional<WriteClaims::Claim> claim = m_claims.find(path, message);
+    LocalFileSystem files;
+    const Result<FileEntry> entry = files.entryAt(path);
+    if (!claim || !entry || entry->isFolder)
+        return WriteClaims::Progress::Foreign;
+    const auto found = files.open(path, entry->state);
+    return found ? claim->progress(**found, entry->state.size, content.blob())
+                 : WriteClaims::Progress::Foreign;
 }
 
 std::shared_ptr<FileWriter::OpenFile> FileWriter::openFileAt(const QByteArray &path)
@@ -481,7 +554,7 @@ Result<void> FileWriter::append(const QByteArray &path, const Output &content,
         }
         file = m_last;
     }
-    return file->append(content, durability);
+    return file->append(content, durability, m_partialWrite);
 }
 
 } // namespace millrace

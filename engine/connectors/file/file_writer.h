@@ -2,6 +2,8 @@
 #pragma once
 
 #include "engine/channel/spi/connector_type.h"
+#include "engine/connectors/file/partial_write.h"
+#include "engine/connectors/file/write_claims.h"
 #include "engine/text/charset.h"
 
 #include <memory>
@@ -46,13 +48,18 @@ private:
                               const Output &content);
     Result<void> writeRemotely(const OutgoingMessage &message, const Output &content,
                                const std::stop_token &stop);
-    Result<void> write(const QByteArray &path, const Output &content, const PropertyTree &settings,
-                       Durability durability);
+    Result<void> write(const QByteArray &path, const Output &content,
+                       const OutgoingMessage &message);
+    /// Returns how much of the existing file `path` an earlier attempt at `message` wrote.
+    WriteClaims::Progress earlierProgress(const QByteArray &path, const Output &content,
+                                          const ConnectorMessage &message);
     std::shared_ptr<OpenFile> openFileAt(const QByteArray &path);
     Result<void> append(const QByteArray &path, const Output &content, Durability durability);
 
     const Charset m_charset;
     const QString m_urlPrefix; ///< Empty for local files.
+    PartialWriteRecord m_partialWrite;
+    WriteClaims m_claims;
 
     std::mutex m_mutex;
     std::shared_ptr<OpenFile> m_last; ///< The last file appended to. Guarded by m_mutex.

@@ -148,6 +148,17 @@ Result<File> File::openForWriting(const QByteArray &path, int flags)
     return File(fd);
 }
 
+Result<File> File::openPrivate(const QString &path)
+{
+    if (const auto created = createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly); !created)
+        return created.error();
+    const QByteArray name = QFile::encodeName(path);
+    const int fd = ::open(name.constData(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (fd < 0)
+        return fileError("cannot open", name);
+    return File(fd);
+}
+
 Result<File> File::openForReading(const QByteArray &path)
 {
     // O_NONBLOCK keeps a FIFO without a writer from blocking.
@@ -173,6 +184,11 @@ qsizetype File::write(QByteArrayView content) const
             break;
     }
     return written;
+}
+
+bool File::writeAt(qint64 offset, QByteArrayView content) const
+{
+    return ::pwrite(m_fd, content.data(), size_t(content.size()), offset) == content.size();
 }
 
 qsizetype File::read(char *buffer, qsizetype size) const

@@ -33,11 +33,15 @@ public:
     /// Opens or creates a file and any missing folders. `flags` are added to those for open(2).
     /// Fails with Io.
     static Result<File> openForWriting(const QByteArray &path, int flags);
+    /// Opens or creates a private file and its folder, for reading and writing. Fails with Io.
+    static Result<File> openPrivate(const QString &path);
     /// Opens an existing file. Fails with NotFound or Io.
     static Result<File> openForReading(const QByteArray &path);
 
     /// Returns the number of bytes written. If that is not all of them, errno is set.
     qsizetype write(QByteArrayView content) const;
+    /// Writes at `offset` and returns whether all was written.
+    bool writeAt(qint64 offset, QByteArrayView content) const;
     /// Returns the number of bytes read, 0 at the end, or -1 with errno set.
     qsizetype read(char *buffer, qsizetype size) const;
 

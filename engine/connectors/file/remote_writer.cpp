@@ -2,6 +2,7 @@
 #include "engine/connectors/file/remote_writer.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/connectors/file/remote_location.h"
 
@@ -13,15 +14,16 @@ namespace millrace {
 
 namespace {
 
-FileUpload uploadFor(const OutgoingMessage &message, const QByteArray &content)
+FileUpload uploadFor(const RemoteFileSystem &files, const OutgoingMessage &message,
+                     const QByteArray &content)
 {
     FileUpload file{.content = content,
                     .usesTemporaryFile = message.properties->flag("temporary", false),
                     .durability = message.durability};
     if (message.properties->flag("errorOnExists", false))
         file.mode = UploadMode::Create;
-    else if (message.properties->flag("outputAppend", true))
-        file.mode = UploadMode::Append;
+    else if (message.properties->flag("outputAppend", true) && !file.usesTemporaryFile)
+        file.mode = files.canAppend() ? UploadMode::Append : UploadMode::Create;
     return file;
 }
 
@@ -38,10 +40,37 @@ bool isUnusableRemoteName(FileSystem &files, const QByteArray &folder, const QBy
     return false;
 }
 
+QByteArray claimTarget(const RemoteFileSystem &files, const QByteArray &path)
+{
+    return files.server().userName + '@' + files.server().authority() + '/' + path;
+}
+
+// Compares the end of a file with what `claim` was to put there. Fails if that may yet be possible.
+Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByteArray &path,
+                                             const FileState &state,
+                                             const std::optional<WriteClaims::Claim> &claim,
+                                             const QByteArray &content)
+{
+    if (!claim || state.size < claim->offset || state.size > claim->offset + claim->size)
+        return WriteClaims::Progress::Foreign;
+    const Result<QByteArray> bytes = files.readRange(path, state,
+                                                     {claim->offset, state.size - claim->offset});
+    if (bytes) {
+        MemorySource found(*bytes);
+        return claim->progress(found, bytes->size(), Blob(content));
+    }
+    // The server may still be storing the interrupted transfer, or may never allow reading.
+    if (files.isOutage(bytes.error()))
+        return bytes.error();
+    if (const Result<FileEntry> now = files.entryAt(path); !now || now->state != state)
+        return bytes.error();
+    return WriteClaims::Progress::Foreign;
+}
+
 } // namespace
 
-RemoteWriter::RemoteWriter(const ConnectorContext &context, SharedTls tls)
-    : m_context(context), m_tls(std::move(tls)),
+RemoteWriter::RemoteWriter(const ConnectorContext &context, SharedTls tls, WriteClaims &claims)
+    : m_context(context), m_tls(std::move(tls)), m_claims(claims),
       m_keepsConnections(context.config().properties.flag("keepConnectionOpen", true))
 {
     const std::chrono::milliseconds maxIdleTime(
@@ -69,7 +98,11 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
     files->setStopToken(stop);
 
     std::unique_lock lock(m_pathLocks[qHash(path) % m_pathLocks.size()]);
-    const Result<ValueMap> written = files->write(path, uploadFor(message, content));
+    const FileUpload file = uploadFor(*files, message, content);
+    const Result<ValueMap> written = file.mode == UploadMode::Create
+        ? create(*files, path, file, *message.message)
+        : file.mode == UploadMode::Append ? append(*files, path, file, *message.message)
+                                          : files->write(path, file);
     lock.unlock();
     if (!written) {
         const bool isFinal = !files->isOutage(written.error())
@@ -81,6 +114,61 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
     if (m_keepsConnections)
         put(std::move(files));
     return {};
+}
+
+Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray &path,
+                                      FileUpload file, const ConnectorMessage &message)
+{
+    const QByteArray target = claimTarget(files, path);
+    if (const Result<FileEntry> existing = files.entryAt(path)) {
+        const auto progress = remoteProgress(files, path, existing->state,
+                                             m_claims.find(target, message), file.content);
+        if (!progress)
+            return progress.error();
+        if (*progress == WriteClaims::Progress::Foreign)
+            return Error{ErrorCode::Invalid, u"the file already exists"_s};
+        if (*progress == WriteClaims::Progress::Complete)
+            return ValueMap();
+        file.mode = UploadMode::Replace;
+    } else if (existing.error().code != ErrorCode::NotFound) {
+        return existing.error();
+    }
+    m_claims.add(target, message, 0, Blob(file.content));
+    return files.write(path, file);
+}
+
+// Not every protocol can shorten a file, so a fragment is completed instead of removed.
+Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray &path,
+                                      FileUpload file, const ConnectorMessage &message)
+{
+    const Result<FileEntry> existing = files.entryAt(path);
+    if (!existing && files.isOutage(existing.error()))
+        return existing.error();
+    const qint64 size = existing ? existing->state.size : 0; // A drop folder may hide its files.
+    const QByteArray target = claimTarget(files, path);
+    const std::optional<WriteClaims::Claim> own = m_claims.find(target, message);
+    Result<WriteClaims::Progress> progress = WriteClaims::Progress::Foreign;
+    if (existing && own && size > own->offset)
+        progress = remoteProgress(files, path, existing->state, own, file.content);
+    if (!progress)
+        return progress.error();
+    if (*progress == WriteClaims::Progress::Partial) {
+        file.content = file.content.mid(size - own->offset);
+    } else { // A complete copy may be another writer's, so it does not count as this message.
+        const auto unfinished = m_claims.remove(target);
+        if (unfinished && size > unfinished->offset
+            && size != unfinished->offset + unfinished->size) {
+            Log::error("connector.file", u"A part of a message may remain in a remote file"_s,
+                       {{"channel", m_context.channelName()},
+                        {"offset", QString::number(unfinished->offset)},
+                        Log::confidential("file", QString::fromUtf8(path))});
+        }
+        m_claims.add(target, message, size, Blob(file.content));
+    }
+    Result<ValueMap> written = files.write(path, file);
+    if (written)
+        m_claims.remove(target);
+    return written;
 }
 
 std::unique_ptr<RemoteFileSystem> RemoteWriter::take(const FileServer &server)

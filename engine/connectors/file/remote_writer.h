@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector.h"
+#include "engine/connectors/file/write_claims.h"
 #include "engine/net/files/remote_file_system.h"
 
 #include <array>
@@ -16,8 +17,8 @@ namespace millrace {
 class RemoteWriter
 {
 public:
-    /// `context` must outlive this object.
-    RemoteWriter(const ConnectorContext &context, SharedTls tls);
+    /// `context` and `claims` must outlive this object.
+    RemoteWriter(const ConnectorContext &context, SharedTls tls, WriteClaims &claims);
 
     /// Writes `content` where the properties of `message` say. Fails with Invalid if retrying
     /// cannot help, and otherwise with Io.
@@ -32,12 +33,18 @@ private:
         Clock::time_point since;
     };
 
+    /// These continue what an earlier attempt at `message` has written.
+    Result<ValueMap> create(RemoteFileSystem &files, const QByteArray &path, FileUpload file,
+                            const ConnectorMessage &message);
+    Result<ValueMap> append(RemoteFileSystem &files, const QByteArray &path, FileUpload file,
+                            const ConnectorMessage &message);
     std::unique_ptr<RemoteFileSystem> take(const FileServer &server);
     void put(std::unique_ptr<RemoteFileSystem> files);
     void closeIdleSince(Clock::time_point time);
 
     const ConnectorContext &m_context;
     const SharedTls m_tls;
+    WriteClaims &m_claims;
     const bool m_keepsConnections;
     /// By the hash of the path. Servers do not keep simultaneous appends apart.
     std::array<std::mutex, 64> m_pathLocks;

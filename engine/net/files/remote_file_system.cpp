@@ -178,15 +178,6 @@ Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to
 
 Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file)
 {
-    if (file.mode == UploadMode::Append && !file.usesTemporaryFile && !canAppend())
-        file.mode = UploadMode::Create;
-    if (file.mode == UploadMode::Create) {
-        const Result<FileEntry> existing = entryAt(path);
-        if (existing)
-            return Error{ErrorCode::Invalid, u"the file already exists"_s};
-        if (existing.error().code != ErrorCode::NotFound)
-            return existing.error();
-    }
     QByteArray target = path;
     if (file.usesTemporaryFile) {
         target += ".tmp";

@@ -11,7 +11,7 @@ namespace millrace {
 
 class SideThread;
 
-/// What writing does to an existing file. Create fails.
+/// What writing does to an existing file. Create expects none.
 enum class UploadMode { Replace, Append, Create };
 
 /// Content and how to write it.
@@ -57,8 +57,12 @@ public:
     Result<std::unique_ptr<ByteSource>> open(const QByteArray &path, const FileState &state) final;
     Result<void> move(const QByteArray &from, const QByteArray &to) final;
 
-    /// Writes a file, creating missing folders, and returns variables for the connector map. If the
-    /// protocol cannot append, Append means Create.
+    /// Reads a part of a file. Fails like read().
+    Result<QByteArray> readRange(const QByteArray &path, const FileState &state, FileRange range);
+    /// Returns whether the protocol has UploadMode::Append.
+    virtual bool canAppend() const { return true; }
+    /// Writes a file, creating missing folders, and returns variables for the connector map. Not
+    /// every protocol enforces Create, so the caller must check that there is no such file.
     Result<ValueMap> write(const QByteArray &path, FileUpload file);
     /// Fails with Invalid if the protocol cannot express `path`.
     virtual Result<void> checkPath(const QByteArray &) const { return {}; }
@@ -79,7 +83,6 @@ protected:
     virtual Result<void> rename(const QByteArray &from, const QByteArray &to) = 0;
     /// Creates a folder in an existing one. Fails if it exists.
     virtual Result<void> createFolder(const QByteArray &path) = 0;
-    virtual bool canAppend() const { return true; }
 
     /// Returns the flags of open(2) for `mode`.
     static int openFlags(UploadMode mode);
@@ -91,7 +94,6 @@ protected:
 private:
     class RangeSource;
 
-    Result<QByteArray> readRange(const QByteArray &path, const FileState &state, FileRange range);
     bool createFolders(const QByteArray &path);
 
     const FileServer m_server;
