@@ -8,7 +8,7 @@ from certificates import Authority, tls_plugin
 
 PASSWORD = "s3cr;et"
 HOSTILE = "O'Zoë\\'); -- ? <&> \U0001F600\r\n" + "x" * 9000
-ONE_POLL = {"pollOnStart": True, "pollingFrequency": 3600000}
+ONE_POLL = {"pollOnStart": True, "pollingFrequency": 2147483647}
 UNREAD = "SELECT id FROM t WHERE done = 0 ORDER BY id"
 MARK_EACH = {"updateMode": 3, "update": "UPDATE t SET done = done + 1 WHERE id = ${id}"}
 
