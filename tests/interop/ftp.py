@@ -9,7 +9,7 @@ from harness import expect, main, until
 from certificates import Authority, tls_plugin
 
 SERVER = """
-import pathlib, sys
+import os, pathlib, sys
 from pyftpdlib import handlers, servers
 port, password, certificate, *unsupported = sys.argv[1:]
 handler = handlers.TLS_FTPHandler if certificate else handlers.FTPHandler
@@ -40,6 +40,17 @@ def size(self, path, original=handler.ftp_SIZE):    # The file "a.7" is said to 
     claimed = path.rpartition(".")[2]
     return self.respond("213 " + claimed) if claimed.isdigit() else original(self, path)
 handler.ftp_SIZE = size
+def received(self, path):    # The file "cut" has the size at which the next upload is left hanging.
+    if (cut := pathlib.Path("cut")).exists():
+        os.truncate(path, int(cut.read_text()))
+        cut.unlink()
+        self.respond = lambda *arguments, **options: None
+def close(self, original=handlers.DTPHandler.close):
+    if self.receive and self.file_obj and not self.file_obj.closed:
+        self.file_obj.flush()
+        received(self.cmd_channel, self.file_obj.name)
+    original(self)
+handlers.DTPHandler.close = close
 servers.FTPServer(("127.0.0.1", int(port)), handler).serve_forever()
 """
 
@@ -108,6 +119,21 @@ def tells_a_refused_listing_from_an_empty_one(box, server):
     until(lambda: files.received(box) == [""], "the file to be found with LIST")
 
 
+def finishes_an_interrupted_upload(box, server):
+    server.start()
+    server.put("out/append", [b"old"])
+    box.serve(server.writer("append", outputAppend=True), server.writer("part", errorOnExists=True),
+              server.writer("whole", errorOnExists=True))
+    for name in "append", "part", "whole":
+        (box.folder / "cut").write_text("9" if name == "whole" else "5")
+        box.send(name, name.encode() + b"=123")
+        until(lambda: not (box.folder / "cut").exists(), "the upload")
+        box.kill()
+        box.serve()
+        box.wait_for(name, sent=1)
+        expect(server.get("out/" + name), b"old" * (name == "append") + name.encode() + b"=123")
+
+
 def a_wrong_size_holds_up_no_other_file(box, server):
     server.start()
     for name in "a.0", "b.1", "c.99", "d":
@@ -135,7 +161,7 @@ def requires_a_valid_certificate(box, server):
 
 files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands,
                          files.reports_a_name_that_the_server_garbles, tells_a_refused_listing_from_an_empty_one,
-                         a_wrong_size_holds_up_no_other_file])
+                         a_wrong_size_holds_up_no_other_file, finishes_an_interrupted_upload])
 files.check_server(FtpWithOnlyList, [files.reads_and_moves])
 files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.keeps_spaces_in_names,
                                           files.reports_a_name_that_the_server_garbles])

@@ -155,14 +155,12 @@ public:
             m_examinesFiles = exchange.status("SIZE") == 501 || exchange.status("MDTM") == 501;
             return listedFile(path);
         }
-        if (exchange.status("SIZE") == 450 || exchange.status("MDTM") == 450)
-            return Error{ErrorCode::Busy, u"the file is locked"_s};
         if (exchange.status("SIZE") == 550 || exchange.status("MDTM") == 550)
             return Error{ErrorCode::NotFound, u"No such file or directory"_s};
         const std::optional<Timestamp> time = ftpTime(exchange.answer("MDTM"));
         if (exchange.status("SIZE") != 213 || !time) {
             return Error{
-                ErrorCode::Io,
+                ErrorCode::Busy,
                 u"the server answered SIZE with %1 and MDTM with %2"_s.arg(exchange.status("SIZE"))
                     .arg(exchange.status("MDTM"))};
         }
