@@ -66,6 +66,7 @@ millrace_add_module(millrace_channel
         validation/channel_access.cpp
         validation/channel_check.cpp
         validation/channel_scripts.cpp
+        validation/foreign_paths.cpp
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp

@@ -9,6 +9,7 @@
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/spi/streamed_attachments.h"
+#include "engine/channel/validation/foreign_paths.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
 
@@ -65,7 +66,7 @@ class Builder
 public:
     Builder(const ChannelConfig &config, const ChannelServices &services,
             SharedMap &globalChannelMap)
-        : m_services(services), m_java(planJava(config, services))
+        : m_services(services), m_java(planJava(withMappedScriptFiles(config, paths()), services))
     {
         m_parts.config = config;
         m_parts.storage = StorageSettings::forMode(config.storageMode);
@@ -103,6 +104,8 @@ public:
         destinations();
         m_report.merge(
             checkChannelSettings(m_parts.config, m_services.connectors, m_services.dataTypes));
+        if (!isPreview()) // Simulated connectors use no files.
+            m_report.merge(checkConnectorPaths(m_parts.config, m_services.connectors, paths()));
         std::vector<ChannelProblem> problems = m_report.take();
         // These come first, because a missing JVM may be the cause of other errors.
         problems.insert(problems.begin(), m_java.problems.begin(), m_java.problems.end());
@@ -110,6 +113,7 @@ public:
     }
 
 private:
+    const PathMap &paths() const { return m_services.scriptLimits.access.pathMap(); }
     bool isPreview() const { return m_services.execution == Execution::Preview; }
 
     ScriptId compile(ProblemLocation position, const QString &where, const QString &script,
@@ -163,9 +167,11 @@ private:
     // error.
     std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector,
                                              const FilterTransformer::Origin &position,
-                                             ProblemPart part, const FilterConfig &filter,
-                                             const TransformerConfig &transformer)
+                                             ProblemPart part, FilterConfig filter,
+                                             TransformerConfig transformer)
     {
+        mapScriptFiles(filter.rules, paths());
+        mapScriptFiles(transformer.steps, paths());
         const auto inbound = dataType(connector, transformer.inbound,
                                       position.name + u", inbound data type"_s);
         const auto outbound = dataType(connector, transformer.outbound,

@@ -268,11 +268,14 @@ Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
 Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,
                                        const KeyStoreAccess &access)
 {
-    if (const Result<void> allowed = limits.checkPath(QFile::encodeName(path)); !allowed)
+    const Result<QString> local = limits.pathMap().toLocal(path);
+    if (!local)
+        return local.error();
+    if (const Result<void> allowed = limits.checkPath(QFile::encodeName(*local)); !allowed)
         return allowed.error();
-    if (!QFileInfo(path).isFile()) // Opening a pipe would block.
-        return Error{ErrorCode::Io, u"there is no file %1"_s.arg(path)};
-    QFile file(path);
+    if (!QFileInfo(*local).isFile()) // Opening a pipe would block.
+        return Error{ErrorCode::Io, u"there is no file %1"_s.arg(*local)};
+    QFile file(*local);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, u"cannot read %1: %2"_s.arg(path, file.errorString())};
     Result<CertificateBundle> bundle = parseKeyStore(file.read(maxKeyStoreBytes + 1), access);

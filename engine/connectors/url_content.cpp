@@ -12,7 +12,10 @@ namespace {
 
 Result<HttpResponse> readFileUrl(const QUrl &url, const ConnectorLimits &limits)
 {
-    const QFileInfo info(url.toLocalFile());
+    const Result<QString> path = limits.pathMap().toLocal(url.toLocalFile());
+    if (!path)
+        return path.error();
+    const QFileInfo info(*path);
     if (const Result<void> allowed = limits.checkPath(QFile::encodeName(info.filePath())); !allowed)
         return allowed.error();
     if (!info.isFile()) // Opening a pipe would block.

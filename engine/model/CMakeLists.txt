@@ -20,6 +20,7 @@ millrace_add_module(millrace_model
         field_search.cpp
         import_review.cpp
         java_settings.cpp
+        jdbc_paths.cpp
         message.cpp
         message_document.cpp
         message_json.cpp

@@ -2,6 +2,7 @@
 #include "engine/model/workspace.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/path_map.h"
 #include "engine/model/credentials.h"
 
 #include <QJsonArray>
@@ -138,6 +139,7 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"smtpPassword"_s, u"smtp.password"_s, &WorkspaceSettings::smtpPassword},
         {u"environmentName"_s, u"environment.name"_s, &WorkspaceSettings::environmentName},
         {u"environmentColor"_s, u"environment.color"_s, &WorkspaceSettings::environmentColor},
+        {u"pathMappings"_s, u"path.mappings"_s, &WorkspaceSettings::pathMappings},
     };
     return all;
 }
@@ -207,6 +209,8 @@ WorkspaceSettings settingsFrom(const std::map<QString, QString> &values, Workspa
 
 Result<void> checkSettings(const WorkspaceSettings &settings)
 {
+    if (const Result<PathMap> paths = PathMap::parse(settings.pathMappings); !paths)
+        return paths.error();
     if (settings.messageSeconds < 0)
         return invalid(u"Messages can't be limited to %1 seconds"_s.arg(settings.messageSeconds));
     if (settings.messageMegabytes < 1)

@@ -114,6 +114,7 @@ struct WorkspaceSettings
     QString smtpPassword = {};
     QString environmentName = {}; ///< Tells workspaces apart in the window, such as "Test".
     QString environmentColor = {}; ///< "#rrggbb", or empty for none.
+    QString pathMappings = {}; ///< Local folders for Windows paths; see PathMap::parse().
 
     bool operator==(const WorkspaceSettings &) const = default;
 };

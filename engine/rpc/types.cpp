@@ -376,7 +376,7 @@ STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWa
        scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms, scriptSeconds,
        scriptMegabytes, messageSeconds, messageMegabytes, newChannelColumns, smtpHost, smtpPort,
        smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword, environmentName,
-       environmentColor);
+       environmentColor, pathMappings);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/path_map.h"
+
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QString>
@@ -42,6 +44,10 @@ public:
     /// Returns whether scripts may read the environment variable `name`.
     bool allowsVariable(const QByteArray &name) const;
 
+    /// Returns the map that every path from a script must pass before it is checked or used.
+    const PathMap &pathMap() const { return m_pathMap; }
+    void setPathMap(PathMap map) { m_pathMap = std::move(map); }
+
 private:
     bool hidesSecrets() const { return m_denied != 0; }
     static unsigned bit(AccessKind kind) { return 1u << unsigned(kind); }
@@ -49,6 +55,7 @@ private:
     unsigned m_denied = 0;
     unsigned m_blocked = 0;
     QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
+    PathMap m_pathMap;
 };
 
 } // namespace millrace

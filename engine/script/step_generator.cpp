@@ -78,6 +78,9 @@ QList<QByteArray> values(const ScriptElement &element)
 Result<QByteArray> fileText(const ScriptElement &element)
 {
     const QString path = element.properties.trimmed("scriptPath");
+    // A mapped path has been replaced by now.
+    if (const Result<QString> local = PathMap().toLocal(path); !local)
+        return Error{ErrorCode::NotFound, local.error().message};
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
         return Error{file.exists() ? ErrorCode::Io : ErrorCode::NotFound,

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/db/external/jdbc_driver.h"
 #include "engine/model/credentials.h"
+#include "engine/model/jdbc_paths.h"
 #include "engine/model/sql_date_value.h"
 #include "engine/script_database/cancelable_database.h"
 
@@ -309,6 +310,22 @@ bool isOtherDriver(const QString &className)
     return other.match(className).hasMatch();
 }
 
+Result<ScriptDatabases::Address> withLocalPaths(ScriptDatabases::Address address)
+{
+    const PathMap &paths = address.access.pathMap();
+    const Result<QString> url = withLocalJdbcPaths(address.url, paths);
+    if (!url)
+        return url.error();
+    address.url = *url;
+    for (auto &[name, value] : address.properties) {
+        const Result<QString> local = isJdbcFileProperty(name) ? paths.toLocal(value) : value;
+        if (!local)
+            return local.error();
+        value = *local;
+    }
+    return address;
+}
+
 // Chooses between the built-in and the JDBC drivers. See docs/connectors/database.md.
 OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
                             const std::stop_token &abandoned)
@@ -353,7 +370,10 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
 {
     const auto openReal =
         [address](const std::stop_token &abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
-        OpenedDatabase opened = openDatabase(address, abandoned);
+        const Result<Address> local = withLocalPaths(address);
+        if (!local)
+            return local.error();
+        OpenedDatabase opened = openDatabase(*local, abandoned);
         if (!opened)
             return opened.error();
         return std::unique_ptr<ScriptDatabase>(

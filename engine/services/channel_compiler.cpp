@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/validation/channel_access.h"
+#include "engine/channel/validation/foreign_paths.h"
 #include "engine/channel/validation/setting_check.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_xml.h"
@@ -16,6 +17,25 @@
 #include <algorithm>
 
 namespace millrace {
+
+namespace {
+
+std::vector<ChannelProblem> scriptPathWarnings(const ChannelConfig &config,
+                                               const ChannelServices &services)
+{
+    const PathMap &paths = services.scriptLimits.access.pathMap();
+    const ChannelConfig mapped = withMappedScriptFiles(config, paths);
+    std::vector<ChannelProblem> all = checkScriptPaths(mapped, services.connectors, {});
+    if (all.empty())
+        return all;
+    if (!planJava(mapped, services).jvm)
+        return checkScriptPaths(mapped, services.connectors, paths);
+    for (ChannelProblem &problem : all)
+        problem.text += u" Classes on the JVM ignore that setting."_s;
+    return all;
+}
+
+} // namespace
 
 ChannelCompiler::ChannelCompiler(ChannelServices services, const ChannelRepository &repository,
                                  const DeploymentRegistry &deployments,
@@ -86,6 +106,7 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
     std::vector<ChannelProblem> problems = checkChannel(config, services, contextFor(config.id));
     std::ranges::move(checkMissingSecrets(config, services.connectors),
                       std::back_inserter(problems));
+    std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
     if (m_workspace.settings().portabilityWarnings) {
         std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
         std::ranges::move(
@@ -129,6 +150,21 @@ std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &
 {
     std::vector<ChannelProblem> problems = checkChannelSettings(config, m_services.connectors,
                                                                 m_services.dataTypes);
+    const PathMap paths = m_workspace.pathMap();
+    std::ranges::move(checkConnectorPaths(config, m_services.connectors, paths),
+                      std::back_inserter(problems));
+    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths),
+                      std::back_inserter(problems));
+    for (const LibraryResource &resource : m_workspace.resources()) {
+        const Result<QString> local = paths.toLocal(resource.directory);
+        if (!local && std::ranges::count(config.resourceIds, resource.id) > 0) {
+            problems.push_back({ProblemSeverity::Warning,
+                                ProblemKind::Java,
+                                {},
+                                u"Resource \"%1\""_s.arg(resource.name),
+                                local.error().message + u'.'});
+        }
+    }
     std::ranges::move(checkResourceIds(config, m_workspace.resources()),
                       std::back_inserter(problems));
     return problems;

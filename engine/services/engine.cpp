@@ -216,7 +216,8 @@ struct Engine::Components
              .knownHostsFile = QFile::encodeName(
                  QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s)),
              .spool = &store->spool(),
-             .recoveryFolder = QDir(options.dataDir).absoluteFilePath(u"millrace.writes"_s)}),
+             .recoveryFolder = QDir(options.dataDir).absoluteFilePath(u"millrace.writes"_s),
+             .pathMap = [this] { return workspace.pathMap(); }}),
         [this] { return embeddedBroker.connectLocally(); },
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
@@ -255,8 +256,10 @@ struct Engine::Components
     const PreviewRunner previews{compiler, workspace, deployer, scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events};
     const SecretKey archiveKey = store->key().derive("archive");
-    PruneScheduler pruner{
-        repository, {*store, store->configuration(), store->eventStore(), archiveKey}, events};
+    PruneScheduler pruner{repository,
+                          {*store, store->configuration(), store->eventStore(), archiveKey,
+                           connectors.limits().pathMap},
+                          events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};

@@ -158,9 +158,15 @@ Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
 
 Result<std::vector<PruneReport>> PruneScheduler::run()
 {
-    const Result<PrunerSettings> settings = this->settings();
+    Result<PrunerSettings> settings = this->settings();
     if (!settings)
         return settings.error();
+    if (settings->archives) {
+        const Result<QString> local = m_stores.pathMap().toLocal(settings->archiveFolder);
+        if (!local)
+            return local.error();
+        settings->archiveFolder = *local;
+    }
     std::stop_token stop;
     {
         const std::lock_guard lock(m_mutex);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/path_map.h"
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
 #include "engine/model/pruner_settings.h"
@@ -32,6 +33,7 @@ public:
         ConfigurationStore &configuration;
         EventStore &events;
         SecretKey archiveKey; ///< For the archives of channels that use encryption.
+        std::function<PathMap()> pathMap; ///< For the archive folder.
     };
     /// The objects referred to must outlive this one.
     PruneScheduler(const ChannelRepository &channels, const Stores &stores, EventBus &bus);

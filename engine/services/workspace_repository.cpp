@@ -171,11 +171,21 @@ Result<void> WorkspaceRepository::saveSettings(const WorkspaceSettings &settings
     return {};
 }
 
+PathMap WorkspaceRepository::pathMap() const
+{
+    std::unique_lock lock(m_mutex);
+    const QString text = m_parts.settings.pathMappings;
+    lock.unlock();
+    const Result<PathMap> map = text.isEmpty() ? PathMap() : PathMap::parse(text);
+    return map ? *map : PathMap();
+}
+
 ScriptLimits WorkspaceRepository::scriptLimits() const
 {
     const WorkspaceSettings now = settings();
     ScriptLimits limits;
     limits.access = m_scriptAccess;
+    limits.access.setPathMap(pathMap());
     limits.timeout = std::chrono::seconds(now.scriptSeconds);
     limits.memoryBytes = size_t(now.scriptMegabytes) << 20;
     limits.message.memoryBytes = qint64(now.messageMegabytes) << 20;
@@ -212,8 +222,11 @@ std::vector<LibraryResource> WorkspaceRepository::resources() const
 std::vector<LibraryResource> WorkspaceRepository::locatedResources() const
 {
     std::vector<LibraryResource> all = resources();
-    for (LibraryResource &resource : all)
-        resource.directory = QDir::cleanPath(QDir(m_folder).absoluteFilePath(resource.directory));
+    for (LibraryResource &resource : all) {
+        // A path that is not mapped stays as it is, for listLibraries() to refuse.
+        if (const Result<QString> local = pathMap().toLocal(resource.directory))
+            resource.directory = QDir::cleanPath(QDir(m_folder).absoluteFilePath(*local));
+    }
     return all;
 }
 

@@ -39,6 +39,8 @@ public:
     Result<void> saveSettings(const WorkspaceSettings &settings);
     /// Returns the script permissions and limits of the current settings.
     ScriptLimits scriptLimits() const;
+    /// Returns the setting pathMappings.
+    PathMap pathMap() const;
 
     std::vector<ChannelGroup> groups() const;
     std::vector<ChannelTag> tags() const;

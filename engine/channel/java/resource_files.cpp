@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/java/resource_files.h"
 
+#include "engine/base/path_map.h"
+
 #include <QDirIterator>
 
 namespace millrace {
@@ -10,6 +12,8 @@ Result<ResourceLibraries> listLibraries(const LibraryResource &resource)
     constexpr qsizetype maxLibraries = 1000; // As in OIE.
     constexpr int maxEntries = 20'000; // Each validation lists the directory again.
 
+    if (const Result<QString> local = PathMap().toLocal(resource.directory); !local)
+        return local.error();
     const QFileInfo directory(resource.directory);
     ResourceLibraries libraries{resource.directory, directory.exists()};
     if (!libraries.exists)

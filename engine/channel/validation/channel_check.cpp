@@ -176,7 +176,9 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
         }
     }
     for (const ConnectorResource &use : connectorResources(config, connectors)) {
-        const QString &target = use.use.target;
+        // checkConnectorPaths() reports a path that is not mapped.
+        const Result<QString> local = connectors.limits().pathMap().toLocal(use.use.target);
+        const QString target = local ? *local : QString();
         if (target.isEmpty())
             continue;
         std::optional<QString> wrong;

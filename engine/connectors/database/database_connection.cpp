@@ -77,6 +77,7 @@ Result<void> secureAddress(ScriptDatabases::Address &address, const ConnectorCon
     address.fileFilter = [check = context.limits().checkPath](const QByteArray &path) {
         return check(path).ok();
     };
+    address.access.setPathMap(context.limits().pathMap());
     address.requiresCommit = true;
     address.maxResultBytes = size_t(context.limits().maxFrameBytes);
     const Result<SharedTls> tls = loadTls(context, TlsRole::Client);

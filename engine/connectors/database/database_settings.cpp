@@ -8,6 +8,7 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/model/credentials.h"
+#include "engine/model/jdbc_paths.h"
 
 #include <QFileInfo>
 
@@ -51,7 +52,11 @@ Result<ActionOutcome> insertUrlTemplate(const ActionRequest &request)
 // Connects for an action, which must not create a SQLite file, and lists the columns.
 Result<ScriptDatabase::Rows> readCatalog(const ActionRequest &request)
 {
-    const Result<JdbcUrl> url = JdbcUrl::parse(request.properties.trimmed("url"), {});
+    const Result<QString> local = withLocalJdbcPaths(request.properties.trimmed("url"),
+                                                     request.context.limits().pathMap());
+    if (!local)
+        return local.error();
+    const Result<JdbcUrl> url = JdbcUrl::parse(*local, {});
     if (url && url->driver == JdbcUrl::Driver::Sqlite && url->database != ":memory:"_L1
         && !QFileInfo::exists(url->database))
         return Error{ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(url->database)};

@@ -163,11 +163,14 @@ Result<ActionOutcome> testDocumentFolder(const ActionRequest &request)
     const QString folder = fixedText(request.properties, "host");
     if (folder.isEmpty())
         return Error{ErrorCode::Invalid, u"The directory is empty or depends on the message."_s};
-    if (const auto allowed = request.context.limits().checkPath(
-            QFile::encodeName(documentPath(request.properties)));
-        !allowed)
+    const PathMap paths = request.context.limits().pathMap();
+    const Result<QString> localFolder = paths.toLocal(folder);
+    const Result<QString> path = paths.toLocal(documentPath(request.properties));
+    if (!localFolder || !path)
+        return localFolder ? path.error() : localFolder.error();
+    if (const auto allowed = request.context.limits().checkPath(QFile::encodeName(*path)); !allowed)
         return allowed.error();
-    QFileInfo existing(QDir(folder).absolutePath());
+    QFileInfo existing(QDir(*localFolder).absolutePath());
     while (!existing.exists() && existing.path() != existing.filePath())
         existing.setFile(existing.path());
     QTemporaryFile probe(existing.filePath() + u"/.millrace"_s);
@@ -310,18 +313,21 @@ Result<QByteArray> DocumentWriter::loadLink(const QByteArray &link,
 Result<void> DocumentWriter::writeFile(const PropertyTree &settings,
                                        const QByteArray &document) const
 {
-    const QString folder = settings.trimmed("host");
+    const PathMap paths = context().limits().pathMap();
+    const Result<QString> folder = paths.toLocal(settings.trimmed("host"));
     const QString name = settings.string("outputPattern");
-    const QString path = documentPath(settings);
-    if (folder.isEmpty() || name.trimmed().isEmpty())
+    const Result<QString> path = paths.toLocal(documentPath(settings));
+    if (!folder || !path)
+        return folder ? path.error() : folder.error();
+    if (folder->isEmpty() || name.trimmed().isEmpty())
         return Error{ErrorCode::Invalid, u"the directory or the file name is empty"_s};
-    if (const Result<void> allowed = context().limits().checkPath(QFile::encodeName(path));
+    if (const Result<void> allowed = context().limits().checkPath(QFile::encodeName(*path));
         !allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
-    Result<void> written = createFolders(QFileInfo(path).absolutePath(), FileAccess::Default);
+    Result<void> written = createFolders(QFileInfo(*path).absolutePath(), FileAccess::Default);
     if (written)
-        written = writeFileAtomically(path, document, FileAccess::Default);
-    if (!written && isUnusableName(folder, name, u".XXXXXX"_s))
+        written = writeFileAtomically(*path, document, FileAccess::Default);
+    if (!written && isUnusableName(*folder, name, u".XXXXXX"_s))
         return Error{ErrorCode::Invalid, written.error().message};
     return written;
 }

@@ -507,7 +507,7 @@ Result<QByteArray> FileReader::openFolder()
         return directory;
     if (isLocal) {
         m_files = std::make_unique<LocalFileSystem>();
-        return withoutSlash(directory->trimmed());
+        return context().limits().pathMap().toLocal(withoutSlash(directory->trimmed()));
     }
     const Result<RemoteLocation> location = renderLocation(context(), *directory);
     if (!location)
@@ -814,6 +814,8 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         Result<QByteArray> resolved = withoutSlash(*folder);
         if (m_remote)
             resolved = m_remote->resolve(file.folder, *resolved);
+        else
+            resolved = context().limits().pathMap().toLocal(*resolved);
         if (!resolved)
             return resolved.error();
         target.folder = *resolved;

@@ -447,7 +447,14 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
                                       const Output &content)
 {
     const PropertyTree &settings = *message.properties;
-    const QByteArray nativePath = QFile::encodeName(path);
+    const PathMap paths = PathMap::isForeign(path) ? context().limits().pathMap() : PathMap();
+    const Result<QString> folder = paths.toLocal(settings.trimmed("host"));
+    if (!folder) // A queue keeps the message until the folder is mapped.
+        return Error{ErrorCode::Io, folder.error().message};
+    const Result<QString> local = paths.toLocal(path);
+    if (!local)
+        return local.error();
+    const QByteArray nativePath = QFile::encodeName(*local);
     // The path of the open file was checked when it was opened.
     const std::shared_ptr<OpenFile> open = appends(settings) ? openFileAt(nativePath) : nullptr;
     Result<void> allowed = open ? Result<void>() : context().limits().checkPath(nativePath);
@@ -459,8 +466,7 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
                                       : write(nativePath, content, message);
     if (written || written.error().code == ErrorCode::Corrupt)
         return written;
-    const bool isFinal = isUnusableName(settings.trimmed("host"), settings.string("outputPattern"),
-                                        u".tmp"_s);
+    const bool isFinal = isUnusableName(*folder, settings.string("outputPattern"), u".tmp"_s);
     return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }
 

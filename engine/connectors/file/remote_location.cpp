@@ -185,8 +185,12 @@ Result<RemoteLocation> readAddress(const PropertyTree &configured, QByteArray ad
 Result<void> completeProtocol(FileProtocol &protocol, const ConnectorLimits &limits)
 {
     if (auto *sftp = std::get_if<SftpOptions>(&protocol)) {
-        for (const QByteArray &path : {sftp->keyFile, sftp->knownHostsFile}) {
-            if (const auto allowed = path.isEmpty() ? Result<void>() : limits.checkPath(path);
+        for (QByteArray *path : {&sftp->keyFile, &sftp->knownHostsFile}) {
+            const Result<QByteArray> local = limits.pathMap().toLocal(*path);
+            if (!local)
+                return local.error();
+            *path = *local;
+            if (const auto allowed = path->isEmpty() ? Result<void>() : limits.checkPath(*path);
                 !allowed)
                 return allowed;
         }

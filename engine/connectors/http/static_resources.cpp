@@ -96,7 +96,9 @@ std::vector<ExternalResource> StaticResources::folders(const PropertyTree &prope
         const QByteArray type = item.value("resourceType").trimmed();
         if (type == "CUSTOM")
             continue;
-        const QString path = fixedText(item, "value");
+        QString path = fixedText(item, "value");
+        if (PathMap::isForeign(path))
+            path.replace(u'\\', u'/');
         const bool isFolder = type == "DIRECTORY" || path.isEmpty();
         resources.push_back({.kind = ExternalResource::Kind::ReadsFolder,
                              .key = "staticResources",
@@ -153,7 +155,10 @@ Result<bool> StaticResources::send(HttpExchange &exchange, const Resource &resou
         return sent ? Result<bool>(true) : sent.error();
     }
 
-    QString path = QFile::decodeName(value->trimmed());
+    const Result<QByteArray> local = m_context->limits().pathMap().toLocal(value->trimmed());
+    if (!local) // The client may see the error, so it does not quote the path.
+        return Error{ErrorCode::Invalid, u"the resource has a Windows path that is not mapped"_s};
+    QString path = QFile::decodeName(*local);
     if (resource.type == Type::Directory) {
         if (!QFileInfo(path).isDir())
             return Error{ErrorCode::NotFound, u"the directory does not exist"_s};

@@ -32,6 +32,15 @@ bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
     return false;
 }
 
+std::optional<QByteArray> localPath(JSContext *context, const QByteArray &path)
+{
+    const Result<QByteArray> local = Host::of(context).environment().access.pathMap().toLocal(path);
+    if (local)
+        return *local;
+    throwJava(context, "java.io.IOException", local.error().message);
+    return std::nullopt;
+}
+
 bool checkFileAccess(JSContext *context, const QByteArray &path)
 {
     if (!checkAccess(context, AccessKind::Files, QString::fromUtf8(path)))

@@ -4,6 +4,8 @@
 #include "engine/script/host/js.h"
 #include "engine/script/script_access.h"
 
+#include <optional>
+
 namespace millrace {
 
 /// Checks whether the running script may use files, the network or processes. Every native function
@@ -12,6 +14,10 @@ namespace millrace {
 /// If access is denied, returns false with a pending java.lang.SecurityException that names `what`
 /// (the path, URL or command).
 bool checkAccess(JSContext *context, AccessKind kind, const QString &what);
+
+/// Applies the workspace's PathMap. If that refuses `path`, returns nothing with a pending
+/// java.io.IOException.
+std::optional<QByteArray> localPath(JSContext *context, const QByteArray &path);
 
 /// Like checkAccess() for files, and also refuses what is protected from sandboxed scripts.
 bool checkFileAccess(JSContext *context, const QByteArray &path);

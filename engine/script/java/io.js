@@ -92,7 +92,11 @@ const joinedBytes = (pieces) => {
 // Paths
 
 // Removes duplicate and trailing slashes, as java.io.File does.
-const normal = (path) => String(path).replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
+// A Windows path that is not mapped stays recognizable, so that using it fails.
+const normal = (path) => {
+    const local = native.mappedPath(String(path));
+    return local === null ? String(path) : local.replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
+};
 const pathOf = (file) =>
     (file !== null && typeof file === 'object' && typeof file.getPath === 'function'
          ? String(file.getPath())
@@ -100,8 +104,9 @@ const pathOf = (file) =>
 const inFolder = (folder, name) => (folder === ''              ? '/' + name
                                         : folder.endsWith('/') ? folder + name
                                                                : folder + '/' + name);
-const absolute = (path) =>
-    (path.startsWith('/') ? path : normal(native.workingDirectory() + '/' + path));
+const absolute = (path) => (path.startsWith('/') || native.mappedPath(path) === null
+                                ? path
+                                : normal(native.workingDirectory() + '/' + path));
 const accepts = (filter) => {
     if (filter === undefined || filter === null)
         return () => true;

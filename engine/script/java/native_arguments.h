@@ -70,10 +70,11 @@ public:
             JS_ThrowTypeError(m_context, "a byte array is expected");
         return result;
     }
-    /// Returns the argument as a UTF-8 path. Fails if the script may not access files.
+    /// Returns the argument as a local UTF-8 path. Fails if the script may not access files.
     std::optional<QByteArray> path(int index) const
     {
-        const std::optional<QByteArray> result = cString(index);
+        const std::optional<QByteArray> given = cString(index);
+        const std::optional<QByteArray> result = given ? localPath(m_context, *given) : given;
         if (!result || !checkFileAccess(m_context, *result))
             return std::nullopt;
         return result;

@@ -32,7 +32,11 @@ const checked = (result, path) => {
         : fail('java.nio.file.FileSystemException', path + ': ' + native.errorText(-result));
 };
 
-const normal = (path) => String(path).replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
+// A Windows path that is not mapped stays recognizable, so that using it fails.
+const normal = (path) => {
+    const local = native.mappedPath(String(path));
+    return local === null ? String(path) : local.replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
+};
 const textOf = (path) => (path instanceof Path                     ? path.text
                               : typeof path.getPath === 'function' ? String(path.getPath())
                                                                    : normal(path));
@@ -59,7 +63,9 @@ class Path {
     getName(index) { return new Path(this.#names()[int(index)]); }
     isAbsolute() { return this.text.startsWith('/'); }
     toAbsolutePath() {
-        return this.isAbsolute() ? this : new Path(native.workingDirectory() + '/' + this.text);
+        return this.isAbsolute() || native.mappedPath(this.text) === null
+            ? this
+            : new Path(native.workingDirectory() + '/' + this.text);
     }
     toRealPath() {
         checked(Files.info(this) === null ? -2 : 0, this.text);

@@ -139,6 +139,11 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
         return throwJava(context, "java.lang.IllegalArgumentException", u"Empty command"_s);
     if (!checkAccess(context, AccessKind::Processes, QString::fromUtf8(command->front())))
         return JS_EXCEPTION;
+    const auto program = localPath(context, command->front());
+    const auto folder = program ? localPath(context, *directory) : std::nullopt;
+    if (!folder)
+        return JS_EXCEPTION;
+    command->front() = *program;
     auto input = Pipe::make(), output = Pipe::make(), error = Pipe::make(), status = Pipe::make(),
          failure = Pipe::make();
     if (!input || !output || !error || !status || !failure)
@@ -146,7 +151,7 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
     Launch launch;
     launch.command = pointers(*command);
     launch.environment = pointers(*environment);
-    launch.directory = directory->isEmpty() ? nullptr : directory->constData();
+    launch.directory = folder->isEmpty() ? nullptr : folder->constData();
     launch.input = input->read.get();
     launch.output = output->write.get();
     launch.error = error->write.get();

@@ -20,6 +20,16 @@ JSValue workingDirectory(JSContext *context, JSValueConst, int, JSValueConst *)
     return js::newString(context, QDir::currentPath());
 }
 
+// mappedPath(path): the local path, or null for a Windows path that is not mapped.
+JSValue mappedPath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const auto path = NativeArguments(context, argc, argv).text(0);
+    if (!path)
+        return JS_EXCEPTION;
+    const Result<QString> local = Host::of(context).environment().access.pathMap().toLocal(*path);
+    return local ? js::newString(context, *local) : JS_NULL;
+}
+
 JSValue environmentAll(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -66,6 +76,7 @@ void addSystemNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
                {{"workingDirectory", workingDirectory, 0},
+                {"mappedPath", mappedPath, 1},
                 {"environmentAll", environmentAll, 0},
                 {"nanoTime", nanoTime, 0},
                 {"threadName", threadName, 0},

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Finds and maps the Windows paths in a channel. The functions can be called from any thread.
+
+#include "engine/channel/spi/connector_registry.h"
+#include "engine/model/channel_problem.h"
+
+namespace millrace {
+
+/// Returns an error for each connector setting in use with a Windows path that `paths` lacks.
+/// Paths that come from variables are checked when they are used.
+std::vector<ChannelProblem> checkConnectorPaths(const ChannelConfig &config,
+                                                const ConnectorRegistry &connectors,
+                                                const PathMap &paths);
+
+/// Returns a warning for each script that has such a path in a string or as its file.
+std::vector<ChannelProblem> checkScriptPaths(const ChannelConfig &config,
+                                             const ConnectorRegistry &connectors,
+                                             const PathMap &paths);
+
+/// Replaces the paths of the External Scripts in `elements` that `paths` maps.
+void mapScriptFiles(std::vector<ScriptElement> &elements, const PathMap &paths);
+/// Returns `config` after mapScriptFiles() for all of its rules and steps.
+ChannelConfig withMappedScriptFiles(ChannelConfig config, const PathMap &paths);
+
+} // namespace millrace
