@@ -55,16 +55,15 @@ Result<WriteClaims::Progress> remoteProgress(RemoteFileSystem &files, const QByt
         return WriteClaims::Progress::Foreign;
     const Result<QByteArray> bytes = files.readRange(path, state,
                                                      {claim->offset, state.size - claim->offset});
-    if (bytes) {
-        MemorySource found(*bytes);
-        return claim->progress(found, bytes->size(), Blob(content));
-    }
-    // The server may still be storing the interrupted transfer, or may never allow reading.
-    if (files.isOutage(bytes.error()))
+    if (!bytes && files.isOutage(bytes.error()))
         return bytes.error();
+    // The server may still be storing the interrupted transfer, or may delete what was downloaded.
     if (const Result<FileEntry> now = files.entryAt(path); !now || now->state != state)
-        return bytes.error();
-    return WriteClaims::Progress::Foreign;
+        return Error{ErrorCode::Busy, u"the file was changed while it was examined"_s};
+    if (!bytes) // A drop folder never allows reading.
+        return WriteClaims::Progress::Foreign;
+    MemorySource found(*bytes);
+    return claim->progress(found, bytes->size(), Blob(content));
 }
 
 } // namespace
