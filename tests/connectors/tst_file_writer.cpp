@@ -6,6 +6,7 @@
 
 #include <QTemporaryDir>
 
+#include <atomic>
 #include <thread>
 
 namespace tst_file_writer {
@@ -31,6 +32,7 @@ private:
     QTemporaryDir m_dir;
     RecordingHost m_host;
     std::unique_ptr<DestinationConnector> m_writer;
+    std::atomic<MessageId> m_lastId = 0;
 
     QString path(const char *name) const { return m_dir.filePath(QString::fromUtf8(name)); }
 
@@ -58,6 +60,7 @@ private:
     Response send(const PropertyTree &properties)
     {
         ConnectorMessage message;
+        message.messageId = ++m_lastId;
         OutgoingMessage outgoing;
         outgoing.properties = &properties;
         outgoing.message = &message;
