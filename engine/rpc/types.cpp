@@ -378,7 +378,7 @@ STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWa
        warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,
        scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, newChannelColumns,
        smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword,
-       environmentName, environmentColor);
+       environmentName, environmentColor, pathMappings);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);
