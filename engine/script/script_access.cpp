@@ -35,7 +35,7 @@ void ScriptAccess::protect(const QString &path)
 
 bool ScriptAccess::isProtected(const QByteArray &path) const
 {
-    if (!hidesSecrets())
+    if (!isSandboxed())
         return false;
     // /proc has the environment and the memory of the engine.
     const QByteArray resolved = resolvedPrefix(path);
@@ -47,7 +47,7 @@ bool ScriptAccess::isProtected(const QByteArray &path) const
 
 bool ScriptAccess::containsProtected(const QByteArray &path) const
 {
-    if (!hidesSecrets())
+    if (!isSandboxed())
         return false;
     const QByteArray resolved = resolvedPrefix(path);
     return std::ranges::any_of(
@@ -67,7 +67,7 @@ bool ScriptAccess::allowsVariable(const QByteArray &name) const
 {
     static const QByteArrayList harmless{"HOME",   "HOSTNAME", "LANG", "PATH",
                                          "TMPDIR", "TZ",       "USER"};
-    return !hidesSecrets() || harmless.contains(name);
+    return !isSandboxed() || harmless.contains(name);
 }
 
 } // namespace millrace

@@ -24,7 +24,7 @@ public:
     bool allows(AccessKind kind) const { return ((m_denied | m_blocked) & bit(kind)) == 0; }
     void deny(AccessKind kind) { m_denied |= bit(kind); }
     bool isDenied(AccessKind kind) const { return (m_denied & bit(kind)) != 0; }
-    /// Like deny(), for a preview. It prevents accidents, so it does not hide the engine's secrets.
+    /// Like deny(), for a preview. The user can lift it, so errors are worded differently.
     void block(AccessKind kind) { m_blocked |= bit(kind); }
     bool isSandboxed() const { return (m_denied | m_blocked) != 0; }
 
@@ -43,7 +43,6 @@ public:
     bool allowsVariable(const QByteArray &name) const;
 
 private:
-    bool hidesSecrets() const { return m_denied != 0; }
     static unsigned bit(AccessKind kind) { return 1u << unsigned(kind); }
 
     unsigned m_denied = 0;
