@@ -28,6 +28,15 @@ public:
     void block(AccessKind kind) { m_blocked |= bit(kind); }
     bool isSandboxed() const { return (m_denied | m_blocked) != 0; }
 
+    /// Sets the function that applies the workspace's present denials. Any thread may call it.
+    void setUpdater(std::function<void(ScriptAccess &)> updater) { m_updater = std::move(updater); }
+    /// Also denies what the workspace denies by now.
+    void update()
+    {
+        if (m_updater)
+            m_updater(*this);
+    }
+
     /// Keeps sandboxed scripts from a file, or from a folder and its contents. Ignores an empty
     /// path.
     void protect(const QString &path);
@@ -47,6 +56,7 @@ private:
 
     unsigned m_denied = 0;
     unsigned m_blocked = 0;
+    std::function<void(ScriptAccess &)> m_updater;
     QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
 };
 

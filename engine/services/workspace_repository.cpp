@@ -180,12 +180,16 @@ ScriptLimits WorkspaceRepository::scriptLimits() const
     limits.memoryBytes = size_t(now.scriptMegabytes) << 20;
     limits.message.memoryBytes = qint64(now.messageMegabytes) << 20;
     limits.message.processorTime = std::chrono::seconds(now.messageSeconds);
-    if (!now.scriptsMayUseFiles)
-        limits.access.deny(AccessKind::Files);
-    if (!now.scriptsMayUseNetwork)
-        limits.access.deny(AccessKind::Network);
-    if (!now.scriptsMayRunPrograms)
-        limits.access.deny(AccessKind::Processes);
+    limits.access.setUpdater([this](ScriptAccess &access) {
+        const WorkspaceSettings present = settings();
+        if (!present.scriptsMayUseFiles)
+            access.deny(AccessKind::Files);
+        if (!present.scriptsMayUseNetwork)
+            access.deny(AccessKind::Network);
+        if (!present.scriptsMayRunPrograms)
+            access.deny(AccessKind::Processes);
+    });
+    limits.access.update();
     return limits;
 }
 

@@ -15,6 +15,11 @@ namespace millrace {
 
 namespace {
 
+AccessKind accessKindOf(const ScriptDatabases::Address &address)
+{
+    return address.url.startsWith("jdbc:sqlite:"_L1) ? AccessKind::Files : AccessKind::Network;
+}
+
 // Threads may share a connection through a map, and take turns.
 class Connection
 {
@@ -26,7 +31,20 @@ public:
         if (!opened)
             return opened.error();
         m_database = std::move(*opened);
+        m_kind = accessKindOf(address);
+        m_isSandboxed = address.access.isSandboxed();
         return {};
+    }
+
+    // The running script may have fewer permissions than the one that opened the connection.
+    bool checkUse(JSContext *context) const
+    {
+        if (!checkAccess(context, m_kind, u"a database connection"_s))
+            return false;
+        if (m_isSandboxed || !Host::of(context).environment().access.isSandboxed())
+            return true;
+        throwProtected(context, "a connection that an unrestricted script opened");
+        return false;
     }
 
     // A timeout of 0 means none. Exceeding it closes the connection, like any interruption.
@@ -49,6 +67,8 @@ public:
     }
 
 private:
+    AccessKind m_kind = AccessKind::Network;
+    bool m_isSandboxed = false;
     std::timed_mutex m_mutex;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
     std::unique_ptr<ScriptDatabase> m_database;
@@ -71,6 +91,13 @@ void finalizeConnection(JSRuntime *, JSValue value)
 Connection *databaseOf(JSContext *context, JSValueConst self)
 {
     return static_cast<Connection *>(JS_GetOpaque2(context, self, connectionClass()));
+}
+
+// Rolling back and closing need no permission.
+Connection *permittedDatabaseOf(JSContext *context, JSValueConst self)
+{
+    Connection *database = databaseOf(context, self);
+    return database && database->checkUse(context) ? database : nullptr;
 }
 
 JSValue sqlException(JSContext *context, const Error &error)
@@ -98,7 +125,7 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
                                    JSValueConst *argv)
 {
     Statement result;
-    result.database = databaseOf(context, self);
+    result.database = permittedDatabaseOf(context, self);
     if (!result.database || argc < 1 || !js::toQString(context, argv[0], result.text))
         return std::nullopt;
     if (argc > 2)
@@ -206,7 +233,7 @@ JSValue done(JSContext *context, const Result<void> &result)
 
 JSValue setAutoCommit(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
-    Connection *database = databaseOf(context, self);
+    Connection *database = permittedDatabaseOf(context, self);
     if (!database || argc < 1)
         return JS_EXCEPTION;
     const auto mode = JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each
@@ -216,7 +243,7 @@ JSValue setAutoCommit(JSContext *context, JSValueConst self, int argc, JSValueCo
 
 JSValue commit(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    Connection *database = databaseOf(context, self);
+    Connection *database = permittedDatabaseOf(context, self);
     return database ? done(context, database->use([](ScriptDatabase &d) { return d.commit(); }))
                     : JS_EXCEPTION;
 }
@@ -254,8 +281,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
         || !js::toQString(context, argv[2], address.user)
         || !js::toQString(context, argv[3], address.password))
         return JS_EXCEPTION;
-    const bool isFile = address.url.startsWith(QLatin1String("jdbc:sqlite:"));
-    if (!checkAccess(context, isFile ? AccessKind::Files : AccessKind::Network, address.url))
+    if (!checkAccess(context, accessKindOf(address), address.url))
         return JS_EXCEPTION;
     address.properties = std::move(*properties);
     address.maxResultBytes = Host::of(context).environment().memoryLimit;

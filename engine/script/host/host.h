@@ -177,6 +177,9 @@ public:
     /// Fills an empty scope to continue the run `origin` of another realm. `run` must stay valid
     /// until endVisit().
     void beginVisit(HostRun &run, const Scope &origin);
+    /// Fills an empty scope for a visitor that is no script. `environment` must stay valid until
+    /// endVisit().
+    void beginVisit(const HostEnvironment &environment) { m_scope.environment = &environment; }
     /// Discards the current scope, after writing its live values back to the maps.
     void endVisit();
 

@@ -16,8 +16,14 @@ RealmVisit::RealmVisit(ScriptRealm &realm, RealmGate::Purpose purpose)
     realm.exchange().freeReleased();
     m_previous = realm.host().scope().control;
     m_isFirst = !realm.host().switchScope(&m_control);
-    if (m_isFirst && m_origin.run)
+    if (m_isFirst && m_origin.run) {
         realm.host().beginVisit(m_run, m_origin);
+    } else if (m_isFirst) {
+        // The realm may be from before a permission was denied.
+        m_environment = realm.host().environment();
+        m_environment.access.update();
+        realm.host().beginVisit(m_environment);
+    }
 }
 
 RealmVisit::~RealmVisit()

@@ -29,6 +29,7 @@ private:
     const RunControl *m_previous = nullptr;
     bool m_isFirst = false; ///< Whether the run was not already inside.
     HostRun m_run;
+    HostEnvironment m_environment; ///< For a visitor that is no script, such as a template.
 };
 
 } // namespace millrace
