@@ -55,6 +55,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/rtf_text.cpp
         host/runtime_code.cpp
         host/service_natives.cpp
+        host/unsupported_calls.cpp
         host/values.cpp
         host/xml_natives.cpp
         host/xml_output.cpp

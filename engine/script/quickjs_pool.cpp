@@ -117,6 +117,15 @@ ScriptFailure noRealmFailure()
     return {ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}};
 }
 
+// Returns whether a run that ends with `failure`, or with none, has caught the error of `call`.
+bool hides(const std::optional<ScriptFailure> &failure, const ScriptFailure &call)
+{
+    // The uncaught error for a missing method names the object as written, and suggests another.
+    return !failure
+        || (!RunControl::current()->interruption()
+            && !failure->message.startsWith(call.message.section(u" in object "_s, 0, 0)));
+}
+
 // Calls one function of a script, then runs pending promise jobs. Returns JS_EXCEPTION on failure.
 JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
 {
@@ -329,8 +338,14 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     } catch (const std::bad_alloc &) {
         js::throwExhausted(realm->context());
     }
-    if (!outcome.value) {
+    if (!outcome.value)
         outcome.failure = realm->takeFailure(script ? script->program : noProgram);
+    if (const auto &call = RunControl::current()->unsupportedCall();
+        call && hides(outcome.failure, *call)) {
+        outcome.value.reset();
+        outcome.failure = call;
+    }
+    if (outcome.failure) {
         if (script)
             outcome.failure->scriptName = script->name;
         outcome.failure->inFilter = qstrcmp(run.loggerName, "filter") == 0;

@@ -312,6 +312,32 @@ SourceLocation locationInStack(const QString &stack, const ScriptProgram &progra
     return program.locationOf(programFrame().match(stack).capturedView(1).toInt());
 }
 
+QString currentStack(JSContext *context)
+{
+    const js::Owned stack(
+        context,
+        JS_Call(context, Host::of(context).helper(HostHelper::Stack), JS_UNDEFINED, 0, nullptr));
+    QString text;
+    if (stack.isException() || !js::toQString(context, stack, text))
+        JS_FreeValue(context, JS_GetException(context));
+    return text;
+}
+
+bool callsMember(const QString &stack, const QString &name, const ScriptProgram &program)
+{
+    const std::optional<FailedAccess> access = accessAt(positionInStack(stack, program));
+    return access && access->isCalled
+        && (access->key.startsWith(u'[') || access->key == u'"' + name + u'"');
+}
+
+FrameOwner frameOwner(JSContext *context, int level)
+{
+    const js::OwnedAtom file(context, JS_GetScriptOrModuleName(context, level));
+    if (file == JS_ATOM_NULL)
+        return FrameOwner::Native;
+    return js::atomText(context, file).endsWith(u".js") ? FrameOwner::Runtime : FrameOwner::User;
+}
+
 void explainError(JSContext *context, JSValueConst error, const ScriptProgram &program)
 {
     if (!isUnseenError(context, error))

@@ -22,6 +22,17 @@ void noteThrownError(JSContext *context, JSValueConst error);
 /// Returns the innermost position of a stack trace that is in the user's code, if there is one.
 SourceLocation locationInStack(const QString &stack, const ScriptProgram &program);
 
+/// Returns the stack trace of the running code, or an empty string if memory runs out.
+QString currentStack(JSContext *context);
+
+/// Returns whether the innermost user code of `stack` is reading the member `name` to call it.
+bool callsMember(const QString &stack, const QString &name, const ScriptProgram &program);
+
+/// Whose code a stack frame runs.
+enum class FrameOwner { User, Runtime, Native };
+/// Returns the owner of the frame `level` frames up, and Native if there is no such frame.
+FrameOwner frameOwner(JSContext *context, int level);
+
 /// Clears the pending exception of `context` and describes it, with program lines mapped back to
 /// the user's scripts. The stack starts with the source line, and a misspelled name gets a
 /// suggestion. An unprintable exception gets a generic message. Call it on the thread that

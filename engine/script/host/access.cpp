@@ -5,12 +5,15 @@
 #include "engine/base/log.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/trace/tracing.h"
 
 namespace millrace {
 
 bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
 {
+    if (!checkNoUnsupportedCall(context))
+        return false;
     Host &host = Host::of(context);
     if (host.environment().access.allows(kind))
         return true;

@@ -136,9 +136,9 @@ const typeOf = (value) => {
 };
 const callText = (target, args) => `${target}(${args.map(typeOf).join(',')})`;
 const unsupported = (target, args, reason) => {
-    throw javaException('java.lang.UnsupportedOperationException',
-                        callText(target, args) + ' is not supported'
-                            + (reason ? ': ' + reason : ''));
+    throw native.noteUnsupported(javaException('java.lang.UnsupportedOperationException',
+                                               callText(target, args) + ' is not supported'
+                                                   + (reason ? ': ' + reason : '')));
 };
 const checked = (target, counts, method, unsupportedCounts = []) => function(...args) {
     if (counts.includes(args.length))

@@ -4,7 +4,7 @@
 (function(kit) {
 'use strict';
 
-const {isJava, isXml, kindOfJava} = kit.native;
+const {isJava, isXml, kindOfJava, memberWatch, noteUnsupported, rewordUnsupported} = kit.native;
 const {Array, ArrayBuffer, Date, Math, Number, Object, RegExp, String, TypeError} = kit.builtIns;
 const sourceOf = Object.getPrototypeOf(Object).toString;
 
@@ -47,11 +47,26 @@ const callText = (method, args) =>
     method + '(' + Array.from(args, (value) => classOf(value) || sortOf(value)).join(', ') + ')';
 const unsupportedText = (what, reason) => what + ' is not supported by the built-in Java classes'
     + (reason ? ': ' + reason : '') + ". Set the channel's Java setting to JVM.";
-const unsupported =
-    (method, args) => { throw new TypeError(unsupportedText(callText(method, args))); };
+// Returns an error that fails the run even if it is caught; see unsupported_calls.h.
+const unsupportedError = (what, reason) =>
+    noteUnsupported(new TypeError(unsupportedText(what, reason)));
+const unsupported = (method, args) => { throw unsupportedError(callText(method, args)); };
 // Refuses the current call. guarded() adds its class, method and arguments to the error.
-const refuse = (reason = '') => {
-    throw kit.define(new TypeError(unsupportedText('The call', reason)), {refusal_: reason});
+const refuse =
+    (reason =
+         '') => { throw kit.define(unsupportedError('The call', reason), {refusal_: reason}); };
+// Fails the run, because Java may have the method. The call itself then throws as usual.
+const missingMethod = (object, name) => {
+    const type =
+        typeof object === 'function' ? object : object.getClass?.().getName() ?? 'java.lang.Object';
+    noteUnsupported(
+        new TypeError(`Cannot find function ${name} in object ${type}. ` + unsupportedText('It')));
+};
+// Reports calls of methods that `holder`, a prototype or a class, lacks.
+const watchMethods = (holder) => {
+    if ('missingMethod_' in holder)
+        return;
+    Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), missingMethod));
 };
 const ambiguous = (method, args) => {
     throw new TypeError('The choice of Java method ' + callText(method, args) + ' is ambiguous');
@@ -257,7 +272,9 @@ const guarded = (name, method, signatures, finish = unchanged, parameters = meth
             return finish(method.apply(this, args));
         } catch (error) {
             if (error instanceof TypeError && error.refusal_ !== undefined) {
-                error.message = unsupportedText(callText(name, args), error.refusal_);
+                const message = unsupportedText(callText(name, args), error.refusal_);
+                rewordUnsupported(error.message, message);
+                error.message = message;
                 delete error.refusal_;
             }
             throw error;
@@ -300,8 +317,12 @@ const declared = (type, table = {}) => {
                     return result === 0 ? 0 : result;
                 } catch (error) {
                     if (error.javaException?.className
-                        === 'java.lang.UnsupportedOperationException')
-                        refuse(error.javaException.message); // From date_natives.cpp.
+                        === 'java.lang.UnsupportedOperationException') {
+                        const reason = error.javaException.message; // From date_natives.cpp.
+                        rewordUnsupported(String(error),
+                                          'TypeError: ' + unsupportedText('The call', reason));
+                        refuse(reason);
+                    }
                     throw error;
                 }
             };
@@ -317,7 +338,9 @@ const declared = (type, table = {}) => {
 
 kit.calls = Object.freeze({
     unsupported,
-    unsupportedText,
+    unsupportedError,
+    missingMethod,
+    watchMethods,
     refuse,
     ambiguous,
     cannotConvert,

@@ -862,6 +862,13 @@ const stringMethods = {
     getBytes(charset) { return bytesOf(String(this), charset); },
     getClass() { return javaClassOf('java.lang.String'); },
 };
+// These are listed, because any other name is a mistake that scripts can catch in OIE too.
+for (const name
+         of ['codePointBefore', 'codePointCount', 'codePoints', 'describeConstable', 'getChars',
+             'indent', 'offsetByCodePoints', 'stripIndent', 'transform', 'translateEscapes'])
+    stringMethods[name] = (...args) => unsupported('java.lang.String.' + name, args);
+for (const type of [JavaThrowable, JavaList, JavaMap, JavaDate])
+    kit.calls.watchMethods(type.prototype);
 const prototypes = native.javaPrototypes;
 define(prototypes.String, checked('java.lang.String', stringMethods, stringSignatures));
 Object.setPrototypeOf(prototypes.String, String.prototype);

@@ -11,6 +11,7 @@
 #include "engine/script/host/message_object.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/response_object.h"
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
@@ -274,7 +275,7 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!c->router)
         return JS_ThrowTypeError(context, "messages cannot be routed from here");
     std::optional<RawMessage> message = rawMessageFromParts(Host::of(context), argv[2]);
-    if (!message)
+    if (!message || !checkNoUnsupportedCall(context))
         return JS_EXCEPTION;
     if (skipsChannelCall(Host::of(context), channel, message->content))
         return newResponseObject(context,
@@ -353,6 +354,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addXmlFunctions(context, native);
     addServiceFunctions(context, native);
     addDatabaseFunctions(context, native);
+    addUnsupportedCallFunctions(context, native);
     addJavaFunctions(context, native);
     JvmBridge::addFunctions(context, native);
 }

@@ -5,6 +5,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/native_guard.h"
 
@@ -61,10 +62,12 @@ JSValue read(JSContext *context, JSValueConst self, int argc, JSValueConst *)
     TextReader *reader = readerOf(context, self);
     if (!reader)
         return JS_EXCEPTION;
-    if (argc > 0)
-        return JS_ThrowTypeError(
+    if (argc > 0) {
+        JS_ThrowTypeError(
             context,
             "reader.read into an array is not supported; use reader.read() or reader.readLine()");
+        return failAsUnsupported(context);
+    }
     return checked(context, *reader, JS_NewInt32(context, reader->read()));
 }
 

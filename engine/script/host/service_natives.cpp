@@ -6,6 +6,7 @@
 #include "engine/script/host/map_object.h"
 #include "engine/script/host/message_object.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
 #include "engine/script/sharing/map_values.h"
 #include "engine/script/sharing/run_control.h"
@@ -73,7 +74,7 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
     publisher::PublishRequest request;
     if (!c || !js::toQString(context, argv[0], request.documentType)
         || !js::toQString(context, argv[1], request.recipient)
-        || !js::toUtf8(context, argv[2], request.content))
+        || !js::toUtf8(context, argv[2], request.content) || !checkNoUnsupportedCall(context))
         return JS_EXCEPTION;
     ScriptPublisher *service = c->services.publisher;
     if (!service)

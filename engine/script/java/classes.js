@@ -199,6 +199,7 @@ const facade = (name, construct, statics, isInstance) => {
         [Symbol.hasInstance]: isInstance,
     });
     names.set(type, name);
+    kit.calls.watchMethods(type);
     return Object.freeze(type);
 };
 const staticsOf = (className, type, signatures) => {
@@ -234,6 +235,7 @@ const defineClasses = (table) => {
                 originalLength.set(value, value.length);
         }
         addBeanProperties(prototype);
+        kit.calls.watchMethods(prototype);
         const signatures = signaturesOf(Object.hasOwn(type, 'signatures') ? type.signatures : {});
         wrapMethods(name, prototype, signatures, ['constructor', 'valueOf', 'toJSON']);
         define(
@@ -393,7 +395,11 @@ const packageOf = (name) => {
     const members = new Map();
     const use = () => {
         const className = /^(.*?\.)?[A-Z][^.]*/.exec(name)?.[0] ?? name;
-        throw new TypeError('the Java class ' + className + ' is not known' + adviceFor(className));
+        const error =
+            new TypeError('the Java class ' + className + ' is not known' + adviceFor(className));
+        const mayBeInOie =
+            jvm === null || className.startsWith('com.mirth.') || native.missingLibrary(className);
+        throw mayBeInOie ? native.noteUnsupported(error) : error;
     };
     return new Proxy(known(name), {
         get: (target, key) => {

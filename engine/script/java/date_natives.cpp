@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exposes Java's date patterns to DateUtil, java.text, java.time and Joda-Time.
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/text/java_calendar.h"
@@ -9,10 +10,16 @@ namespace millrace {
 
 namespace {
 
+JSValue throwUnsupportedDate(JSContext *context, const QString &reason)
+{
+    throwJava(context, "java.lang.UnsupportedOperationException", reason);
+    return failAsUnsupported(context);
+}
+
 JSValue throwDateError(JSContext *context, const Error &error)
 {
     if (error.code == ErrorCode::Exhausted)
-        return throwJava(context, "java.lang.UnsupportedOperationException", error.message);
+        return throwUnsupportedDate(context, error.message);
     return throwJava(context,
                      error.code == ErrorCode::NotFound ? "java.text.ParseException"
                                                        : "java.lang.IllegalArgumentException",
@@ -33,8 +40,7 @@ std::optional<Timestamp> timeArgument(JSContext *context, const NativeArguments 
         return std::nullopt;
     if (std::abs(*millis) <= 8.64e15)
         return Timestamp(*millis);
-    throwJava(context, "java.lang.UnsupportedOperationException",
-              u"The time %1 is not supported"_s.arg(*millis));
+    throwUnsupportedDate(context, u"The time %1 is not supported"_s.arg(*millis));
     return std::nullopt;
 }
 
@@ -105,8 +111,8 @@ const JavaLocale *localeArgument(JSContext *context, const NativeArguments &argu
     const auto id = arguments.utf8(index);
     const JavaLocale *locale = id ? findJavaLocale(*id) : nullptr;
     if (id && !locale) {
-        throwJava(context, "java.lang.UnsupportedOperationException",
-                  u"The locale %1 is not supported"_s.arg(QString::fromUtf8(*id)));
+        throwUnsupportedDate(context,
+                             u"The locale %1 is not supported"_s.arg(QString::fromUtf8(*id)));
     }
     return locale;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // File system access. Failures return -errno, which io.js and nio.js turn into exceptions.
 #include "engine/base/literals.h"
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
@@ -141,7 +142,8 @@ JSValue writeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const auto bytes = fd >= 0 ? arguments.bytes(1) : std::nullopt;
     if (bytes)
         changedFilesOf(context).written(int(arguments.number(0).value_or(0)));
-    return bytes && writeAll(context, fd, *bytes) ? JS_UNDEFINED : JS_EXCEPTION;
+    return bytes && checkNoUnsupportedCall(context) && writeAll(context, fd, *bytes) ? JS_UNDEFINED
+                                                                                     : JS_EXCEPTION;
 }
 
 JSValue closeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *argv)

@@ -549,9 +549,8 @@ const restricted = (target, deny) => new Proxy(target, {
 });
 const readOnly = (target) => restricted(target, immutable);
 // A copy that stands for a view, so that a change would not reach the original.
-const snapshot = (target) => restricted(target, (name) => {
-    throw new TypeError(kit.calls.unsupportedText(name + '() on a part of a collection'));
-});
+const snapshot = (target) => restricted(
+    target, (name) => { throw kit.calls.unsupportedError(name + '() on a part of a collection'); });
 // The result of Arrays.asList(), which writes its changes back to `array`.
 class FixedList extends JavaList {
     #array;

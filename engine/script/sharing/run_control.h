@@ -67,6 +67,13 @@ public:
     /// Returns why shouldStop() has returned true, if it has.
     std::optional<ScriptFailure::Kind> interruption() const { return m_interruption; }
 
+    /// Returns the first call that Millrace could not make; see host/unsupported_calls.h.
+    const std::optional<ScriptFailure> &unsupportedCall() const { return m_unsupportedCall; }
+    void setUnsupportedCall(std::optional<ScriptFailure> call)
+    {
+        m_unsupportedCall = std::move(call);
+    }
+
     /// Returns the realm that the run may use now, or null while it has lent it.
     ScriptRealm *realm() const { return m_realm; }
     /// Records the realm that the run has been admitted to, and sets that realm's stack limit.
@@ -89,6 +96,7 @@ private:
     const quintptr m_stackBase;
     std::optional<std::chrono::steady_clock::time_point> m_deadline;
     std::optional<ScriptFailure::Kind> m_interruption;
+    std::optional<ScriptFailure> m_unsupportedCall;
     ScriptRealm *m_realm = nullptr;
     std::vector<std::pair<KeyLocks *, QString>> m_locks;
     std::atomic<bool> m_holdsLocks = false;

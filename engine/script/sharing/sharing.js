@@ -237,7 +237,12 @@ class Forwarder {
     }
     #ask(...args) { return this.handle.forward(false, ...args); }
     #call(...args) { return this.handle.forward(this.shape === userFunctionShape, ...args); }
-    get(target, key) { return key === handleKey ? this.handle : this.#ask('get', key); }
+    get(target, key, receiver) {
+        const value = key === handleKey ? this.handle : this.#ask('get', key);
+        if (value === undefined && kit.native.isTrappedCall(key) && 'missingMethod_' in receiver)
+            kit.calls.missingMethod(receiver, key);
+        return value;
+    }
     set(target, key, value, receiver) {
         return proxies.has(receiver) ? this.#ask('set', sharedKey(key), value)
                                      : Reflect.set({}, key, value, receiver);

@@ -62,10 +62,13 @@ private:
     {
         JSContext *context = m_host.context();
         RunControl::current()->restart(timeout);
+        // Inspecting must not change how the run ends.
+        const std::optional<ScriptFailure> unsupported = RunControl::current()->unsupportedCall();
         const js::Owned argument(context, js::newString(context, text));
         JSValueConst arguments[] = {JS_NewInt32(context, number), argument};
         const js::Owned answer(
             context, JS_Invoke(context, m_inspector, js::OwnedAtom(context, method), 2, arguments));
+        RunControl::current()->setUnsupportedCall(unsupported);
         QByteArray json;
         if (!answer.isException() && js::toUtf8(context, answer, json))
             return QJsonDocument::fromJson(json);
