@@ -130,7 +130,8 @@ const types = {
     'number[]': only('byte[]', 'number[]'),
     'Object[]': only('Object[]', 'array', 'null'),
     Iterable: only('Iterable', 'array', 'Object[]'),
-    RegExp: {costs: {RegExp: -20}}, // Wins over the conversion to a string.
+    // Wins over the conversion to a string.
+    RegExp: {costs: {RegExp: -20}, convert: kit.userPattern},
     function: only('function'),
     // An object that is not one of the above, such as a BigDecimal.
     object: only('object'),

@@ -206,6 +206,17 @@ JSValue explainCaught(JSContext *context, JSValueConst, int argc, JSValueConst *
     return JS_UNDEFINED;
 }
 
+// isCalledByUser(): whether user code called the running function, directly or through standard
+// ones.
+JSValue isCalledByUser(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    constexpr int maxLevel = 8;
+    FrameOwner owner = FrameOwner::Native;
+    for (int level = 1; owner == FrameOwner::Native && level <= maxLevel; ++level)
+        owner = frameOwner(context, level);
+    return JS_NewBool(context, owner == FrameOwner::User);
+}
+
 // Returns the metadata ID of the named destination, or -1.
 JSValue destinationId(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -327,6 +338,7 @@ const std::vector<NativeFunction> functions = {
     {"alert", alert, 1},
     {"isSharedMap", isSharedMapObject, 1},
     {"explainError", explainCaught, 1},
+    {"isCalledByUser", isCalledByUser, 0},
     {"scriptPlace", scriptPlace, 1},
 };
 

@@ -61,7 +61,6 @@ function Iterator(object, keysOnly) {
     return new ItemIterator(java ? javaItems(java) : properties(object, keysOnly));
 }
 
-// The functions below avoid regular expressions, which would change RegExp.$1.
 const escapes = {
     '\b': 'b',
     '\f': 'f',

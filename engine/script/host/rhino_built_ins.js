@@ -106,7 +106,8 @@ const generics = [
 ];
 for (const [type, names] of generics) {
     for (const name of names.split(' ')) {
-        const value = (self, ...args) => type.prototype[name].apply(self, args);
+        const value = (self, ...args) =>
+            type.prototype[name].apply(self, args.map(kit.userPattern));
         Object.defineProperty(type, name, {value, writable: true, configurable: true});
     }
 }

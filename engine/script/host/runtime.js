@@ -78,6 +78,12 @@ const kit = {
     base,
     builtIns
 };
+// Marks `value`, if it is a pattern, as the script's for legacyRegExp(). Returns `value`.
+kit.userPattern = (value) => {
+    if (value instanceof RegExp)
+        kit.userPatterns?.set(value, true);
+    return value;
+};
 let jvm = null;
 kit.jvm = () => jvm ??= native.part('jvm')(kit);
 // Returns the built-in equivalent of an object of the JVM, and any other value itself.
@@ -123,13 +129,15 @@ perRun('namespace', () => new Namespace());
 perRun('qname', () => new QName());
 perRun('regex', () => new RegExp(''));
 
-// RegExp.$1 and related properties, installed only for scripts that use them.
+// RegExp.$1 and related properties, installed only for scripts that use them. Matches of the
+// runtime count only for a pattern that the script has passed to it.
 const legacyRegExp = () => {
     const exec = RegExp.prototype.exec;
     let last = null;
+    kit.userPatterns = new WeakMap();
     RegExp.prototype.exec = function(input) {
         const match = exec.call(this, input);
-        if (match)
+        if (match && (kit.userPatterns.has(this) || native.isCalledByUser()))
             last = match;
         return match;
     };
