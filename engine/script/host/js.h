@@ -99,6 +99,8 @@ inline bool toQString(JSContext *context, JSValueConst value, QString &text)
     if (!chars)
         return false;
     text = QString::fromUtf8(chars, qsizetype(length));
+    if (QByteArrayView(chars, qsizetype(length)).startsWith("\xEF\xBB\xBF")) // Qt has dropped it.
+        text.prepend(QChar(QChar::ByteOrderMark));
     JS_FreeCString(context, chars);
     return true;
 }
