@@ -136,7 +136,8 @@ private Q_SLOTS:
         QFETCH(QString, expected);
         ScriptFixture f;
         QCOMPARE(f.returned("try { " + script + "; } catch (e) { return e.message; }"),
-                 expected + u" is not supported by the built-in Java classes"_s + advice);
+                 u"<TypeError: "_s + expected + u" is not supported by the built-in Java classes"_s
+                     + advice + u'>');
     }
 
     void suggestsTheJvmForAMissingMethod()
@@ -183,9 +184,10 @@ private Q_SLOTS:
             const QString result = f.returned(
                 "var folder = '" + folder.path().toUtf8() + "'; try { return String("
                 + parts.first()
-                + "); } catch (e) { return /not supported|ambiguous/.exec(e)?.[0] ?? "
+                + "); } catch (e) { return /ambiguous/.exec(e)?.[0] ?? "
                   "String(e.javaException || e).split(':')[0]; }");
-            if (result.toUtf8() != parts.last())
+            const bool isRefused = result.startsWith(u'<') && result.contains(u"not supported");
+            if ((isRefused ? QByteArray("not supported") : result.toUtf8()) != parts.last())
                 failures << line + ", not " + result.toUtf8();
             ++count;
         }

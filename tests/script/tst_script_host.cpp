@@ -174,13 +174,11 @@ private Q_SLOTS:
             "try { throw new java.lang.RuntimeException('r'); } catch (e) { return e + "
             "e.getMessage() + (e instanceof java.lang.RuntimeException); }",
             "java.lang.RuntimeException: rrtrue");
-        row("unknown class",
-            "try { new Packages.com.example.Nope(); } catch (e) { return Packages.com.example + "
-            "'|' + e.message; }",
-            "[JavaPackage com.example]|the Java class com.example.Nope is not known; it needs the "
-            "JVM");
-        row("unknown static", "try { java.util.Nope.foo(); } catch (e) { return e.message; }",
-            "the Java class java.util.Nope is not known; it needs the JVM");
+        row("unknown name", "return '' + Packages.com.example;", "[JavaPackage com.example]");
+        row("unknown class", "try { new Packages.com.example.Nope(); } catch (e) {}",
+            "<TypeError: the Java class com.example.Nope is not known; it needs the JVM>");
+        row("unknown static", "try { java.util.Nope.foo(); } catch (e) {}",
+            "<TypeError: the Java class java.util.Nope is not known; it needs the JVM>");
         row("sleep", "java.lang.Thread.sleep(1); return 'woke';", "woke");
         // The message
         row("connectorMessage",

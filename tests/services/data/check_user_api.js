@@ -2,9 +2,10 @@
 // Runs as a postprocessor, with the text of oie_user_api.txt in `list`. Logs the classes, methods
 // and overloads that are missing, then the methods that are not supported, then their number.
 var source = message.getConnectorMessages().get(0);
-var connect = () => DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC',
-                                                                       'jdbc:sqlite::memory:');
+var connect = () =>
+    DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite::memory:');
 var rows = connect().executeCachedQuery('select 1');
+var connection = connect(); // None can be opened after an unsupported call.
 var instances = {
     ACKGenerator: () => new ACKGenerator(),
     AlertSender: () => new AlertSender(source),
@@ -14,7 +15,7 @@ var instances = {
     ChannelMap: () => channelMap,
     ContentType: () => ContentType.RAW,
     ContextFactory: () => contextFactory,
-    DatabaseConnection: connect,
+    DatabaseConnection: () => connection,
     DatabaseConnectionFactory: () => DatabaseConnectionFactory,
     DeployedState: () => DeployedState.STARTED,
     DestinationSet: () => new DestinationSet(source),
