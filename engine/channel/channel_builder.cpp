@@ -11,6 +11,7 @@
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
+#include "engine/script/step_generator.h"
 
 #include <cassert>
 #include <set>
@@ -178,12 +179,14 @@ private:
             if (made)
                 return std::move(*made);
         }
-        const bool hasFaultyRule = m_report.elements(
-            {connector.metaDataId, ProblemPart::Filter}, position.name,
-            checkElements(filter.rules, ElementList::Rules));
-        const bool hasFaultyStep = m_report.elements(
-            {connector.metaDataId, part}, position.name,
-            checkElements(transformer.steps, ElementList::Steps));
+        // A syntax error would quote a protected file.
+        const ScriptAccess &access = m_services.scriptLimits.access;
+        const bool hasFaultyRule = checkScriptFiles(filter.rules, access)
+            && m_report.elements({connector.metaDataId, ProblemPart::Filter}, position.name,
+                                 checkElements(filter.rules, ElementList::Rules));
+        const bool hasFaultyStep = checkScriptFiles(transformer.steps, access)
+            && m_report.elements({connector.metaDataId, part}, position.name,
+                                 checkElements(transformer.steps, ElementList::Steps));
         if (hasTypes && !hasFaultyRule && !hasFaultyStep)
             m_report.compileError(ProblemKind::Script, {connector.metaDataId, part}, made.error());
         return {};

@@ -5,8 +5,10 @@
 #include "engine/base/log_redirect.h"
 #include "engine/channel/global_script.h"
 #include "engine/channel/java/java_plan.h"
+#include "engine/channel/validation/channel_check.h"
 #include "engine/model/script_text.h"
 #include "engine/script/sharing/unshared_data.h"
+#include "engine/script/step_generator.h"
 
 namespace millrace {
 
@@ -43,6 +45,17 @@ void blockSideEffects(ScriptAccess &access, const JavaChoice &java, SideEffects 
         if (!java.usesJvm && !allowed.testFlag(effect))
             access.block(kind);
     }
+}
+
+QStringList externalScriptsOf(const ChannelConfig &config)
+{
+    QStringList paths;
+    for (const ConnectorConfig *connector : runningConnectors(config)) {
+        paths += scriptFiles(connector->filter.rules) + scriptFiles(connector->transformer.steps);
+        if (connector->responseTransformer)
+            paths += scriptFiles(connector->responseTransformer->steps);
+    }
+    return paths;
 }
 
 // Lowers the timeout of `limits`, and returns the error for it if it is the preview's.
@@ -128,6 +141,17 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     ChannelServices globalServices = services;
     blockSideEffects(services.scriptLimits.access, java, setup.allowed);
     blockSideEffects(globalServices.scriptLimits.access, globalJava, setup.allowed);
+    // Any file can be named as a script, and the errors, also those about Java, would quote it.
+    if (const QStringList files = externalScriptsOf(setup.channel);
+        !files.isEmpty() && !setup.allowed.testFlag(SideEffect::Files)) {
+        m_trace->addBlockedCall({SideEffect::Files, files.first(), {}});
+        m_problems.push_back(
+            {.location = {},
+             .where = {},
+             .text = u"The channel reads the External Script %1. Allow files to run it."_s.arg(
+                 files.first())});
+        return;
+    }
     if (usesJvm && !setup.allowed.testFlag(SideEffect::Jvm)) {
         const QString reason = (java.usesJvm ? java : globalJava).subject;
         m_trace->addBlockedCall({SideEffect::Jvm, reason, {}});

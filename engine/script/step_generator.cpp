@@ -391,18 +391,26 @@ QByteArray elementKind(const ScriptElement &element)
     return element.className.mid(element.className.lastIndexOf('.') + 1);
 }
 
-Result<void> checkScriptFiles(const std::vector<ScriptElement> &elements,
-                              const ScriptAccess &access)
+QStringList scriptFiles(const std::vector<ScriptElement> &elements)
 {
+    QStringList paths;
     for (const ScriptElement &element : elements) {
         if (!element.enabled)
             continue;
-        const QString path = element.properties.trimmed("scriptPath");
-        if (!path.isEmpty() && access.isProtected(QFile::encodeName(path)))
+        if (const QString path = element.properties.trimmed("scriptPath"); !path.isEmpty())
+            paths += path;
+        paths += scriptFiles(childElements(element));
+    }
+    return paths;
+}
+
+Result<void> checkScriptFiles(const std::vector<ScriptElement> &elements,
+                              const ScriptAccess &access)
+{
+    for (const QString &path : scriptFiles(elements)) {
+        if (access.isProtected(QFile::encodeName(path)))
             return Error{ErrorCode::Invalid,
                          u"scripts with restricted permissions may not use %1"_s.arg(path)};
-        if (Result<void> children = checkScriptFiles(childElements(element), access); !children)
-            return children;
     }
     return {};
 }

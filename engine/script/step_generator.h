@@ -27,6 +27,9 @@ std::vector<ScriptElement> childElements(const ScriptElement &element);
 /// Returns the element's class name without the package, such as "RuleBuilderRule".
 QByteArray elementKind(const ScriptElement &element);
 
+/// Returns the paths that the enabled External Scripts name, including those in Iterators.
+QStringList scriptFiles(const std::vector<ScriptElement> &elements);
+
 /// Fails with Invalid if an enabled External Script names a protected file, whose text a script
 /// could otherwise obtain from an error or a function.
 Result<void> checkScriptFiles(const std::vector<ScriptElement> &elements,

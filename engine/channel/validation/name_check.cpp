@@ -178,7 +178,9 @@ private:
     {
         if (script.element)
             valuesAndWords(*script.element, script.location, script.where);
-        if (!script.text) {
+        const bool isProtected = script.element
+            && !checkScriptFiles({*script.element}, m_services.scriptLimits.access);
+        if (!script.text || isProtected) {
             m_names.mayPutAnything = m_names.mayDefineAnything = true;
             return;
         }
