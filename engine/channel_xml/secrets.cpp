@@ -108,6 +108,51 @@ private:
     std::optional<MetaDataId> m_connector;
 };
 
+// Collects the settings that decide who receives a connector's secrets.
+void addServerSettings(const PropertyTree &parent, const QByteArray &path, QByteArrayList &settings)
+{
+    static const QRegularExpression serverName(
+        uR"((?:host|hostname|url|uri|address|addresslist|port|server|scheme|region|endpoint)"
+        uR"(|^driver|^secure|^encryption)$)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    // In other forms, such as JDBC and failover URLs, any part can name a server.
+    static const QRegularExpression origin(
+        uR"(^(?:https?://[^/?#$]+|[\w.@-]*(?::\d+)?)(?=[/?]))"_s);
+    for (const PropertyTree &child : parent.children) {
+        if (child.name == "listenerConnectorProperties" || child.name.startsWith("local"))
+            continue;
+        const bool isEntry = child.name == "entry" && child.children.size() == 2;
+        const QByteArray &name = isEntry ? child.children[0].text : child.name;
+        const QString text =
+            QString::fromUtf8(isEntry ? child.children[1].text : child.text).trimmed();
+        if (QString::fromUtf8(name).contains(serverName)) {
+            const QRegularExpressionMatch match = origin.match(text);
+            settings += path + name + '=' + (match.hasMatch() ? match.captured() : text).toUtf8();
+        }
+        addServerSettings(child, path + child.name + '/', settings);
+    }
+}
+
+std::map<std::optional<MetaDataId>, QByteArrayList> serversByConnector(const PropertyTree &document)
+{
+    std::map<std::optional<MetaDataId>, QByteArrayList> servers;
+    const auto add = [&servers](const PropertyTree &connector) {
+        QByteArrayList &settings =
+            servers[MetaDataId(connector.number("metaDataId", sourceMetaDataId))];
+        settings += connector.value("transportName");
+        if (const PropertyTree *properties = connector.find("properties"))
+            addServerSettings(*properties, {}, settings);
+    };
+    const PropertyTree masked = withoutSecrets(document);
+    for (const PropertyTree &child : masked.children) {
+        if (child.name == "sourceConnector")
+            add(child);
+        else if (child.name == "destinationConnectors")
+            std::ranges::for_each(child.children, add);
+    }
+    return servers;
+}
+
 // The caller owns the document that `secret` points into.
 void replaceSecretText(const ChannelSecret &secret, const QByteArray &text)
 {
@@ -135,8 +180,12 @@ bool restoreSecrets(PropertyTree &document, const PropertyTree &source)
 {
     // A header may have several values, which are matched by their order.
     std::map<std::pair<std::optional<MetaDataId>, QByteArray>, QList<ChannelSecret>> known;
-    for (const ChannelSecret &secret : findSecrets(source))
-        known[{secret.connector, secret.path}].append(secret);
+    auto servers = serversByConnector(document);
+    auto knownServers = serversByConnector(source);
+    for (const ChannelSecret &secret : findSecrets(source)) {
+        if (servers[secret.connector] == knownServers[secret.connector])
+            known[{secret.connector, secret.path}].append(secret);
+    }
     bool isComplete = true;
     for (const ChannelSecret &secret : findSecrets(document)) {
         QList<ChannelSecret> &candidates = known[{secret.connector, secret.path}];

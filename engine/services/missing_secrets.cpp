@@ -37,7 +37,8 @@ std::vector<ChannelProblem> checkMissingSecrets(const ChannelConfig &channel,
             }
         }
         problem.text =
-            u"the secret in \"%1\" is not kept in files and this workspace does not have it. "
+            u"the secret in \"%1\" is not kept in files and this workspace does not have it "
+            "for this server. "
             "Enter it in place of %2."_s.arg(setting, QLatin1String(secretPlaceholder));
         problems.push_back(std::move(problem));
     }

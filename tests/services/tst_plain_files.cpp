@@ -182,7 +182,11 @@ private Q_SLOTS:
 
         workspace.edit(mainFile, "//old/", "//new/");
         QCOMPARE(workspace.sync(), QString());
-        QCOMPARE(workspace.channel(id).document.value(host), "http://new/in?token=hunter3");
+        QCOMPARE(workspace.channel(id).document.value(host), "http://new/in?token=__SECRET__");
+        QCOMPARE(workspace.channel(id).document.value(password), "__SECRET__");
+        workspace.edit(mainFile, "//new/in", "//old/out");
+        QCOMPARE(workspace.sync(), QString());
+        QCOMPARE(workspace.channel(id).document.value(host), "http://old/out?token=hunter3");
         QCOMPARE(workspace.channel(id).document.value(password), "hunter2");
 
         // A branch without the header, and back.
