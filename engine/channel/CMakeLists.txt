@@ -63,6 +63,7 @@ millrace_add_module(millrace_channel
         spi/template_text.cpp
         spi/template_values.cpp
         store_outage.cpp
+        username_token.cpp
         validation/channel_access.cpp
         validation/channel_check.cpp
         validation/channel_scripts.cpp

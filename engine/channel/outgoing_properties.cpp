@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/username_token.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/credentials.h"
 #include "engine/model/property_values.h"
@@ -79,6 +80,8 @@ bool needsCredentials(const PropertyTree &stored, TemplateTarget target)
         return std::ranges::any_of(stored.children, isCredentialEntry);
     if (target == TemplateTarget::Url)
         return stored.text.contains(credentialMask);
+    if (isContentTarget(target))
+        return hasMaskedUsernameToken(stored);
     return target == TemplateTarget::Password || target == TemplateTarget::UserName;
 }
 
@@ -318,6 +321,10 @@ QByteArray OutgoingProperties::toSent(PropertyTree properties) const
         if (PropertyTree *element = properties.find(setting.spec.key))
             maskSetting(*element, isScript ? TemplateTarget::Password : setting.target);
     }
+    for (const QByteArray &key : m_contentKeys) {
+        if (PropertyTree *element = properties.find(key))
+            maskUsernameToken(*element, m_configured.value(key));
+    }
     properties.name = m_configured.attribute("class");
     std::erase_if(properties.attributes,
                   [](const auto &attribute) { return attribute.first == "class"; });
@@ -373,7 +380,10 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
         if (isSuspect)
             continue;
         const PropertyTree masked = *stored;
-        insertCredentials(*stored, *current, setting.target);
+        if (!isContentTarget(setting.target))
+            insertCredentials(*stored, *current, setting.target);
+        else if (const auto restored = restoreUsernameToken(*stored, current->text); !restored)
+            return restored.error();
         if (*stored != masked && isShown(setting.spec, m_type.properties, *properties))
             hasCredentials = true;
     }

@@ -101,6 +101,18 @@ class OutgoingSettings(unittest.TestCase):
         self.send(b"a%1C%0D%0BMSH", b"a%1C%0Db", b"a%0BMSH%7C", b"a%0Bb%1C")
         self.assert_outcome(sent=1, error=3)
 
+    def test_ws_security_password_is_not_stored(self):
+        envelope = "<E>é<w:UsernameToken><w:Username>u</w:Username><w:Password>%s</w:Password></w:UsernameToken>%s</E>"
+        host = f"http://127.0.0.1:{self.peer}/"
+        self.deploy("HTTP Sender", host=host, content=envelope % ("hunter1", "${id}"))
+        self.send(b"1")
+        self.wait_for(lambda: "UsernameToken" in self.stored())
+        self.assertNotIn("hunter", self.stored())
+        self.deploy("HTTP Sender", host=host, content=envelope % ("hünter2", "other"))
+        self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope % ("hünter2", "1"))
+        self.assert_outcome(sent=1, error=0)
+        self.assertNotIn("nter2", self.stored())
+
     def test_requests_keep_their_target(self):
         requests = self.serve(self.peer)
         self.deploy("HTTP Sender", host=f"http://127.0.0.1:{self.peer}/patients/${{id}}/notes")
