@@ -167,6 +167,11 @@ Error CurlTransfer::error() const
         return {ErrorCode::Stopped, u"the transfer was interrupted"_s};
     const QString text = QString::fromUtf8(m_errorText[0] ? m_errorText
                                                           : curl_easy_strerror(m_code));
+    long cause = 0; // libcurl's text does not say why it could not connect.
+    if (m_code == CURLE_COULDNT_CONNECT)
+        curl_easy_getinfo(m_session.m_easy, CURLINFO_OS_ERRNO, &cause);
+    if (cause != 0)
+        return {ErrorCode::Io, text + u": "_s + qt_error_string(int(cause))};
     if (m_code == CURLE_URL_MALFORMAT || m_code == CURLE_UNSUPPORTED_PROTOCOL)
         return {ErrorCode::Invalid, text};
     return {m_code == CURLE_OPERATION_TIMEDOUT ? ErrorCode::Timeout : ErrorCode::Io, text};

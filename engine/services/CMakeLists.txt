@@ -25,6 +25,7 @@ millrace_add_module(millrace_services
         PkgConfig::libcrypto
     SOURCES
         alert_manager.cpp
+        alert_queue.cpp
         as4_configuration_store.cpp
         certificate_store.cpp
         change_notifier.cpp

@@ -20,6 +20,7 @@ namespace millrace {
 namespace {
 
 const QString alertCategory = u"alert"_s; // Maps alert IDs to XML.
+const QString errorCountKey = u"errorCount"_s;
 
 const Alert *find(const std::vector<Alert> &alerts, const QString &id)
 {
@@ -40,16 +41,16 @@ void sortByName(std::vector<Alert> &alerts)
 }
 
 // Returns the variables for the subject and body templates, as a channel map.
-ConnectorMessage variables(const Alert &alert, const ErrorEvent &error, const QString &serverId)
+ConnectorMessage variables(const FiredAlert &fired, const QString &serverId)
 {
-    const QDateTime now = QDateTime::currentDateTime();
+    const Alert &alert = *fired.alert;
+    const ErrorEvent &error = fired.error;
     ConnectorMessage scope;
     scope.channelMap = {
         {u"alertId"_s, alert.id},
         {u"alertName"_s, alert.name},
         {u"serverId"_s, serverId},
-        {u"date"_s, now.toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s)},
-        {u"systemTime"_s, QString::number(now.toMSecsSinceEpoch())},
+        {u"systemTime"_s, QString::number(QDateTime::currentMSecsSinceEpoch())},
         {u"channelId"_s, error.channelId},
         {u"channelName"_s, error.channelName},
         {u"connectorName"_s, error.connectorName},
@@ -59,19 +60,57 @@ ConnectorMessage variables(const Alert &alert, const ErrorEvent &error, const QS
         {u"errorType"_s, errorEventTypeName(error.type)},
         {u"messageId"_s, error.messageId ? QString::number(*error.messageId) : QString()},
     };
+    scope.channelMap.insert(errorCountKey, fired.errorCount);
     return scope;
 }
 
-QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope)
+// A faulty template must not silence the alert, so the alert reports that fault. The reason may
+// quote the message, and the subject goes to the event log.
+QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope,
+                          const ScriptMaps &maps)
 {
-    return TemplateText(text.toUtf8()).render({&scope, {}});
+    const Result<QByteArray> rendered = TemplateText(text.toUtf8()).render({&scope, maps});
+    if (rendered)
+        return *rendered;
+    const QString name = scope.channelMap.value(u"alertName"_s).toText();
+    Log::error("alerts", u"The template of an alert failed"_s,
+               {{"alert", name}, Log::reason(rendered.error())});
+    return u"The alert \"%1\" was triggered, but its template failed. See the log."_s.arg(name)
+        .toUtf8();
+}
+
+// Adds what Java reports for the same fault, because imported patterns were written for that.
+ErrorEvent withJavaWording(ErrorEvent event)
+{
+    static const std::pair<QRegularExpression, QString> wordings[] = {
+        {QRegularExpression(u"Connection refused"_s),
+         u"java.net.ConnectException: Connection refused"_s},
+        {QRegularExpression(u"No route to host"_s),
+         u"java.net.NoRouteToHostException: No route to host"_s},
+        {QRegularExpression(u"Connection reset|Broken pipe|Network is unreachable"_s),
+         u"java.net.SocketException"_s},
+        {QRegularExpression(uR"(Could not resolve|address \S+ is not known)"_s),
+         u"java.net.UnknownHostException"_s},
+        {QRegularExpression(u"Timeout waiting for response|the peer sent no data"_s),
+         u"java.net.SocketTimeoutException: Read timed out"_s},
+        {QRegularExpression(u"Connection time(d )?out|Timeout was reached"_s),
+         u"java.net.SocketTimeoutException: connect timed out"_s},
+        {QRegularExpression(u"TLS handshake|SSL certificate problem"_s),
+         u"javax.net.ssl.SSLHandshakeException"_s},
+    };
+    for (const auto &[ours, javas] : wordings) {
+        if (event.error.contains(ours))
+            event.error += u'\n' + javas;
+    }
+    return event;
 }
 
 } // namespace
 
 AlertManager::AlertManager(ConfigurationStore &store, MessageRouter &router,
-                           const WorkspaceMailer &mailer, EventBus &events)
-    : m_store(store), m_router(router), m_mailer(mailer), m_events(events)
+                           const WorkspaceMailer &mailer, EventBus &events, MapsOf mapsOf)
+    : m_store(store), m_router(router), m_mailer(mailer), m_events(events),
+      m_mapsOf(std::move(mapsOf))
 {}
 
 AlertManager::~AlertManager() = default;
@@ -103,20 +142,24 @@ Result<void> AlertManager::load()
 
 void AlertManager::start()
 {
-    m_listener = m_events.listen(u"Alert Worker Thread"_s, {EventKind::Error},
-                                 [this](const EventBus::Events &events) -> Result<void> {
-                                     for (const auto &event : events) {
-                                         const ErrorEvent &error = std::get<ErrorEvent>(*event);
-                                         if (error.isFromAlert)
-                                             continue; // Prevents an endless loop of alerts.
-                                         const auto alerts = current();
-                                         for (const Alert &alert : *alerts) {
-                                             if (alert.enabled && alert.trigger.matches(error))
-                                                 dispatch(alert, error);
-                                         }
-                                     }
-                                     return {};
-                                 });
+    constexpr size_t maxSeparateAlerts = 10'000;
+    // Matching waits for nothing, so only a script that raises errors in a loop can get this far
+    // ahead.
+    constexpr size_t maxUnmatchedErrors = 1'000'000;
+    m_queue.emplace(std::bind_front(&AlertManager::dispatch, this), maxSeparateAlerts);
+    const auto handler = [this](const EventBus::Events &events) -> Result<void> {
+        for (const auto &event : events)
+            fireMatching(std::get<ErrorEvent>(*event));
+        return {};
+    };
+    m_listener = m_events.listen(u"Alert Worker Thread"_s, {EventKind::Error}, handler,
+                                 maxUnmatchedErrors);
+}
+
+void AlertManager::flush()
+{
+    if (m_queue)
+        m_queue->flush();
 }
 
 std::shared_ptr<const AlertManager::Alerts> AlertManager::current() const
@@ -213,26 +256,45 @@ Result<void> AlertManager::remove(const QString &id)
     return {};
 }
 
-void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
+void AlertManager::fireMatching(const ErrorEvent &error)
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        ++m_counts[alert.id];
+    if (error.isFromAlert)
+        return; // Prevents an endless loop of alerts.
+    const auto alerts = current();
+    for (const Alert &alert : *alerts) {
+        if (!alert.enabled
+            || !(alert.trigger.matches(error) || alert.trigger.matches(withJavaWording(error))))
+            continue;
+        {
+            const std::lock_guard lock(m_mutex);
+            ++m_counts[alert.id];
+        }
+        m_queue->add({{alerts, &alert}, error});
     }
-    const ConnectorMessage scope = variables(alert, error, m_serverId);
-    // These variables may quote the message, so the event log gets their names.
+}
+
+void AlertManager::dispatch(const FiredAlert &fired)
+{
+    const Alert &alert = *fired.alert;
+    const ErrorEvent &error = fired.error;
+    const ScriptMaps maps = m_mapsOf(error.channelId);
+    const ConnectorMessage scope = variables(fired, m_serverId);
+    // These variables may quote the message, so the event log and recipients get their names.
     ConnectorMessage eventScope = scope;
     for (const QString &name : {u"error"_s, u"errorMessage"_s})
         eventScope.channelMap.insert(name, QString(u"${"_s + name + u'}'));
     for (const AlertActionGroup &group : alert.actionGroups) {
         const QString subject = group.subject.trimmed().isEmpty() ? u"Millrace Alert"_s
                                                                   : group.subject;
-        const QString subjectLine = QString::fromUtf8(renderTemplate(subject, scope)).simplified();
+        const QString subjectLine =
+            QString::fromUtf8(renderTemplate(subject, scope, maps)).simplified();
         const QString eventSubject =
-            QString::fromUtf8(renderTemplate(subject, eventScope)).simplified();
-        const QByteArray text = renderTemplate(group.bodyTemplate, scope);
-        for (const AlertAction &action : group.actions) {
-            const auto sent = send(alert, action, subjectLine, text);
+            QString::fromUtf8(renderTemplate(subject, eventScope, maps)).simplified();
+        const QByteArray text = renderTemplate(group.bodyTemplate, scope, maps);
+        for (AlertAction action : group.actions) {
+            action.recipient = QString::fromUtf8(
+                renderTemplate(action.recipient, eventScope, maps));
+            const auto sent = send(fired, action, subjectLine, text);
             if (!sent)
                 Log::warning("alerts", sent.error().message,
                              {{"alert", alert.name}, {"recipient", action.recipient}});
@@ -248,19 +310,24 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
     }
 }
 
-Result<void> AlertManager::send(const Alert &alert, const AlertAction &action,
+Result<void> AlertManager::send(const FiredAlert &fired, const AlertAction &action,
                                 const QString &subject, const QByteArray &text)
 {
     if (!isActionSupported(action))
         return Error{
             ErrorCode::Invalid,
             u"%1 was not sent: only Email and Channel are supported"_s.arg(action.protocol)};
-    if (action.protocol == "Email"_L1)
-        return m_mailer.send(action.recipient, subject, text);
+    if (action.protocol == "Email"_L1) {
+        const QString more = fired.errorCount > 1 ? u" (and %1 more)"_s.arg(fired.errorCount - 1)
+                                                  : QString();
+        return m_mailer.send(action.recipient, subject + more, text);
+    }
     const ChannelId named = m_router.channelIdByName(action.recipient);
     RawMessage message;
     message.content = text;
-    message.sourceMap.insert(MapKey::alertId, alert.id);
+    message.sourceMap.insert(MapKey::alertId, fired.alert->id);
+    if (fired.errorCount > 1)
+        message.sourceMap.insert(errorCountKey, fired.errorCount);
     const auto sent = m_router.routeMessage(named.isEmpty() ? action.recipient : named,
                                             std::move(message));
     return sent ? Result<void>() : Result<void>(sent.error());

@@ -3,6 +3,8 @@
 
 #include "engine/events/event_bus.h"
 #include "engine/model/alert.h"
+#include "engine/script/script_context.h"
+#include "engine/services/alert_queue.h"
 #include "engine/store/configuration_store.h"
 
 #include <atomic>
@@ -18,14 +20,18 @@ class WorkspaceMailer;
 
 /// Stores the workspace's alerts and sends them when an error event matches.
 ///
-/// One worker thread handles errors in order. A failed notification is logged and recorded in the
+/// One thread matches errors and another sends, so that a slow recipient loses no alert.
+/// A failed notification is logged and recorded in the
 /// event log, and is not retried. Methods that access the store can fail with Io. Thread-safe.
 class AlertManager
 {
 public:
+    /// Returns the shared maps that templates see for an error of a channel.
+    using MapsOf = std::function<ScriptMaps(const ChannelId &)>;
+
     /// The arguments must outlive this object.
     AlertManager(ConfigurationStore &store, MessageRouter &router, const WorkspaceMailer &mailer,
-                 EventBus &events);
+                 EventBus &events, MapsOf mapsOf);
     /// Handles the errors that are still queued.
     ~AlertManager();
 
@@ -33,6 +39,8 @@ public:
     Result<void> load();
     /// Starts listening for errors.
     void start();
+    /// Blocks until the alerts that have fired are sent.
+    void flush();
 
     /// Returns all alerts, sorted by name.
     std::vector<Alert> alerts() const;
@@ -54,14 +62,16 @@ private:
     using Alerts = std::vector<Alert>;
     std::shared_ptr<const Alerts> current() const;
     Result<void> store(Alert alert); ///< Requires m_saveMutex.
-    void dispatch(const Alert &alert, const ErrorEvent &error);
-    Result<void> send(const Alert &alert, const AlertAction &action, const QString &subject,
+    void fireMatching(const ErrorEvent &error);
+    void dispatch(const FiredAlert &fired);
+    Result<void> send(const FiredAlert &fired, const AlertAction &action, const QString &subject,
                       const QByteArray &text);
 
     ConfigurationStore &m_store;
     MessageRouter &m_router;
     const WorkspaceMailer &m_mailer;
     EventBus &m_events;
+    const MapsOf m_mapsOf;
     QString m_serverId; ///< Constant after load().
     /// Serializes changes. Held while writing to the store; locked before m_mutex.
     std::mutex m_saveMutex;
@@ -70,6 +80,7 @@ private:
     std::shared_ptr<const Alerts> m_alerts = std::make_shared<const Alerts>();
     std::atomic<int> m_version = 0;
     std::map<QString, qint64> m_counts; ///< Guarded by m_mutex.
+    std::optional<AlertQueue> m_queue; ///< Set by start().
     std::unique_ptr<EventListener> m_listener;
 };
 

@@ -161,6 +161,15 @@ struct Engine::Components
         return alerts.load();
     }
 
+    ScriptMaps sharedMapsOf(const ChannelId &id)
+    {
+        ScriptMaps maps;
+        maps.globalChannel = deployer.globalChannelMap(id);
+        maps.global = &globalMap;
+        maps.configuration = workspace.configurationValues().current();
+        return maps;
+    }
+
     void recordEventsWhileReadOnly(const QString &database)
     {
         const auto record = [this, database](const EventBus::Events &published) -> Result<void> {
@@ -250,7 +259,8 @@ struct Engine::Components
                              globalScripts, connections,        *store,           events,
                              transitions,   options.haltTimeout};
     const PreviewRunner previews{compiler, workspace, deployer, scriptKeys};
-    AlertManager alerts{store->configuration(), router, mailer, events};
+    AlertManager alerts{store->configuration(), router, mailer, events,
+                        [this](const ChannelId &id) { return sharedMapsOf(id); }};
     const SecretKey archiveKey = store->key().derive("archive");
     PruneScheduler pruner{
         repository, {*store, store->configuration(), store->eventStore(), archiveKey}, events};
@@ -421,6 +431,8 @@ void Engine::flushNotifications()
 void Engine::flushEvents()
 {
     d->events.flush();
+    d->alerts.flush();
+    d->events.flush(); // Sending an alert is an event too.
 }
 
 QString Engine::databaseVersion()

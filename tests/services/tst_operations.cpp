@@ -762,7 +762,8 @@ void tst_Operations::anAlertIsSentToAChannel()
     const auto imported = import(alertXml(
         "down", "Channel", "Alarms",
         "${alertName}|${alertId}|${channelName}|${channelId}|${connectorName}|${connectorType}|${"
-        "errorType}|${messageId}|${errorMessage}|${serverId}|${systemTime}|${date}|${error}"));
+        "errorType}|${messageId}|${errorMessage}|${serverId}|${systemTime}|${date.get('yyyy')}|${"
+        "error}"));
     QCOMPARE(imported.alerts, QStringList{u"down"_s});
     QVERIFY(imported.warnings.isEmpty());
     QVERIFY(m_engine->deployment().deployAll().result().empty());
