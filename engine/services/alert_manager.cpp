@@ -93,7 +93,7 @@ ErrorEvent withJavaWording(ErrorEvent event)
          u"java.net.UnknownHostException"_s},
         {QRegularExpression(u"Timeout waiting for response|the peer sent no data"_s),
          u"java.net.SocketTimeoutException: Read timed out"_s},
-        {QRegularExpression(u"Connection time(d )?out|Timeout was reached"_s),
+        {QRegularExpression(u"Connection time(d )?out|Timeout was reached|no connection within"_s),
          u"java.net.SocketTimeoutException: connect timed out"_s},
         {QRegularExpression(u"TLS handshake|SSL certificate problem"_s),
          u"javax.net.ssl.SSLHandshakeException"_s},
