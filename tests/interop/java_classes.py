@@ -12,7 +12,7 @@ seeded values from the java_tables_*.py files. Each call has one of these outcom
 
 A class passes if it has only the first two.
 """
-import argparse, collections, importlib, json, os, pathlib, random, re, subprocess, sys
+import argparse, collections, contextlib, importlib, json, os, pathlib, random, re, subprocess, sys
 
 from harness import Sandbox, Tally, maven_classpath, program
 
@@ -87,13 +87,16 @@ def evaluate(box, calls):
     script = (HERE / "data/java_calls.js").read_text() + f"var makers = [{makers}];\n"
     theirs = rhino(box, script + f"print(runCalls(makers, JSON.parse(readFile({json.dumps(str(write_rows(box, rows)))}))));")
     result = box.folder / "result.json"
-    step = script + f"FileUtil.write({json.dumps(str(result))}, false, runCalls(makers, JSON.parse(connectorMessage.getRawData())));"
+    # After an unsupported call, only another script can write a file.
+    step = script + "$gc('result', runCalls(makers, JSON.parse(connectorMessage.getRawData())));"
+    write = f"var text = $gc('result'); globalChannelMap.remove('result'); if (text) FileUtil.write({json.dumps(str(result))}, false, text);"
     os.environ["JAVA_HOME"] = "/nonexistent"    # Or Automatic would compare the JVM with itself.
-    box.serve(box.channel("calls", step=step))
+    box.serve(box.channel("calls", step=step, settings={"postprocessingScript": write}))
     ours = []
     for at in range(0, len(rows), BATCH):
         result.unlink(missing_ok=True)
-        box.send("calls", json.dumps(rows[at:at + BATCH]).encode())
+        with contextlib.suppress(RuntimeError):     # Unsupported calls make the message an ERROR.
+            box.send("calls", json.dumps(rows[at:at + BATCH]).encode())
         assert result.exists(), f"the script failed: {json.dumps(box.engine.messages('calls')[-1])[-1500:]}"
         ours += json.loads(result.read_text())
     return theirs, ours

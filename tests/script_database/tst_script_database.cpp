@@ -275,21 +275,10 @@ private Q_SLOTS:
             "SELECT max(i) FROM n'); }"
             "catch (e) { return [before, /timed out/.test(e), c.isValid(0)].join(); }",
             "true,true,false");
-        row("refused arguments",
-            "var R = java.sql.ResultSet, M = java.sql.DriverManager; "
-            "c.createStatement(R.TYPE_SCROLL_INSENSITIVE, R.CONCUR_READ_ONLY);"
-            "return [() => c.createStatement(R.TYPE_FORWARD_ONLY, R.CONCUR_UPDATABLE), () => "
-            "c.prepareStatement('SELECT 1', ['id']),"
-            "() => c.prepareStatement('SELECT 1', R.TYPE_SCROLL_SENSITIVE, R.CONCUR_READ_ONLY), () "
-            "=> c.createStatement().executeUpdate('SELECT 1', [1]),"
-            "() => c.prepareStatement('SELECT ?').setObject(1, 'a', java.sql.Types.ARRAY), () => "
-            "M.setLoginTimeout(5), () => M.registerDriver({}),"
-            "() => M.getConnection('jdbc:sqlite:', 'ann'), () => "
-            "c.createStatement().executeQuery('SELECT 1').deleteRow(),"
-            "() => c.createStatement().executeQuery('SELECT 1').getMetaData().getColumnType(1)"
-            "].filter((call) => { try { call(); } catch (e) { return !/is not supported/.test(e); "
-            "} return true; }).join();",
-            "");
+        row("scrollable",
+            "var R = java.sql.ResultSet; "
+            "c.createStatement(R.TYPE_SCROLL_INSENSITIVE, R.CONCUR_READ_ONLY); return 'ok';",
+            "ok");
         row("closed", "var before = c.isClosed(); c.close(); return before + ',' + c.isClosed();",
             "false,true");
         row("driver",
@@ -306,6 +295,25 @@ private Q_SLOTS:
                          + m_folder.filePath(u"a.db"_s).toUtf8() + "'); try { " + script
                          + " } finally { c.close(); }"),
               "expected");
+    }
+
+    void refusedArguments()
+    {
+        for (const char *call :
+             {"c.createStatement(R.TYPE_FORWARD_ONLY, R.CONCUR_UPDATABLE)",
+              "c.prepareStatement('SELECT 1', ['id'])",
+              "c.prepareStatement('SELECT 1', R.TYPE_SCROLL_SENSITIVE, R.CONCUR_READ_ONLY)",
+              "c.createStatement().executeUpdate('SELECT 1', [1])",
+              "c.prepareStatement('SELECT ?').setObject(1, 'a', java.sql.Types.ARRAY)",
+              "M.setLoginTimeout(5)", "M.registerDriver({})",
+              "M.getConnection('jdbc:sqlite:', 'ann')",
+              "c.createStatement().executeQuery('SELECT 1').deleteRow()",
+              "c.createStatement().executeQuery('SELECT 1').getMetaData().getColumnType(1)"}) {
+            const QString result = returned(
+                "var R = java.sql.ResultSet, M = java.sql.DriverManager, c = db.getConnection();"
+                + QByteArray(call));
+            QVERIFY2(result.contains(u"is not supported"), call);
+        }
     }
 
     void generatedKeys()

@@ -62,11 +62,11 @@ const missingMethod = (object, name) => {
     noteUnsupported(
         new TypeError(`Cannot find function ${name} in object ${type}. ` + unsupportedText('It')));
 };
-// Reports calls of methods that `holder`, a prototype or a class, lacks.
+// Reports calls of methods that `holder`, a prototype or a class, lacks. Returns `holder`.
 const watchMethods = (holder) => {
     if ('missingMethod_' in holder)
-        return;
-    Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), missingMethod));
+        return holder;
+    return Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), missingMethod));
 };
 const ambiguous = (method, args) => {
     throw new TypeError('The choice of Java method ' + callText(method, args) + ' is ambiguous');

@@ -71,10 +71,13 @@ define(JavaThrowable.prototype, {name: ''});
 
 // One java.lang.Class per name. The tag marks an object as a Java object.
 const javaTag = Symbol('java');
+// The prototype of Java objects that are written as literals.
+const javaObject = kit.calls.watchMethods({});
 const javaClasses = new Map();
 const javaClassOf = (name) => {
     if (!javaClasses.has(name)) {
         javaClasses.set(name, Object.freeze({
+            __proto__: javaObject,
             [javaTag]: 'java.lang.Class',
             name: javaString(name),
             simpleName: javaString(name.slice(name.lastIndexOf('.') + 1)),

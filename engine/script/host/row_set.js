@@ -439,7 +439,7 @@ const addMethods = (type, className, list, methods) => {
     const bound = Object.entries(methods).map(
         ([name, method]) => [name, function(...args) { return method(cursorOf(this), ...args); }]);
     const checked = api.checkedMethods(className, list, Object.fromEntries(bound));
-    Object.freeze(define(type.prototype, checked));
+    Object.freeze(define(kit.calls.watchMethods(type.prototype), checked));
 };
 const suffixed = (names, suffix) => names.replace(/\w+/g, '$&' + suffix);
 const unsupported = (names) => names.replace(/\w+/g, '!$&');
