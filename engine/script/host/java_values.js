@@ -213,6 +213,7 @@ const hashOf = (value) => {
 const iteratorOf = (items, removeAt) => {
     let index = 0, canRemove = false;
     return {
+        __proto__: javaObject,
         hasNext: () => index !== items.length,
         next() {
             if (index >= items.length)
@@ -426,6 +427,7 @@ const listOf = (items) => {
 };
 
 const entry = (key, value) => ({
+    __proto__: javaObject,
     getKey: () => key,
     getValue: () => value,
     key,
