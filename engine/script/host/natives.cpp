@@ -130,11 +130,12 @@ JSValue environment(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     QByteArray name;
     if (argc < 1 || !js::toUtf8(context, argv[0], name))
         return JS_EXCEPTION;
-    if (!Host::of(context).environment().access.allowsVariable(name))
+    const HostEnvironment &limits = Host::of(context).environment();
+    const bool isSet = !name.contains('\0') && qEnvironmentVariableIsSet(name.constData());
+    // Where there is nothing to hide, a preview gives the result of the deployed channel.
+    if (!limits.access.allowsVariable(name) && (isSet || !limits.trace))
         return throwProtected(context, "the environment variable " + name);
-    return !name.contains('\0') && qEnvironmentVariableIsSet(name.constData())
-        ? js::newString(context, qEnvironmentVariable(name.constData()))
-        : JS_NULL;
+    return isSet ? js::newString(context, qEnvironmentVariable(name.constData())) : JS_NULL;
 }
 
 // Sleeps in short intervals so that a stop or timeout can interrupt it.
