@@ -175,8 +175,9 @@ private Q_SLOTS:
             "e.getMessage() + (e instanceof java.lang.RuntimeException); }",
             "java.lang.RuntimeException: rrtrue");
         row("unknown name", "return '' + Packages.com.example;", "[JavaPackage com.example]");
-        row("unknown class", "try { new Packages.com.example.Nope(); } catch (e) {}",
-            "<TypeError: the Java class com.example.Nope is not known; it needs the JVM>");
+        row("unknown class",
+            "try { new Packages.com.example.Nope(); } catch (e) { return e.message; }",
+            "the Java class com.example.Nope is not known; it needs the JVM");
         row("unknown static", "try { java.util.Nope.foo(); } catch (e) {}",
             "<TypeError: the Java class java.util.Nope is not known; it needs the JVM>");
         row("sleep", "java.lang.Thread.sleep(1); return 'woke';", "woke");

@@ -62,11 +62,16 @@ const missingMethod = (object, name) => {
     noteUnsupported(
         new TypeError(`Cannot find function ${name} in object ${type}. ` + unsupportedText('It')));
 };
-// Reports calls of methods that `holder`, a prototype or a class, lacks. Returns `holder`.
-const watchMethods = (holder) => {
+// Reports calls of methods that `holder`, a prototype or a class, lacks: those of `names`, or
+// else any. Returns `holder`.
+const watchMethods = (holder, names) => {
     if ('missingMethod_' in holder)
         return holder;
-    return Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), missingMethod));
+    const report = (object, name) => {
+        if (names?.includes(name) ?? true)
+            missingMethod(object, name);
+    };
+    return Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), report));
 };
 const ambiguous = (method, args) => {
     throw new TypeError('The choice of Java method ' + callText(method, args) + ' is ambiguous');

@@ -113,6 +113,22 @@ const adviceFor = (name) => {
                    : '; it is in none of the channel\'s resources';
 };
 
+// Whether OIE may have a class that was not found here. Any other needs the user's JAR there too.
+const mayBeInOie = (name) => /^(com\.mirth|ca\.uhn|org\.dcm4che2|software\.amazon)\./.test(name)
+    || (jvm === null ? native.isStandardClass(name) : native.missingLibrary(name) !== null);
+
+// All static methods of Java 17, where they are known. Any other name is the script's mistake.
+const javaStatics = new Map([
+    ['java.lang.Object', ''],
+    [
+        'java.lang.Integer',
+        `bitCount compare compareUnsigned decode divideUnsigned getInteger hashCode highestOneBit
+        lowestOneBit max min numberOfLeadingZeros numberOfTrailingZeros parseInt parseUnsignedInt
+        remainderUnsigned reverse reverseBytes rotateLeft rotateRight signum sum toBinaryString
+        toHexString toOctalString toString toUnsignedLong toUnsignedString valueOf`
+    ]
+]);
+
 const fail = (className, message) => { throw javaException(className, message); };
 
 // Argument conversions that follow Java's rules.
@@ -199,7 +215,7 @@ const facade = (name, construct, statics, isInstance) => {
         [Symbol.hasInstance]: isInstance,
     });
     names.set(type, name);
-    kit.calls.watchMethods(type);
+    kit.calls.watchMethods(type, javaStatics.get(name)?.split(/\s+/));
     return Object.freeze(type);
 };
 const staticsOf = (className, type, signatures) => {
@@ -397,9 +413,7 @@ const packageOf = (name) => {
         const className = /^(.*?\.)?[A-Z][^.]*/.exec(name)?.[0] ?? name;
         const error =
             new TypeError('the Java class ' + className + ' is not known' + adviceFor(className));
-        const mayBeInOie =
-            jvm === null || className.startsWith('com.mirth.') || native.missingLibrary(className);
-        throw mayBeInOie ? native.noteUnsupported(error) : error;
+        throw mayBeInOie(className) ? native.noteUnsupported(error) : error;
     };
     return new Proxy(known(name), {
         get: (target, key) => {

@@ -393,8 +393,15 @@ void JvmBridge::addFunctions(JSContext *context, JSValueConst native)
         return library && !library->isInstalled() ? js::newString(ctx, library->debianPackage)
                                                   : JS_NULL;
     };
+    const auto isStandardClass = [](JSContext *ctx, JSValueConst, int, JSValueConst *argv) {
+        QString name;
+        if (!js::toQString(ctx, argv[0], name))
+            return JS_EXCEPTION;
+        return JS_NewBool(ctx, isJdkClass(name) || libraryOf(name) != nullptr);
+    };
     addNatives(context, native,
                {{"usesJvm", usesJvm, 0},
+                {"isStandardClass", isStandardClass, 1},
                 {"jvmPerform", jvmPerform, 1},
                 {"missingLibrary", missingLibrary, 1}});
 }
