@@ -564,8 +564,8 @@ private Q_SLOTS:
         row("com.mirth.connect.server.controllers.MessageController",
             "try { com.mirth.connect.server.controllers.MessageController.getInstance(); } catch "
             "(e) { return e; }",
-            "TypeError: the Java class com.mirth.connect.server.controllers.MessageController is "
-            "not known");
+            "<TypeError: the Java class com.mirth.connect.server.controllers.MessageController is "
+            "not known>");
     }
     void classes() { check(); }
 };
