@@ -26,9 +26,18 @@ public:
     bool allows(AccessKind kind) const { return ((m_denied | m_blocked) & bit(kind)) == 0; }
     void deny(AccessKind kind) { m_denied |= bit(kind); }
     bool isDenied(AccessKind kind) const { return (m_denied & bit(kind)) != 0; }
-    /// Like deny(), for a preview. It prevents accidents, so it does not hide the engine's secrets.
+    /// Like deny(), for a preview. The user can lift it, so errors are worded differently.
     void block(AccessKind kind) { m_blocked |= bit(kind); }
     bool isSandboxed() const { return (m_denied | m_blocked) != 0; }
+
+    /// Sets the function that applies the workspace's present denials. Any thread may call it.
+    void setUpdater(std::function<void(ScriptAccess &)> updater) { m_updater = std::move(updater); }
+    /// Also denies what the workspace denies by now.
+    void update()
+    {
+        if (m_updater)
+            m_updater(*this);
+    }
 
     /// Keeps sandboxed scripts from a file, or from a folder and its contents. Ignores an empty
     /// path.
@@ -49,11 +58,11 @@ public:
     void setPathMap(PathMap map) { m_pathMap = std::move(map); }
 
 private:
-    bool hidesSecrets() const { return m_denied != 0; }
     static unsigned bit(AccessKind kind) { return 1u << unsigned(kind); }
 
     unsigned m_denied = 0;
     unsigned m_blocked = 0;
+    std::function<void(ScriptAccess &)> m_updater;
     QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
     PathMap m_pathMap;
 };

@@ -2,8 +2,8 @@
 #include "engine/connectors/http/http_reply_builder.h"
 
 #include "engine/base/literals.h"
-#include "engine/channel/spi/template_series.h"
 #include "engine/channel/spi/encoded_text.h"
+#include "engine/channel/spi/template_series.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/name_values.h"
 #include "engine/net/http_content.h"

@@ -71,10 +71,13 @@ define(JavaThrowable.prototype, {name: ''});
 
 // One java.lang.Class per name. The tag marks an object as a Java object.
 const javaTag = Symbol('java');
+// The prototype of Java objects that are written as literals.
+const javaObject = kit.calls.watchMethods({});
 const javaClasses = new Map();
 const javaClassOf = (name) => {
     if (!javaClasses.has(name)) {
         javaClasses.set(name, Object.freeze({
+            __proto__: javaObject,
             [javaTag]: 'java.lang.Class',
             name: javaString(name),
             simpleName: javaString(name.slice(name.lastIndexOf('.') + 1)),
@@ -210,6 +213,7 @@ const hashOf = (value) => {
 const iteratorOf = (items, removeAt) => {
     let index = 0, canRemove = false;
     return {
+        __proto__: javaObject,
         hasNext: () => index !== items.length,
         next() {
             if (index >= items.length)
@@ -423,6 +427,7 @@ const listOf = (items) => {
 };
 
 const entry = (key, value) => ({
+    __proto__: javaObject,
     getKey: () => key,
     getValue: () => value,
     key,
@@ -862,6 +867,13 @@ const stringMethods = {
     getBytes(charset) { return bytesOf(String(this), charset); },
     getClass() { return javaClassOf('java.lang.String'); },
 };
+// These are listed, because any other name is a mistake that scripts can catch in OIE too.
+for (const name
+         of ['codePointBefore', 'codePointCount', 'codePoints', 'describeConstable', 'getChars',
+             'indent', 'offsetByCodePoints', 'stripIndent', 'transform', 'translateEscapes'])
+    stringMethods[name] = (...args) => unsupported('java.lang.String.' + name, args);
+for (const type of [JavaThrowable, JavaList, JavaMap, JavaDate])
+    kit.calls.watchMethods(type.prototype);
 const prototypes = native.javaPrototypes;
 define(prototypes.String, checked('java.lang.String', stringMethods, stringSignatures));
 Object.setPrototypeOf(prototypes.String, String.prototype);

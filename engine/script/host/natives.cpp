@@ -11,6 +11,7 @@
 #include "engine/script/host/message_object.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/response_object.h"
+#include "engine/script/host/unsupported_calls.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
@@ -129,11 +130,12 @@ JSValue environment(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     QByteArray name;
     if (argc < 1 || !js::toUtf8(context, argv[0], name))
         return JS_EXCEPTION;
-    if (!Host::of(context).environment().access.allowsVariable(name))
+    const HostEnvironment &limits = Host::of(context).environment();
+    const bool isSet = !name.contains('\0') && qEnvironmentVariableIsSet(name.constData());
+    // Where there is nothing to hide, a preview gives the result of the deployed channel.
+    if (!limits.access.allowsVariable(name) && (isSet || !limits.trace))
         return throwProtected(context, "the environment variable " + name);
-    return !name.contains('\0') && qEnvironmentVariableIsSet(name.constData())
-        ? js::newString(context, qEnvironmentVariable(name.constData()))
-        : JS_NULL;
+    return isSet ? js::newString(context, qEnvironmentVariable(name.constData())) : JS_NULL;
 }
 
 // Sleeps in short intervals so that a stop or timeout can interrupt it.
@@ -205,6 +207,17 @@ JSValue explainCaught(JSContext *context, JSValueConst, int argc, JSValueConst *
     return JS_UNDEFINED;
 }
 
+// isCalledByUser(): whether user code called the running function, directly or through standard
+// ones.
+JSValue isCalledByUser(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    constexpr int maxLevel = 8;
+    FrameOwner owner = FrameOwner::Native;
+    for (int level = 1; owner == FrameOwner::Native && level <= maxLevel; ++level)
+        owner = frameOwner(context, level);
+    return JS_NewBool(context, owner == FrameOwner::User);
+}
+
 // Returns the metadata ID of the named destination, or -1.
 JSValue destinationId(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -274,7 +287,7 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!c->router)
         return JS_ThrowTypeError(context, "messages cannot be routed from here");
     std::optional<RawMessage> message = rawMessageFromParts(Host::of(context), argv[2]);
-    if (!message)
+    if (!message || !checkNoUnsupportedCall(context))
         return JS_EXCEPTION;
     if (skipsChannelCall(Host::of(context), channel, message->content))
         return newResponseObject(context,
@@ -326,6 +339,7 @@ const std::vector<NativeFunction> functions = {
     {"alert", alert, 1},
     {"isSharedMap", isSharedMapObject, 1},
     {"explainError", explainCaught, 1},
+    {"isCalledByUser", isCalledByUser, 0},
     {"scriptPlace", scriptPlace, 1},
 };
 
@@ -353,6 +367,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addXmlFunctions(context, native);
     addServiceFunctions(context, native);
     addDatabaseFunctions(context, native);
+    addUnsupportedCallFunctions(context, native);
     addJavaFunctions(context, native);
     JvmBridge::addFunctions(context, native);
 }

@@ -170,6 +170,7 @@ const mapHandler = {
     get: (map, name, self) =>
         (typeof name === 'symbol' || name in map ? Reflect.get(map, name, self)
              : map.containsKey(name)             ? map.get(name)
+             : kit.native.isTrappedCall(name)    ? kit.calls.missingMethod(map, name)
                                                  : undefined),
     set: (map, name, value, self) =>
         (name in map ? Reflect.set(map, name, value, map) : (self.put(name, value), true)),
@@ -535,6 +536,8 @@ const immutable = () => fail('java.lang.UnsupportedOperationException', null);
 const restricted = (target, deny) => new Proxy(target, {
     get: (object, name, self) => {
         const value = Reflect.get(object, name, object);
+        if (value === undefined && kit.native.isTrappedCall(name))
+            kit.calls.missingMethod(object, name);
         if (typeof value !== 'function' || name === 'constructor')
             return value;
         if (mutators.includes(name))
@@ -549,9 +552,8 @@ const restricted = (target, deny) => new Proxy(target, {
 });
 const readOnly = (target) => restricted(target, immutable);
 // A copy that stands for a view, so that a change would not reach the original.
-const snapshot = (target) => restricted(target, (name) => {
-    throw new TypeError(kit.calls.unsupportedText(name + '() on a part of a collection'));
-});
+const snapshot = (target) => restricted(
+    target, (name) => { throw kit.calls.unsupportedError(name + '() on a part of a collection'); });
 // The result of Arrays.asList(), which writes its changes back to `array`.
 class FixedList extends JavaList {
     #array;
