@@ -60,8 +60,6 @@ void TestTemplateText::renders_data()
     row("${maps.get('with space')}", "spaced");
     row("${http-code}", "200");
     row("$5 and $$ and ${1first} $only_channel", "$5 and $$ and ${1first} c");
-    row("$only_channel and ${with space}",
-        "$only_channel and ${with space}"); // no template: stays as a whole
     row("${unclosed", "${unclosed");
     row("#if(1)y#end", "#if(1)y#end"); // without a '$' it is no template
     row("#if($only_channel)y#end#stop", "y");
@@ -148,6 +146,7 @@ void TestTemplateText::reportsProblem()
     QVERIFY(!broken.problem().isEmpty());
     QVERIFY(!broken.hasReferences());
     QCOMPARE(broken.render({}).value(), QByteArray("$x #if($x)"));
+    QVERIFY(!TemplateText("$x and ${with space}").render({}));
 }
 
 void TestTemplateText::warnsOfReferencesLeftAsText()
@@ -166,7 +165,7 @@ void TestTemplateText::warnsOfReferencesLeftAsText()
     add("url", TemplateTarget::Url, "http://host/Patient/$everything");
     add("password", TemplateTarget::Password, "pa$word");
     add("query", TemplateTarget::Sql, "CALL f(${d})");
-    add("broken", TemplateTarget::Content, "${data");
+    add("broken", TemplateTarget::Content, "US$x[");
     ConnectorMessage message;
     message.channelMap.insert(u"data"_s, u"${e}"_s);
     QStringList warnings;

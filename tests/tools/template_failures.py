@@ -51,6 +51,15 @@ def failed_and_missing_calls_are_errors(box):
 
 
 @check
+def syntax_errors_do_not_replace_the_message(box):
+    templates = ["${message.encodedData", "#if($v)$v", "$message.rawData #end", "${patient name}", "${DICOMMESSAGE}#if("]
+    expect_errors(box, [(writer(box, template), "$c('v', 1);", "cannot be parsed") for template in templates])
+    box.serve(box.channel("text", destination=writer(box, "US$x[ $5 #end")))
+    box.send("text", b"x")
+    expect((box.folder / "text.out").read_text(), "US$x[ $5 #end")
+
+
+@check
 def strings_behave_as_in_java(box):
     template = "$v.getBytes('UTF-8').size() $v.startsWith('b',1) $v.contentEquals('abc') $v.indexOf(98) $n.isBlank() $n.strip().length() ${unset}"
     box.serve(box.channel("c", destination=writer(box, template, password="${unused}"), step=r"$c('v', 'abc'); $c('n', '\u00a0');"))

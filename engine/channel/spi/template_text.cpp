@@ -8,6 +8,7 @@
 
 #include <QCryptographicHash>
 #include <QDateTime>
+#include <QRegularExpression>
 #include <QUuid>
 
 #include <algorithm>
@@ -204,6 +205,21 @@ bool keepsPlaceholder(const QByteArray &source, const QByteArray &output)
     return false;
 }
 
+// Tells a template with a syntax error from text that merely contains '$', such as "pa$word[".
+bool isMeantAsTemplate(const QByteArray &source, MessageContext &context)
+{
+    static const QRegularExpression reference(uR"(\$!?(\{?)([A-Za-z_][\w-]*)(:?))"_s);
+    const QString text = QString::fromLatin1(source);
+    const qsizetype lastBrace = text.lastIndexOf(u'}');
+    for (const QRegularExpressionMatch &match : reference.globalMatch(text)) {
+        const bool isBraced = match.capturedLength(1) > 0 && match.capturedEnd() <= lastBrace;
+        const bool isToken = match.capturedLength(3) > 0;
+        if (isBraced ? !isToken : context.find(match.captured(2).toLatin1()).has_value())
+            return true;
+    }
+    return false;
+}
+
 } // namespace
 
 TemplateText::TemplateText(const QByteArray &text) : m_text(text)
@@ -227,9 +243,11 @@ Result<QByteArray> TemplateText::render(const TemplateScope &scope) const
 
 Result<RenderedText> TemplateText::trace(const TemplateScope &scope) const
 {
+    MessageContext context(scope, m_text);
+    if (!m_problem.isEmpty() && isMeantAsTemplate(m_text, context))
+        return Error{ErrorCode::Script, u"A template cannot be parsed: "_s + m_problem};
     if (!m_template)
         return RenderedText{m_text};
-    MessageContext context(scope, m_text);
     Result<QByteArray> text = m_template->render(context, limitsFor(scope.message));
     if (!text)
         return Error{text.error().code,

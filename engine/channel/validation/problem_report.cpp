@@ -134,7 +134,7 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
                 : QString();
             !problem.isEmpty()) {
             warning(ProblemKind::Property, location, field,
-                    u"the template is invalid and is used as literal text: %1."_s.arg(problem));
+                    u"the template is invalid, and fails if it has references: %1."_s.arg(problem));
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();
