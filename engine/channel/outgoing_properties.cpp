@@ -440,6 +440,12 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
         if (!isSuspect && !needsCredentials(*stored, setting.target))
             continue;
         const Result<PropertyTree> current = renderSetting(setting, scope);
+        const auto isUnresolved = [&scope](const Template &each) {
+            return !each.text.traceCredential(scope);
+        };
+        // A restart empties the global maps, which must not turn a whole queue into errors.
+        if (!current && !isSuspect && std::ranges::any_of(setting.templates, isUnresolved))
+            return Error{ErrorCode::Busy, current.error().message};
         if (!current)
             return current;
         if (isSuspect)

@@ -5,7 +5,7 @@ import base64, contextlib, http.client, json, pathlib, subprocess, sys
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
-from harness import QUEUED, check, expect, main
+from harness import QUEUED, check, expect, main, until
 from rig import reserve_port
 
 FAILING = "${message.rawData.substring(0,10)}"
@@ -75,6 +75,19 @@ def unresolved_credentials_are_not_sent(box):
     variants = [{"password": "${pw}"}, {"password": "${lab pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
                 {"host": f"http://u:${{pw}}@{server}/"}, {"host": f"http://{server}/?api_key=${{key}}"}]
     expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", "is not set") for each in variants])
+
+
+@check
+def a_queue_waits_for_its_credential(box):
+    port = reserve_port()
+    login = {"host": f"http://127.0.0.1:{port}/", "content": "x", "useAuthentication": True, "username": "u", "password": "${pw}"}
+    box.serve(box.channel("c", destination=("HTTP Sender", "HttpDispatcher", login | QUEUED), step="$g('pw', 'p');"))
+    box.send("c", b"1")
+    box.serve(box.channel("peer", listener(port)))    # The restart empties the global map.
+    until(lambda: "is not set" in json.dumps(box.engine.messages("c")), "the reason")
+    expect(box.engine.statistics("c")["queued"], 1)
+    box.send("c", b"2")
+    box.wait_for("c", sent=2, queued=0)
 
 
 @check
