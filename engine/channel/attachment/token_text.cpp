@@ -71,8 +71,10 @@ void decodeCandidate(QByteArrayView rest, QByteArray &decoded)
     if (!decoded.contains('$'))
         return;
     while (!rest.isEmpty() && decoded.size() <= attachmentTokenStart.size() + longestToken) {
+        const qsizetype known = decoded.size();
         decodeNext(rest, decoded);
-        if (decoded.endsWith('}') || decoded.endsWith('$'))
+        // The next '$' is a candidate of its own. Stopping there keeps the search linear.
+        if (decoded.endsWith('}') || decoded.indexOf('$', known) >= 0)
             return;
     }
 }
