@@ -2,6 +2,7 @@
 #include "engine/channel/script_contexts.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/script_attachments.h"
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/error_events.h"
@@ -112,7 +113,11 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
         raw.trail = processing.trail;
         raw.origin = MessageOrigin{
             parts.config.id, parts.storage.enabled ? processing.messageId : 0, message.metaDataId};
-        TokenTrust(parts, message).vouchFor(raw);
+        // This pass only finds the genuine tokens. As in OIE, the content is routed unchanged.
+        Reattacher tokens(parts, message);
+        if (const auto found = tokens.replaceTokens(raw.content, Reattach::AbsoluteTokens); !found)
+            return routingFailed(*parts.scripts, processing.stop, found.error());
+        tokens.vouchFor(raw);
         return route(*parts.host, *parts.scripts, target, byId, std::move(raw));
     };
     return context;
@@ -122,7 +127,13 @@ ScriptContext scriptContext(const CompiledChannel &parts,
                             std::shared_ptr<const MessageTrail> sender)
 {
     ScriptContext context = channelScriptContext(parts);
-    context.router = scriptRouter(parts.host, *parts.scripts, std::move(sender));
+    const ScriptRouter router = scriptRouter(parts.host, *parts.scripts, std::move(sender));
+    context.router = [&parts, router](const QString &target, bool byId, RawMessage raw) {
+        // What a reader has read is not on record, so only its own script may count as a maker.
+        if (parts.tokenMakers.source.attachment)
+            TokenTrust(parts, ConnectorMessage()).vouchFor(raw);
+        return router(target, byId, std::move(raw));
+    };
     return context;
 }
 

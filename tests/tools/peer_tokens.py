@@ -4,7 +4,7 @@
 import base64, http.server, json, pathlib, re, sys, threading, uuid
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
-from harness import DESTINATION, QUEUED, check, expect, main
+from harness import DESTINATION, FAST_POLLING, QUEUED, check, expect, main, until
 
 DICOM = "${DICOMMESSAGE}"
 ENCODED = "${message.encodedData}"
@@ -70,6 +70,7 @@ def escaped_text_is_not_a_token(box):
     rows = {"xml": (SPELLING + "msg = new XML('<a>' + msg + '</a>').toString();", each("&#%d;")),
             "json": (SPELLING + "msg = JSON.parse('\"' + msg + '\"');", each("\\u%04x")),
             "hl7": (SPELLING + r"msg = unescape(String(msg).replace(/\\X(..)\\/g, '%$1'));", each("\\X%02X\\")),
+            "hl7pairs": (SPELLING + r"msg = unescape(String(msg).replace(/\\X(..)(..)\\/g, '%$1%$2'));", lambda text: text.replace("${", "\\X247B\\")),
             "url": (SPELLING + "msg = decodeURIComponent(msg);", each("%%%02X")),
             "base64": ("msg = String(new java.lang.String(FileUtil.decode(msg)));", lambda text: base64.b64encode(text.encode()).decode())}
     text = lookalikes(serve_with_secret(box, *(
@@ -119,6 +120,27 @@ def routing_keeps_tokens_and_text_apart(box):
     box.serve()
     run(box, "reprocess", "end", "--all")
     expect([output(box, f"end{n}") for n in range(1, 7)], [text + "OWN", "SECRET", "SECRET"] * 2)
+
+
+@check
+def readers_route_the_tokens_that_they_make(box):
+    token = serve_with_secret(box, box.channel("end", destination=writer(box)))
+    script = f"router.routeMessage('end', '{token}');"
+    box.serve(box.channel("reader", ("JavaScript Reader", "JavaScriptReceiver", FAST_POLLING | {"script": script})))
+    until(lambda: box.engine.statistics("end")["sent"], "the routed message")
+    expect(output(box, "end1"), "SECRET")
+
+
+@check
+def a_channel_responds_with_its_attachment(box):
+    reply = "$r('reply', msg + '${ATTACH:child:1:' + addAttachment('OWN', 'text/plain').getId() + '}');"
+    forward = {"postprocessingScript": "router.routeMessage('end', $r('d1').getMessage());"}
+    text = lookalikes(serve_with_secret(
+        box, box.channel("ask", settings=route("child") | forward), box.channel("end", destination=writer(box)),
+        box.channel("child", step=reply, settings=STORING | {"responseVariable": "reply"})))
+    text += "".join(f"${{ATTACH:{channel}:1:{uuid.uuid4()}}}" for channel in ("ask", "child", "unknown"))
+    box.send("ask", text.encode())
+    expect(output(box, "end1"), text + "OWN")
 
 
 if __name__ == "__main__":

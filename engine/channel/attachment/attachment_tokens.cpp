@@ -34,6 +34,33 @@ bool lacksPixelData(const QByteArray &base64)
         && !findDicomElement(file->data, pixelDataProviderUrl);
 }
 
+Result<bool> wasRouted(MessageReader &reader, const MessageOrigin &from, const MessageOrigin &to)
+{
+    MessageQuery query;
+    query.channelId = to.channelId;
+    query.ids = {to.messageId};
+    query.routedFrom = from;
+    const Result<std::vector<MessageId>> found = reader.findIds(query);
+    if (!found)
+        return found.error();
+    return !found->empty();
+}
+
+// Returns whether `token` names a stored attachment of a message that `message` was routed to or
+// from. Nothing else vouches for the tokens in a channel's response, or those that 1.0 routed.
+Result<bool> namesLinkedAttachment(MessageReader &reader, const AttachmentToken &token,
+                                   const MessageOrigin &message)
+{
+    const auto stored = reader.attachments(token.channelId, token.messageId);
+    if (!stored && stored.error().code != ErrorCode::NotFound)
+        return stored.error();
+    if (!stored || std::ranges::count(*stored, token.id, &AttachmentInfo::id) == 0)
+        return false;
+    const MessageOrigin owner{token.channelId, token.messageId};
+    const Result<bool> isTarget = wasRouted(reader, message, owner);
+    return !isTarget || *isTarget ? isTarget : wasRouted(reader, owner, message);
+}
+
 } // namespace
 
 Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach what,
@@ -52,13 +79,21 @@ Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting,
     // Without marks, the template built its tokens in variables, or version 1.0 rendered it.
     if (!marked.isEmpty())
         byTemplate = {};
+    const auto isConfirmedByStore = [this](const AttachmentToken &token) -> Result<bool> {
+        if (m_trust.namesThisMessage(token))
+            return namesOwnAttachment(token);
+        // A peer could predict an ID that was not generated.
+        if (!m_parts.storage.enabled || QUuid::fromString(token.id).isNull())
+            return false;
+        return namesLinkedAttachment(reader(), token, {m_parts.config.id, m_message.messageId});
+    };
     QByteArray replaced;
     qsizetype done = 0, index = 0;
     for (const AttachmentToken &token : tokensIn(text)) {
         const Result<bool> isValid = marked.contains(index++)
                 || m_trust.isGenuine(token, byTemplate)
             ? true
-            : namesOwnAttachment(token);
+            : isConfirmedByStore(token);
         if (!isValid)
             return isValid.error();
         if (!*isValid
@@ -156,7 +191,7 @@ MessageReader &Reattacher::reader()
 
 Result<bool> Reattacher::namesOwnAttachment(const AttachmentToken &token)
 {
-    if (!m_trust.namesThisMessage(token) || !m_parts.storage.enabled)
+    if (!m_parts.storage.enabled)
         return false;
     if (!m_own) {
         auto stored = reader().attachments(m_parts.config.id, m_message.messageId);
