@@ -30,9 +30,9 @@ public:
 
     /// Serializes `properties` with credentials masked and the properties class as root element.
     QByteArray toSent(PropertyTree properties) const;
-    /// Parses Sent content and inserts the current credentials. Fails with Busy if they belong to
-    /// another server than the one it names, or if the protocol has changed. Fails with Invalid if
-    /// it is malformed, unsafe or for another connector type.
+    /// Parses Sent content and inserts the current credentials. Fails with Busy if they are unset
+    /// or belong to another server than the one it names, or if the protocol has changed. Fails
+    /// with Invalid if it is malformed, unsafe or for another connector type.
     Result<PropertyTree> fromSent(const QByteArray &sent, const TemplateScope &scope) const;
 
     /// Sent content whose address was brought up to date.

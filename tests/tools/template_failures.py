@@ -72,9 +72,10 @@ def unresolved_credentials_are_not_sent(box):
     server = f"127.0.0.1:{reserve_port()}"
     login = {"host": f"http://{server}/", "useAuthentication": True, "username": "u", "password": "p"}
     header = ET.fromstring("<headers><entry><string>Authorization</string><list><string>Bearer ${t}</string></list></entry></headers>")
-    variants = [{"password": "${pw}"}, {"password": "${lab pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
+    variants = [{"password": "${pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
                 {"host": f"http://u:${{pw}}@{server}/"}, {"host": f"http://{server}/?api_key=${{key}}"}]
-    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", "is not set") for each in variants])
+    rows = [(each, "is not set") for each in variants] + [({"password": "${lab pw}"}, "security setting failed")]
+    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", reason) for each, reason in rows])
 
 
 @check

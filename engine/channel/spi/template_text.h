@@ -24,8 +24,8 @@ struct TemplateScope
 /// docs/templates.md.
 ///
 /// Names resolve in the response, connector, channel, source, global channel, global and
-/// configuration maps, in that order, and to built-ins such as `message`, `date` and `UUID`. As in
-/// OIE, a text that cannot be parsed is not a template and is used unchanged.
+/// configuration maps, in that order, and to built-ins such as `message`, `date` and `UUID`. A text
+/// that cannot be parsed fails with Script if it has references, and is used unchanged otherwise.
 ///
 /// Immutable, so it can be used from any thread.
 class TemplateText
