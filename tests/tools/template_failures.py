@@ -5,7 +5,7 @@ import base64, contextlib, http.client, json, pathlib, subprocess, sys
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
-from harness import QUEUED, check, expect, main
+from harness import QUEUED, check, expect, main, until
 from rig import reserve_port
 
 FAILING = "${message.rawData.substring(0,10)}"
@@ -51,6 +51,15 @@ def failed_and_missing_calls_are_errors(box):
 
 
 @check
+def syntax_errors_do_not_replace_the_message(box):
+    templates = ["${message.encodedData", "#if($v)$v", "$message.rawData #end", "${patient name}", "${DICOMMESSAGE}#if("]
+    expect_errors(box, [(writer(box, template), "$c('v', 1);", "cannot be parsed") for template in templates])
+    box.serve(box.channel("text", destination=writer(box, "US$x[ $5 #end")))
+    box.send("text", b"x")
+    expect((box.folder / "text.out").read_text(), "US$x[ $5 #end")
+
+
+@check
 def strings_behave_as_in_java(box):
     template = "$v.getBytes('UTF-8').size() $v.startsWith('b',1) $v.contentEquals('abc') $v.indexOf(98) $n.isBlank() $n.strip().length() ${unset}"
     box.serve(box.channel("c", destination=writer(box, template, password="${unused}"), step=r"$c('v', 'abc'); $c('n', '\u00a0');"))
@@ -63,9 +72,23 @@ def unresolved_credentials_are_not_sent(box):
     server = f"127.0.0.1:{reserve_port()}"
     login = {"host": f"http://{server}/", "useAuthentication": True, "username": "u", "password": "p"}
     header = ET.fromstring("<headers><entry><string>Authorization</string><list><string>Bearer ${t}</string></list></entry></headers>")
-    variants = [{"password": "${pw}"}, {"password": "${lab pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
+    variants = [{"password": "${pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
                 {"host": f"http://u:${{pw}}@{server}/"}, {"host": f"http://{server}/?api_key=${{key}}"}]
-    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", "is not set") for each in variants])
+    rows = [(each, "is not set") for each in variants] + [({"password": "${lab pw}"}, "security setting failed")]
+    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", reason) for each, reason in rows])
+
+
+@check
+def a_queue_waits_for_its_credential(box):
+    port = reserve_port()
+    login = {"host": f"http://127.0.0.1:{port}/", "content": "x", "useAuthentication": True, "username": "u", "password": "${pw}"}
+    box.serve(box.channel("c", destination=("HTTP Sender", "HttpDispatcher", login | QUEUED), step="$g('pw', 'p');"))
+    box.send("c", b"1")
+    box.serve(box.channel("peer", listener(port)))    # The restart empties the global map.
+    until(lambda: "is not set" in json.dumps(box.engine.messages("c")), "the reason")
+    expect(box.engine.statistics("c")["queued"], 1)
+    box.send("c", b"2")
+    box.wait_for("c", sent=2, queued=0)
 
 
 @check
