@@ -126,6 +126,8 @@ void setRequestOptions(CurlTransfer &transfer, const HttpRequest &request)
     transfer.set(CURLOPT_CUSTOMREQUEST, method.constData());
 }
 
+constexpr long httpUploadBufferBytes = 512L << 10;
+
 // Feeds HttpRequest::streamedBody to libcurl's callbacks.
 struct BodyFeeder
 {
@@ -133,11 +135,12 @@ struct BodyFeeder
     Blob body;
     std::unique_ptr<ByteSource> source = {};
     Result<qsizetype> lastRead = 0;
+    qint64 position = 0;
 
     void connect()
     {
         source = body.open();
-        transfer.set(CURLOPT_UPLOAD_BUFFERSIZE, 512L << 10);
+        transfer.set(CURLOPT_UPLOAD_BUFFERSIZE, httpUploadBufferBytes);
         transfer.set(CURLOPT_READFUNCTION, &onRead);
         transfer.set(CURLOPT_READDATA, this);
         transfer.set(CURLOPT_SEEKFUNCTION, &onSeek);
@@ -147,7 +150,11 @@ struct BodyFeeder
     static size_t onRead(char *buffer, size_t, size_t size, void *target)
     {
         auto &self = *static_cast<BodyFeeder *>(target);
-        const auto read = [&] { self.lastRead = self.source->read(buffer, qsizetype(size)); };
+        const auto read = [&] {
+            self.lastRead = self.source->read(buffer, qsizetype(size));
+            if (self.lastRead)
+                self.position += *self.lastRead;
+        };
         return self.transfer.runGuarded(read) && self.lastRead ? size_t(*self.lastRead)
                                                                : CURL_READFUNC_ABORT;
     }
@@ -158,6 +165,7 @@ struct BodyFeeder
         auto &self = *static_cast<BodyFeeder *>(target);
         const auto seek = [&] {
             self.source = self.body.mid(offset, self.body.size() - offset).open();
+            self.position = offset;
         };
         return origin == SEEK_SET && self.transfer.runGuarded(seek) ? CURL_SEEKFUNC_OK
                                                                     : CURL_SEEKFUNC_FAIL;
@@ -361,6 +369,12 @@ Result<HttpResponse> HttpClient::sendAuthenticated(const HttpRequest &request,
 Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
                                           const Cancellation &cancellation)
 {
+    // Streaming a large body shows whether libcurl got to its end.
+    if (!request.streamedBody && request.body && request.body->size() > httpUploadBufferBytes) {
+        HttpRequest streamed = request;
+        streamed.streamedBody = Blob(*request.body);
+        return sendOnce(streamed, cancellation);
+    }
     const Result<QByteArrayList> lines = headerLines(request.headers);
     if (!lines)
         return fail(HttpFailure::InvalidRequest, lines.error());
@@ -385,7 +399,7 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     const Result<void> done = transfer.perform(cancellation);
     m_latestHead = {};
     // An early status says nothing about a request that was not sent completely.
-    if (!collector.response.statusLine.isEmpty() && feeder.lastRead
+    if (!collector.response.statusLine.isEmpty() && feeder.position == feeder.body.size()
         && transfer.code() != CURLE_SEND_ERROR)
         m_latestHead = {
             transfer.responseCode(), collector.response.statusLine, collector.response.headers, {}};

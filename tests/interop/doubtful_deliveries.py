@@ -39,6 +39,15 @@ class Http(socketserver.StreamRequestHandler):
         self.wfile.write(self.server.page if is_page else self.server.answer)
 
 
+class HastyHttp(socketserver.StreamRequestHandler):
+    """Gives its `answer` to the head of a request, and hangs up in the middle of the body."""
+
+    def handle(self):
+        self.server.received.append(self.rfile.readline())
+        self.wfile.write(self.server.answer)
+        self.rfile.read(1 << 18)
+
+
 class Smtp(socketserver.StreamRequestHandler):
     """Hangs up after its `answer` to the content."""
 
@@ -197,6 +206,14 @@ def accepted_http_requests_are_not_repeated(box):
         (see_other, reply(200, b"Saved. <input name=password-hint>"), "SENT", 0),
         (see_other, reply(503), "ERROR", 0),
         (see_other, b"", "ERROR", 0)])
+
+
+@check
+def an_interrupted_upload_is_not_sent(box):
+    peer = Peer(box, HastyHttp, reply(200, missing=4))
+    box.serve(box.channel("out", destination=http_sender(peer, content="${message.rawData}" * 16)))
+    box.send("out", b"a" * (1 << 20))  # In all, more than the sockets can buffer.
+    box.wait_for("out", sent=0, error=1)
 
 
 @check
