@@ -218,8 +218,11 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return keepQueued(properties.error().message);
     if (!properties)
         return endRefused(properties.error().message);
-    if (const auto allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy); !allowed)
-        return endRefused(allowed.error().message);
+    // Restored content was checked before it was queued. A doubtful response must not end retries.
+    if (m_settings.regenerateTemplate) {
+        if (const auto allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy); !allowed)
+            return endRefused(allowed.error().message);
+    }
 
     const ThreadName name(m_destination.threadName());
     Response response;

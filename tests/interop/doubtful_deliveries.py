@@ -216,14 +216,29 @@ def an_interrupted_upload_is_not_sent(box):
     box.wait_for("out", sent=0, error=1)
 
 
-@check
-def a_response_transformer_can_accept_a_302(box):
-    peer = Peer(box, Http, reply(302, b"", "Location: /page"))
-    file = box.channel("out", destination=http_sender(peer), step="if ($('responseStatusCode') == 302) responseStatus = SENT;")
+def serve_with_response_step(box, sender, step):
+    file = box.channel("out", destination=sender, step=step)
     channel = ET.parse(file)
     channel.find(DESTINATION + "responseTransformer/elements").extend(channel.find("sourceConnector/transformer/elements"))
     channel.write(file)
     box.serve(file)
+
+
+@check
+def a_doubtful_response_does_not_end_retries(box):
+    peer = Peer(box, Http, reply(200, b"half", missing=4))
+    serve_with_response_step(box, http_sender(peer, **QUEUED),
+                             "if ($('responseStatusCode') == 200 && !$gc('tried')) { $gc('tried', true); responseStatus = QUEUED; }")
+    make_strict(box)
+    box.send("out", b"a")
+    until(lambda: outcomes(box, "out")[0][0] in ("SENT", "ERROR"), "the second attempt")
+    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 1)], 2))
+
+
+@check
+def a_response_transformer_can_accept_a_302(box):
+    peer = Peer(box, Http, reply(302, b"", "Location: /page"))
+    serve_with_response_step(box, http_sender(peer), "if ($('responseStatusCode') == 302) responseStatus = SENT;")
     box.send("out", b"a")
     expect(outcomes(box, "out"), [("SENT", 0)])
 
