@@ -39,6 +39,15 @@ class Http(socketserver.StreamRequestHandler):
         self.wfile.write(self.server.page if is_page else self.server.answer)
 
 
+class HastyHttp(socketserver.StreamRequestHandler):
+    """Gives its `answer` to the head of a request, and hangs up in the middle of the body."""
+
+    def handle(self):
+        self.server.received.append(self.rfile.readline())
+        self.wfile.write(self.server.answer)
+        self.rfile.read(1 << 18)
+
+
 class Smtp(socketserver.StreamRequestHandler):
     """Hangs up after its `answer` to the content."""
 
@@ -200,13 +209,36 @@ def accepted_http_requests_are_not_repeated(box):
 
 
 @check
-def a_response_transformer_can_accept_a_302(box):
-    peer = Peer(box, Http, reply(302, b"", "Location: /page"))
-    file = box.channel("out", destination=http_sender(peer), step="if ($('responseStatusCode') == 302) responseStatus = SENT;")
+def an_interrupted_upload_is_not_sent(box):
+    peer = Peer(box, HastyHttp, reply(200, missing=4))
+    box.serve(box.channel("out", destination=http_sender(peer, content="${message.rawData}" * 16)))
+    box.send("out", b"a" * (1 << 20))  # In all, more than the sockets can buffer.
+    box.wait_for("out", sent=0, error=1)
+
+
+def serve_with_response_step(box, sender, step):
+    file = box.channel("out", destination=sender, step=step)
     channel = ET.parse(file)
     channel.find(DESTINATION + "responseTransformer/elements").extend(channel.find("sourceConnector/transformer/elements"))
     channel.write(file)
     box.serve(file)
+
+
+@check
+def a_doubtful_response_does_not_end_retries(box):
+    peer = Peer(box, Http, reply(200, b"half", missing=4))
+    serve_with_response_step(box, http_sender(peer, **QUEUED),
+                             "if ($('responseStatusCode') == 200 && !$gc('tried')) { $gc('tried', true); responseStatus = QUEUED; }")
+    make_strict(box)
+    box.send("out", b"a")
+    until(lambda: outcomes(box, "out")[0][0] in ("SENT", "ERROR"), "the second attempt")
+    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 1)], 2))
+
+
+@check
+def a_response_transformer_can_accept_a_302(box):
+    peer = Peer(box, Http, reply(302, b"", "Location: /page"))
+    serve_with_response_step(box, http_sender(peer), "if ($('responseStatusCode') == 302) responseStatus = SENT;")
     box.send("out", b"a")
     expect(outcomes(box, "out"), [("SENT", 0)])
 
