@@ -40,6 +40,8 @@ def size(self, path, original=handler.ftp_SIZE):    # The file "a.7" is said to 
     claimed = path.rpartition(".")[2]
     return self.respond("213 " + claimed) if claimed.isdigit() else original(self, path)
 handler.ftp_SIZE = size
+handler.ftp_APPE = lambda self, path, original=handler.ftp_APPE: (
+    self.ftp_STOR(path) if path.endswith("/replaced") else original(self, path))
 def received(self, path):    # The file "cut" has the size at which the next upload is left hanging.
     if (cut := pathlib.Path("cut")).exists():
         os.truncate(path, int(cut.read_text()))
@@ -123,8 +125,8 @@ def finishes_an_interrupted_upload(box, server):
     server.start()
     server.put("out/append", [b"old"])
     box.serve(server.writer("append", outputAppend=True), server.writer("part", errorOnExists=True),
-              server.writer("whole", errorOnExists=True))
-    for name in "append", "part", "whole":
+              server.writer("whole", errorOnExists=True), server.writer("replaced", outputAppend=True))
+    for name in "append", "part", "whole", "replaced":
         (box.folder / "cut").write_text("9" if name == "whole" else "5")
         box.send(name, name.encode() + b"=123")
         until(lambda: not (box.folder / "cut").exists(), "the upload")

@@ -151,19 +151,31 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         progress = remoteProgress(files, path, existing->state, own, file.content);
     if (!progress)
         return progress.error();
+    const auto reportFragment = [&](qint64 offset) {
+        Log::error("connector.file", u"A part of a message may remain in a remote file"_s,
+                   {{"channel", m_context.channelName()},
+                    {"offset", QString::number(offset)},
+                    Log::confidential("file", QString::fromUtf8(path))});
+    };
     if (*progress == WriteClaims::Progress::Partial) {
-        file.content = file.content.mid(size - own->offset);
-    } else { // A complete copy may be another writer's, so it does not count as this message.
-        const auto unfinished = m_claims.remove(target);
-        if (unfinished && size > unfinished->offset
-            && size != unfinished->offset + unfinished->size) {
-            Log::error("connector.file", u"A part of a message may remain in a remote file"_s,
-                       {{"channel", m_context.channelName()},
-                        {"offset", QString::number(unfinished->offset)},
-                        Log::confidential("file", QString::fromUtf8(path))});
-        }
-        m_claims.add(target, message, size, Blob(file.content));
+        FileUpload rest = file;
+        rest.content = file.content.mid(size - own->offset);
+        const Result<ValueMap> completed = files.write(path, rest);
+        if (!completed)
+            return completed;
+        m_claims.remove(target);
+        // The fragment may have been collected meanwhile, or the server may not really append.
+        const Result<FileEntry> after = files.entryAt(path);
+        if (after && after->state.size == size + rest.content.size())
+            return completed;
+        reportFragment(own->offset);
+        return append(files, path, std::move(file), message); // Without a claim, this writes all.
     }
+    // A complete copy may be another writer's, so it does not count as this message.
+    const auto unfinished = m_claims.remove(target);
+    if (unfinished && size > unfinished->offset && size != unfinished->offset + unfinished->size)
+        reportFragment(unfinished->offset);
+    m_claims.add(target, message, size, Blob(file.content));
     Result<ValueMap> written = files.write(path, file);
     if (written)
         m_claims.remove(target);
