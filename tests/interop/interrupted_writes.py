@@ -86,6 +86,15 @@ def keeps_a_file_that_replaced_its_own(box):
 
 
 @check
+def keeps_a_short_file_that_it_cannot_have_renamed(box):
+    file = die_writing(box, PAGE, errorOnExists=True, temporary=True)
+    file.write_bytes(CONTENT[:8])
+    box.serve()
+    until(lambda: file.read_bytes() != CONTENT[:8] or "File exists" in str(box.engine.messages("writer")), "the retry")
+    expect(file.read_bytes(), CONTENT[:8])
+
+
+@check
 def leaves_no_part_of_a_document(box):
     file = die_writing(box, 100, kind="Document", template="<html><body>a</body></html>")
     assert recovered(box, file).rstrip().endswith(b"%%EOF")

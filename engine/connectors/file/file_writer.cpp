@@ -484,13 +484,17 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
     int flags = isNew && !isTemporary ? O_EXCL : O_TRUNC;
     if (isNew && ::access(path.constData(), F_OK) == 0) {
         switch (earlierProgress(path, content, *message.message)) {
+        case WriteClaims::Progress::Partial:
+            flags = O_TRUNC;
+            if (!isTemporary)
+                break;
+            [[fallthrough]]; // A temporary file is renamed only when it is complete.
         case WriteClaims::Progress::Foreign:
             errno = EEXIST;
             return fileError(isTemporary ? "cannot write" : "cannot open", path);
         case WriteClaims::Progress::Complete:
             return durability == Durability::Durable ? syncFile(QFile::decodeName(path))
                                                      : Result<void>();
-        case WriteClaims::Progress::Partial: flags = O_TRUNC; break;
         }
     }
     if (isNew)

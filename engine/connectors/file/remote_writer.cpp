@@ -124,7 +124,9 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
                                              m_claims.find(target, message), file.content);
         if (!progress)
             return progress.error();
-        if (*progress == WriteClaims::Progress::Foreign)
+        // A temporary file is renamed only when it is complete.
+        if (*progress == WriteClaims::Progress::Foreign
+            || (*progress == WriteClaims::Progress::Partial && file.usesTemporaryFile))
             return Error{ErrorCode::Invalid, u"the file already exists"_s};
         if (*progress == WriteClaims::Progress::Complete)
             return ValueMap();
