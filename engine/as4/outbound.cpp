@@ -10,6 +10,9 @@ namespace millrace::as4 {
 
 namespace {
 
+// Only this text marks a stored transfer as canceled, so it must not change.
+constexpr QLatin1String canceledTransferError("The transfer was canceled");
+
 UserMessage userMessageOf(const Submission &submission, const Profile &profile, Timestamp now)
 {
     UserMessage message{.id = submission.messageId,
@@ -136,6 +139,8 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
          .limit = std::numeric_limits<int>::max()});
     if (!failed)
         return failed.error();
+    std::erase_if(*failed,
+                  [](const Transfer &each) { return each.error == canceledTransferError; });
     std::ranges::sort(*failed, {}, &Transfer::id);
     qint64 count = 0;
     std::map<QString, Error> problems; // By profile.
@@ -199,7 +204,7 @@ Result<void> Outbound::cancel(TransferId id)
     const Result<Agreement> agreement = Agreement::named(m_options, record->profile,
                                                          Direction::Outbound);
     Change change{*record};
-    fail(change, agreement ? *agreement : Agreement(), u"The transfer was canceled"_s);
+    fail(change, agreement ? *agreement : Agreement(), canceledTransferError);
     return m_table.commit(std::move(change));
 }
 

@@ -225,6 +225,23 @@ private Q_SLOTS:
         QVERIFY(p.sender.transfer().error.contains(QString::number(status)));
     }
 
+    void resubmitsACanceledTransferOnlyByItsId()
+    {
+        Partners p;
+        p.sender.post = [](const Package &) { return Result<Reply>(Reply{404}); };
+        p.submit("a");
+        const TransferId canceled = p.submit("b");
+        p.submit("c");
+        QVERIFY(p.sender.msh->cancel(canceled));
+        p.settle();
+        p.sender.restart();
+        p.connect();
+        QCOMPARE(required(p.sender.msh->resubmitFailed({})), 2);
+        p.settle();
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{"a", "c"}));
+        QVERIFY(p.sender.msh->resubmit(canceled, Resubmission::SameMessageId));
+    }
+
     void honorsRetryAfter_data()
     {
         QTest::addColumn<bool>("isDate");

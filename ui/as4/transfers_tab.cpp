@@ -214,8 +214,8 @@ void TransfersTab::resubmitFailed()
     const QString profile = m_profile->currentIndex() > 0 ? m_profile->currentText() : QString();
     confirm(profile.isEmpty() ? tr("Resubmit all failed transfers?")
                               : tr("Resubmit all failed transfers of %1?").arg(profile),
-            tr("They are sent in their original order and keep their message IDs. This includes "
-               "canceled transfers."),
+            tr("They are sent in their original order and keep their message IDs. Canceled "
+               "transfers are left out."),
             tr("Resubmit all"), [this, profile] {
                 await(m_context.service.resubmitFailed(profile),
                       tr("Not all transfers were resubmitted."));
