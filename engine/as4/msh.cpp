@@ -311,7 +311,8 @@ void Msh::retryNow()
         for (const auto &[profile, lane] : d->table.lanes(direction)) {
             for (const auto &[id, transfer] : lane) {
                 transfer->postponedUntil = 0;
-                if (transfer->record.isTransmitting())
+                if (transfer->record.isTransmitting()
+                    || transfer->record.state == TransferState::Submitted)
                     transfer->record.due = 0;
             }
         }

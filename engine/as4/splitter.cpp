@@ -36,7 +36,10 @@ void Splitter::plan(Jobs &jobs)
                 break;
             if (!isUnsplit(transfer->record))
                 continue;
-            if (m_table.isIdle(*transfer))
+            // Earlier transfers free their space when they end, so no retry is spent before that.
+            const bool waitsForSpace = transfer->record.due > m_options.now()
+                || (transfer->record.failures > 0 && id != lane.begin()->first);
+            if (m_table.isIdle(*transfer) && !waitsForSpace)
                 jobs.push_back(m_table.newJob(id, std::bind_front(&Splitter::split, this, id)));
             break;
         }
@@ -82,7 +85,17 @@ Result<void> Splitter::split(TransferId id, const std::stop_token &stop)
             && code != ErrorCode::Corrupt)
             return written;
         change = {transfer->record};
-        m_outbound.fail(change, *agreement, faultText(written.error()));
+        const QString problem = faultText(written.error());
+        // The retries are limited, because the transfers that wait behind it may hold the space.
+        if (code == ErrorCode::Exhausted
+            && ++change.record.failures <= agreement->policy.retry.count) {
+            m_options.spool.remove(record.groupFolder());
+            change.record.state = TransferState::Submitted;
+            change.record.due = m_options.now() + agreement->retryDelay(change.record.failures);
+            change.noteError("POSTPONED", problem);
+        } else {
+            m_outbound.fail(change, *agreement, problem);
+        }
     }
     return m_table.commit(std::move(change));
 }
@@ -135,6 +148,7 @@ Result<void> Splitter::writeFragments(Change &change, const Agreement &agreement
     record.references.push_back(digests->references);
     record.sourceDigest = digests->whole;
     record.error.clear();
+    record.failures = record.due = 0;
     Outbound::beginTransmission(change, agreement, count);
     for (qint64 number = 1; number <= count; ++number) {
         if (stop.stop_requested())

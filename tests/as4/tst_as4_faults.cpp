@@ -284,6 +284,7 @@ private Q_SLOTS:
     void fullSpoolLosesNothing()
     {
         Partners p;
+        p.sender.policy().retry.count = 0;
         p.sender.spool().setQuota(1000);
         QCOMPARE(p.trySubmit({large}).error().code, ErrorCode::Exhausted);
         QCOMPARE(p.sender.files(), QStringList());
@@ -295,7 +296,6 @@ private Q_SLOTS:
         QCOMPARE(p.sender.files().size(), 1);
         p.sender.spool().setQuota(0);
         p.sender.policy().receipts.timeoutSeconds *= 2;
-        p.sender.policy().retry.count = 0;
 
         for (const qint64 quota : {3000, 6000}) { // For a fragment, and then for the join.
             p.receiver.spool().setQuota(quota);
@@ -310,6 +310,40 @@ private Q_SLOTS:
         QVERIFY(p.sender.msh->resubmit(id, Resubmission::SameMessageId));
         p.settle();
         QCOMPARE(p.receiver.delivered, QByteArrayList{large});
+    }
+
+    void splitWaitsForSpaceAndHoldsLaterMessages()
+    {
+        Partners p;
+        p.sender.policy().retry.count = 1;
+        p.sender.spool().setQuota(6000);
+        p.sender.post = [](const Package &) { return Result<Reply>(Reply{429, {}, "600"}); };
+        p.submit("first");
+        const TransferId id = p.submit(large);
+        p.submit("next");
+        p.settle();
+        p.settle(300);
+        QVERIFY(p.sender.events(id).endsWith(u"PROFILE_RESOLVED SPLIT_STARTED POSTPONED"));
+        QCOMPARE(p.sender.files().size(), 3);
+        p.sender.restart();
+        p.sender.spool().setQuota(0);
+        p.connect();
+        p.settle(300);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{"first", large, "next"}));
+    }
+
+    void retryNowRepeatsASplit()
+    {
+        Partners p;
+        p.sender.spool().setQuota(6000);
+        p.submit(large);
+        p.submit("next");
+        p.settle();
+        QVERIFY(p.receiver.delivered.isEmpty());
+        p.sender.spool().setQuota(0);
+        p.sender.msh->retryNow();
+        p.settle();
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
     }
 
     void retriesWhileThePartnersSpoolIsFull()
