@@ -224,6 +224,28 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.delivered, QByteArrayList{"a"});
     }
 
+    void servesAPartnerWithASlowClockAfterARestart()
+    {
+        Partners p(Binding::Pull);
+        constexpr qint64 skew = 120'000;
+        p.submit(large);
+        p.submit("next");
+        p.now += skew;
+        p.sender.restart();
+        p.now -= skew;
+        p.receiver.post = [&](const Package &package) {
+            p.now += skew;
+            const auto reply = p.sender.handle(package);
+            p.now -= skew;
+            return reply;
+        };
+        p.settle();
+        QCOMPARE(p.receiver.notifications, QStringList());
+        p.settle(120);
+        p.settle(60);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
+    }
+
     void reportsAnErrorInAPulledMessage()
     {
         Partners p(Binding::Pull);
