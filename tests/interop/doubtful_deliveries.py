@@ -268,7 +268,7 @@ def a_constant_acknowledgment_repeats_nothing(box):
     box.serve(box.channel("out", destination=tcp_sender(peer, keepConnectionOpen=True, sendTimeout=0, responseTimeout=2000, **RETRIES)))
     for control in b"1", b"2", b"3":
         box.send("out", adt(control))
-    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 0), ("SENT", 1), ("SENT", 0)], 3))
+    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 0), ("ERROR", 0), ("SENT", 0)], 3))
 
 
 @check

@@ -553,12 +553,15 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
             && deadline.hasPassed())
             outcome = SocketOutcome::TimedOut;
     }
-    // Nothing better came, so this peer gives every message the same acknowledgment.
+    // Either the peer gives every message the same acknowledgment, and a retry would repeat this
+    // message, or it has not acknowledged this one. Only the user can find out which.
     if (!content && repeated && outcome == SocketOutcome::TimedOut && !reader.isInFrame()) {
-        content = repeated;
-        connection.requestIds.removeOne(acknowledgedControlId(m_charset.toUtf8(*content)));
-        message.addWarning(
-            u"The only response repeats the acknowledgment of an earlier message."_s);
+        Response response = failure(
+            MessageStatus::Error, socket.peerAddress().text(), u"Error receiving response"_s,
+            u"the only response repeats the acknowledgment of an earlier message; check whether "
+            "the peer has this one before you send it again"_s);
+        response.retry = SendRetry::Never;
+        return response;
     }
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;
