@@ -55,23 +55,34 @@ const unsupported = (method, args) => { throw unsupportedError(callText(method, 
 const refuse =
     (reason =
          '') => { throw kit.define(unsupportedError('The call', reason), {refusal_: reason}); };
+// All methods of Java 17, where they are known. Any other name is the script's own mistake.
+const javaMethods = {
+    '[JavaClass java.lang.Object]': '',
+    '[JavaClass java.lang.Integer]':
+        `bitCount compare compareUnsigned decode divideUnsigned getInteger hashCode highestOneBit
+        lowestOneBit max min numberOfLeadingZeros numberOfTrailingZeros parseInt parseUnsignedInt
+        remainderUnsigned reverse reverseBytes rotateLeft rotateRight signum sum toBinaryString
+        toHexString toOctalString toString toUnsignedLong toUnsignedString valueOf`,
+    'java.util.ArrayList':
+        `add addAll clear clone contains containsAll ensureCapacity equals forEach get getClass
+        hashCode indexOf isEmpty iterator lastIndexOf listIterator notify notifyAll parallelStream
+        remove removeAll removeIf replaceAll retainAll set size sort spliterator stream subList
+        toArray toString trimToSize wait`,
+};
 // Fails the run, because Java may have the method. The call itself then throws as usual.
 const missingMethod = (object, name) => {
     const type =
         typeof object === 'function' ? object : object.getClass?.().getName() ?? 'java.lang.Object';
+    if (javaMethods[type]?.split(/\s+/).includes(name) === false)
+        return;
     noteUnsupported(
         new TypeError(`Cannot find function ${name} in object ${type}. ` + unsupportedText('It')));
 };
-// Reports calls of methods that `holder`, a prototype or a class, lacks: those of `names`, or
-// else any. Returns `holder`.
-const watchMethods = (holder, names) => {
+// Reports calls of methods that `holder`, a prototype or a class, lacks. Returns `holder`.
+const watchMethods = (holder) => {
     if ('missingMethod_' in holder)
         return holder;
-    const report = (object, name) => {
-        if (names?.includes(name) ?? true)
-            missingMethod(object, name);
-    };
-    return Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), report));
+    return Object.setPrototypeOf(holder, memberWatch(Object.getPrototypeOf(holder), missingMethod));
 };
 const ambiguous = (method, args) => {
     throw new TypeError('The choice of Java method ' + callText(method, args) + ' is ambiguous');

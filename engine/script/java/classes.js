@@ -117,18 +117,6 @@ const adviceFor = (name) => {
 const mayBeInOie = (name) => /^(com\.mirth|ca\.uhn|org\.dcm4che2|software\.amazon)\./.test(name)
     || (jvm === null ? native.isStandardClass(name) : native.missingLibrary(name) !== null);
 
-// All static methods of Java 17, where they are known. Any other name is the script's mistake.
-const javaStatics = new Map([
-    ['java.lang.Object', ''],
-    [
-        'java.lang.Integer',
-        `bitCount compare compareUnsigned decode divideUnsigned getInteger hashCode highestOneBit
-        lowestOneBit max min numberOfLeadingZeros numberOfTrailingZeros parseInt parseUnsignedInt
-        remainderUnsigned reverse reverseBytes rotateLeft rotateRight signum sum toBinaryString
-        toHexString toOctalString toString toUnsignedLong toUnsignedString valueOf`
-    ]
-]);
-
 const fail = (className, message) => { throw javaException(className, message); };
 
 // Argument conversions that follow Java's rules.
@@ -215,7 +203,7 @@ const facade = (name, construct, statics, isInstance) => {
         [Symbol.hasInstance]: isInstance,
     });
     names.set(type, name);
-    kit.calls.watchMethods(type, javaStatics.get(name)?.split(/\s+/));
+    kit.calls.watchMethods(type);
     return Object.freeze(type);
 };
 const staticsOf = (className, type, signatures) => {
