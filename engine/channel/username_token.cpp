@@ -10,9 +10,10 @@ namespace millrace {
 
 namespace {
 
+// Its value is the number of tokens up to the last masked one.
 constexpr char maskedTokenAttribute[] = "maskedUsernameToken";
 
-// Finds the first element of that local name. Group 1 is its content. Offsets are in bytes.
+// Finds an element of that local name. Group 1 is its content. Offsets are in bytes.
 // A template need not be well-formed, so this does not parse XML.
 QRegularExpression tokenElementPattern(const QString &name)
 {
@@ -21,11 +22,14 @@ QRegularExpression tokenElementPattern(const QString &name)
             name));
 }
 
-QRegularExpressionMatch findUsernameToken(const QByteArray &text)
+QList<QRegularExpressionMatch> findUsernameTokens(const QByteArray &text, qsizetype maxCount)
 {
     static const QRegularExpression token = tokenElementPattern(u"UsernameToken"_s);
-    return text.contains("UsernameToken") ? token.match(QString::fromLatin1(text))
-                                          : QRegularExpressionMatch();
+    const QString subject = QString::fromLatin1(text);
+    QList<QRegularExpressionMatch> tokens;
+    for (auto matches = token.globalMatch(subject); matches.hasNext() && tokens.size() < maxCount;)
+        tokens += matches.next();
+    return tokens;
 }
 
 } // namespace
@@ -35,13 +39,18 @@ void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured)
     static const QRegularExpression element = tokenElementPattern(u"Password"_s);
     if (!configured.contains("UsernameToken") || hasMaskedUsernameToken(rendered))
         return;
-    const QRegularExpressionMatch token = findUsernameToken(rendered.text);
-    const QRegularExpressionMatch password = element.match(token.captured());
-    if (!password.hasMatch() || password.capturedView().contains(u"#PasswordDigest"))
-        return;
-    rendered.text.replace(token.capturedStart() + password.capturedStart(1),
-                          password.capturedLength(1), QByteArray(credentialMask));
-    rendered.attributes.emplace_back(maskedTokenAttribute, "true");
+    // Any further tokens came with the message.
+    const qsizetype count = findUsernameTokens(configured, configured.size()).size();
+    const auto tokens = findUsernameTokens(rendered.text, count);
+    for (qsizetype i = tokens.size() - 1; i >= 0; --i) { // Backward, to keep the offsets valid.
+        const QRegularExpressionMatch password = element.match(tokens[i].captured());
+        if (!password.hasMatch() || password.capturedView().contains(u"#PasswordDigest"))
+            continue;
+        rendered.text.replace(tokens[i].capturedStart() + password.capturedStart(1),
+                              password.capturedLength(1), QByteArray(credentialMask));
+        if (!hasMaskedUsernameToken(rendered))
+            rendered.attributes.emplace_back(maskedTokenAttribute, QByteArray::number(i + 1));
+    }
 }
 
 bool hasMaskedUsernameToken(const PropertyTree &stored)
@@ -51,15 +60,19 @@ bool hasMaskedUsernameToken(const PropertyTree &stored)
 
 Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &current)
 {
-    const QRegularExpressionMatch masked = findUsernameToken(stored.text);
-    const QRegularExpressionMatch token = findUsernameToken(current);
-    if (!masked.hasMatch() || !token.hasMatch()) {
+    const qsizetype count = stored.attribute(maskedTokenAttribute).toInt();
+    const auto masked = findUsernameTokens(stored.text, count);
+    const auto tokens = findUsernameTokens(current, count);
+    if (masked.isEmpty() || masked.size() != tokens.size()) {
         return Error{ErrorCode::Busy,
                      u"The message was queued with a WS-Security password that the destination no "
                      "longer has. Restore its UsernameToken or reprocess the message."_s};
     }
-    stored.text.replace(masked.capturedStart(), masked.capturedLength(),
-                        token.captured().toLatin1());
+    for (qsizetype i = masked.size() - 1; i >= 0; --i) {
+        if (masked[i].captured().toLatin1().contains(credentialMask))
+            stored.text.replace(masked[i].capturedStart(), masked[i].capturedLength(),
+                                tokens[i].captured().toLatin1());
+    }
     std::erase_if(stored.attributes,
                   [](const auto &attribute) { return attribute.first == maskedTokenAttribute; });
     return {};

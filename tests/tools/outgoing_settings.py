@@ -113,6 +113,15 @@ class OutgoingSettings(unittest.TestCase):
         self.assert_outcome(sent=1, error=0)
         self.assertNotIn("nter2", self.stored())
 
+    def test_every_ws_security_password_is_masked(self):
+        token = "<UsernameToken><Password>%s</Password></UsernameToken>"
+        envelope = f"<E><!-- {token % 'hunter'} -->{token % 'hunter22222'}</E>"
+        self.deploy("HTTP Sender", host=f"http://127.0.0.1:{self.peer}/", content=envelope)
+        self.send(b"1")
+        self.wait_for(lambda: "UsernameToken" in self.stored())
+        self.assertNotIn("hunter", self.stored())
+        self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope)
+
     def test_requests_keep_their_target(self):
         requests = self.serve(self.peer)
         self.deploy("HTTP Sender", host=f"http://127.0.0.1:{self.peer}/patients/${{id}}/notes")
