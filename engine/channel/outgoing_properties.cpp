@@ -456,8 +456,12 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
             return fresh.error();
         updated = **fresh;
         for (const Setting &setting : m_settings) {
-            if (isContentTarget(setting.target) || setting.target == TemplateTarget::FileName)
-                updated.set(setting.spec.key, stored->value(setting.spec.key));
+            if (!isContentTarget(setting.target) && setting.target != TemplateTarget::FileName)
+                continue;
+            updated.set(setting.spec.key, stored->value(setting.spec.key));
+            // An attribute says whether the text has a mask in place of a password.
+            if (const PropertyTree *kept = stored->find(setting.spec.key))
+                updated.find(setting.spec.key)->attributes = kept->attributes;
         }
     }
     for (const Setting &setting : m_settings) {

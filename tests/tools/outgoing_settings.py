@@ -122,6 +122,19 @@ class OutgoingSettings(unittest.TestCase):
         self.assertNotIn("hunter", self.stored())
         self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope)
 
+    def test_readdressing_delivers_no_masked_password(self):
+        token = "<UsernameToken><Password>hunter2</Password></UsernameToken>"
+        self.deploy("File Writer", scheme="FTP", host=f"127.0.0.1:{self.peer}/in", outputPattern="f", template=token)
+        self.send(b"1")
+        self.wait_for(lambda: "UsernameToken" in self.stored())
+        file = self.folder / "out" / "f"
+        self.deploy("File Writer", host=file.parent, outputPattern="f", template="other")
+        self.assertEqual(self.readdress("--destination", "1")["done"], 1)
+        self.wait_for(lambda: file.exists() or "WS-Security" in self.stored())
+        self.deploy("File Writer", host=file.parent, outputPattern="f", template=token)
+        self.assert_outcome(sent=1, error=0)
+        self.assertEqual(file.read_text(), token)
+
     def test_requests_keep_their_target(self):
         requests = self.serve(self.peer)
         self.deploy("HTTP Sender", host=f"http://127.0.0.1:{self.peer}/patients/${{id}}/notes")
