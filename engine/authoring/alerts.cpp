@@ -66,8 +66,8 @@ QStringList alertVariables()
 {
     return {u"alertId"_s,       u"alertName"_s,     u"channelId"_s, u"channelName"_s,
             u"connectorName"_s, u"connectorType"_s, u"date"_s,      u"error"_s,
-            u"errorMessage"_s,  u"errorType"_s,     u"messageId"_s, u"serverId"_s,
-            u"systemTime"_s};
+            u"errorCount"_s,    u"errorMessage"_s,  u"errorType"_s, u"messageId"_s,
+            u"serverId"_s,      u"systemTime"_s};
 }
 
 } // namespace millrace::authoring
