@@ -540,8 +540,10 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
         for (const Setting &setting : m_settings) {
             if (!isContentTarget(setting.target) && setting.target != TemplateTarget::FileName)
                 continue;
+            updated.set(setting.spec.key, stored->value(setting.spec.key));
+            // The attributes mark genuine tokens, and a mask in place of a password.
             if (const PropertyTree *kept = stored->find(setting.spec.key))
-                *updated.find(setting.spec.key) = *kept; // With the marks of its tokens.
+                updated.find(setting.spec.key)->attributes = kept->attributes;
         }
     }
     for (const Setting &setting : m_settings) {
