@@ -139,6 +139,9 @@ bool HttpConnection::hasUnannouncedBody()
         || m_head.method == "PATCH";
     if (!expectsBody || !m_parser->isDone() || m_parser->contentLength())
         return false;
+    // Such a client holds its body back until it is asked for it.
+    if (headerValue(m_head.headers, "Expect").toLower() == "100-continue")
+        return true;
     if (m_input.trimmed().isEmpty())
         m_socket.receive(m_buffer, m_input, lateBodyWait, m_abort);
     return !m_input.trimmed().isEmpty();

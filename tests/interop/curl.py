@@ -96,6 +96,7 @@ def malformed_requests_get_an_error(box):
         (post(b"a", "Content-Length: 2"), 400), (post(b"0\r\n\r\n", "Transfer-Encoding: chunked"), 400),
         (head + b"Transfer-Encoding: gzip\r\n\r\nabc", 501), (head + b"\r\nMSH|", 411),
         (head + b"Content-Type: text/plain\r\n\r\nMSH|", 411), (b"POST / HTTP/1.0\r\n\r\nMSH|", 411),
+        (head + b"Expect: 100-continue\r\n\r\n", 411),
         (chunked + b"1\r\na\r\n", 400), (chunked + b"z\r\n", 400), (chunked + b"1" + b"0" * 16 + b"\r\n\r\n", 400),
         (chunked + b"0\r\nA: " + b"a" * 70_000 + b"\r\n\r\n", 400),
         (head + b"Content-Length: 99999999999\r\n\r\n" + b"a" * 3_000_000, 413),
