@@ -64,6 +64,8 @@ private Q_SLOTS:
             "error_events.cpp: text", // The callers pass literals.
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "natives.cpp: text", // What a script asks to log.
+            "partial_write.cpp: offset", // A position in a file.
+            "remote_writer.cpp: offset", // Likewise.
             "source_queue.cpp: text", // The callers pass literals.
         };
         QVERIFY2(found == reviewed, qPrintable(found.join('\n')));
