@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
@@ -33,6 +32,7 @@ private:
     RecordingHost m_host;
     std::unique_ptr<DestinationConnector> m_sender;
     PropertyTree m_properties;
+    QString m_warning;
 
     static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
                                                               FakeChannel &host,
@@ -69,6 +69,10 @@ private:
         OutgoingMessage outgoing;
         outgoing.properties = &properties;
         outgoing.message = &message;
+        outgoing.warn = [this](const QString &warning) {
+            m_warning = warning;
+            return Result<void>();
+        };
         return m_sender->send(outgoing, stop);
     }
 
@@ -412,9 +416,7 @@ private Q_SLOTS:
         use(peer.port(), {"charsetEncoding=ISO-8859-1"});
         send("5 \u03bcg \u22653?");
         QCOMPARE(peer.received(), std::vector<QByteArray>{"5 ?g ?3?"});
-        const std::vector<LogEntry> log = Log::after(0);
-        QVERIFY(!log.empty());
-        QCOMPARE(log.back().field(u"count"), u"2"_s);
+        QVERIFY(m_warning.contains(u"ISO-8859-1 lacks"));
     }
 
     void customFraming()
