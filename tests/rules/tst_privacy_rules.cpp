@@ -59,12 +59,15 @@ private Q_SLOTS:
         }
         found.sort();
         const QStringList reviewed = {
+            "batch.cpp: warning", // Names only a charset.
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentence()", // About settings.
             "error_events.cpp: text", // The callers pass literals.
+            "error_events.cpp: warning", // ConnectorMessage::warnings quote no content.
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "natives.cpp: text", // What a script asks to log.
             "source_queue.cpp: text", // The callers pass literals.
+            "static_resources.cpp: encoded.warning", // Names only a charset.
         };
         QVERIFY2(found == reviewed, qPrintable(found.join('\n')));
     }
