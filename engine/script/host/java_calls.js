@@ -55,26 +55,10 @@ const unsupported = (method, args) => { throw unsupportedError(callText(method, 
 const refuse =
     (reason =
          '') => { throw kit.define(unsupportedError('The call', reason), {refusal_: reason}); };
-// All methods of Java 17, where they are known. Any other name is the script's own mistake.
-const javaMethods = {
-    '[JavaClass java.lang.Object]': '',
-    '[JavaClass java.lang.Integer]':
-        `bitCount compare compareUnsigned decode divideUnsigned getInteger hashCode highestOneBit
-        lowestOneBit max min numberOfLeadingZeros numberOfTrailingZeros parseInt parseUnsignedInt
-        remainderUnsigned reverse reverseBytes rotateLeft rotateRight signum sum toBinaryString
-        toHexString toOctalString toString toUnsignedLong toUnsignedString valueOf`,
-    'java.util.ArrayList':
-        `add addAll clear clone contains containsAll ensureCapacity equals forEach get getClass
-        hashCode indexOf isEmpty iterator lastIndexOf listIterator notify notifyAll parallelStream
-        remove removeAll removeIf replaceAll retainAll set size sort spliterator stream subList
-        toArray toString trimToSize wait`,
-};
 // Fails the run, because Java may have the method. The call itself then throws as usual.
 const missingMethod = (object, name) => {
     const type =
         typeof object === 'function' ? object : object.getClass?.().getName() ?? 'java.lang.Object';
-    if (javaMethods[type]?.split(/\s+/).includes(name) === false)
-        return;
     noteUnsupported(
         new TypeError(`Cannot find function ${name} in object ${type}. ` + unsupportedText('It')));
 };

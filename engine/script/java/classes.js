@@ -203,7 +203,8 @@ const facade = (name, construct, statics, isInstance) => {
         [Symbol.hasInstance]: isInstance,
     });
     names.set(type, name);
-    kit.calls.watchMethods(type);
+    if (name !== 'java.lang.Object') // It has no static methods in Java either.
+        kit.calls.watchMethods(type);
     return Object.freeze(type);
 };
 const staticsOf = (className, type, signatures) => {
