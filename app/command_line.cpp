@@ -403,6 +403,7 @@ void CommandParser::addWorkspaceCommands()
         .option("--database", "URL", "Restore into postgresql://user@host/name");
     add("check", "Verify the database and every stored message");
     add("export-key", "Write the workspace key to a new file", {" FILE", 1, 1});
+    add("rotate-key", "Encrypt a stopped workspace with a new key");
     add("prune", "Run the Data Pruner now").flag("--halt", "Stop the current run instead");
     add("pruner-settings", "Change and print the Data Pruner's settings")
         .flag("--enable", "Enable scheduled pruning")

@@ -77,6 +77,7 @@ Command findCommand(const QString &name)
         {u"publish-audit"_s, commands::publishAudit},
         {u"check"_s, commands::check},
         {u"export-key"_s, commands::exportKey},
+        {u"rotate-key"_s, commands::rotateKey},
         {u"version"_s, commands::version},
         {u"help"_s, commands::help},
     };

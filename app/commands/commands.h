@@ -63,6 +63,7 @@ ExitCode backup(const CommandLine &line);
 ExitCode restore(const CommandLine &line);
 ExitCode check(const CommandLine &line);
 ExitCode exportKey(const CommandLine &line);
+ExitCode rotateKey(const CommandLine &line);
 ExitCode version(const CommandLine &line);
 ExitCode help(const CommandLine &line);
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands that back up, restore and check a workspace. They work whether or not an engine is
-// running.
+// Commands that back up, restore and check a workspace, and manage its key.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
 #include "app/commands/progress_line.h"
 #include "engine/base/literals.h"
+#include "engine/services/workspace_rotation.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -80,6 +80,18 @@ ExitCode exportKey(const CommandLine &line)
         return failed(engine.error());
     const Result<void> written = (*engine)->storage().exportKey(pathOperand(line)).result();
     return written ? ExitCode::Done : failed(written.error());
+}
+
+ExitCode rotateKey(const CommandLine &line)
+{
+    const Result<RotatedKey> key = [&line] {
+        const ProgressLine progress("Rotating the key");
+        return rotateWorkspaceKey(workspaceOptions(line));
+    }();
+    if (!key)
+        return failed(key.error());
+    printJsonLine({{u"fingerprint"_s, key->id}, {u"oldKeyFile"_s, key->oldKeyFile}});
+    return ExitCode::Done;
 }
 
 } // namespace millrace::commands

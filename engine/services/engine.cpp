@@ -56,7 +56,9 @@
 #include "engine/services/workspace_mailer.h"
 #include "engine/services/workspace_publisher.h"
 #include "engine/services/workspace_repository.h"
+#include "engine/store/archive_keys.h"
 #include "engine/store/backup.h"
+#include "engine/store/file_reencryption.h"
 #include "engine/store/key_location.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
@@ -251,15 +253,17 @@ struct Engine::Components
                              transitions,   options.haltTimeout};
     const PreviewRunner previews{compiler, workspace, deployer, scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events};
-    const SecretKey archiveKey = store->key().derive("archive");
+    const ArchiveKeys archiveKeys{store->key(), store->configuration()};
     PruneScheduler pruner{
-        repository, {*store, store->configuration(), store->eventStore(), archiveKey}, events};
+        repository,
+        {*store, store->configuration(), store->eventStore(), archiveKeys.current()},
+        events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
-    MessageFiles messageFiles{repository, deployments, *store, archiveKey, reservedFiles};
+    MessageFiles messageFiles{repository, deployments, *store, archiveKeys, reservedFiles};
     MessageAudit audit{events};
     const MessageTracer tracer{repository, connectors, *store};
     ReaderThread reader{*store};
@@ -295,7 +299,7 @@ struct Engine::Components
         channelService,   deploymentService, messageService,  configurationService,
         historyService,   folderService,     monitorService,  storageService,
         previewService,   testService,       testPeerService, brokerService,
-        publisherService, as4Service,        options.dataDir, store->key().derive("recovery")};
+        publisherService, as4Service,        options.dataDir, recoveryKeyOf(store->key())};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()

@@ -258,7 +258,7 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
         return notDeployed(channel->name);
     if (!StorageSettings::forMode(channel->storageMode).enabled)
         return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
-    return MessageImport(*channel, m_store, m_archiveKey, control).run(files, password);
+    return MessageImport(*channel, m_store, m_archiveKeys, control).run(files, password);
 }
 
 } // namespace millrace

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_document.h"
 #include "engine/services/message_jobs.h"
+#include "engine/store/archive_keys.h"
 
 namespace millrace {
 
@@ -23,9 +23,9 @@ class MessageFiles
 public:
     /// The arguments must outlive this object.
     MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                 MessageStore &store, const SecretKey &archiveKey, const ReservedFiles &reserved)
+                 MessageStore &store, const ArchiveKeys &archiveKeys, const ReservedFiles &reserved)
         : m_channels(channels), m_deployments(deployments), m_store(store),
-          m_archiveKey(archiveKey), m_reserved(reserved)
+          m_archiveKeys(archiveKeys), m_reserved(reserved)
     {}
 
     /// Returns the number of messages written. Fails with Stopped if the job is canceled.
@@ -41,7 +41,7 @@ private:
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;
     MessageStore &m_store;
-    const SecretKey &m_archiveKey; ///< Decrypts the Data Pruner's archives.
+    const ArchiveKeys &m_archiveKeys; ///< Decrypts the Data Pruner's archives.
     const ReservedFiles &m_reserved;
 };
 

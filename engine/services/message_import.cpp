@@ -18,11 +18,11 @@ namespace {
 constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet awaited.
 
 // Parses a message that OIE exported, or a line that Millrace wrote.
-Result<MessageDocument> parseRecord(const QByteArray &record, const SecretKey &archiveKey)
+Result<MessageDocument> parseRecord(const QByteArray &record, const ArchiveKeys &archiveKeys)
 {
     if (record.startsWith('<'))
         return messageFromXml(record);
-    const Result<QByteArray> plain = archiveKey.decryptText(record);
+    const Result<QByteArray> plain = archiveKeys.decryptText(record);
     if (!plain)
         return plain.error();
     return messageFromDocument(*plain);
@@ -107,7 +107,7 @@ Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
 
 Result<void> MessageImport::store(const QByteArray &record, const QString &position)
 {
-    Result<MessageDocument> document = parseRecord(record, m_archiveKey);
+    Result<MessageDocument> document = parseRecord(record, m_archiveKeys);
     if (!document) {
         m_outcome.addFailure(0, position + document.error().message);
         return {};

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"
 #include "engine/services/message_jobs.h"
+#include "engine/store/archive_keys.h"
 
 #include <deque>
 
@@ -15,10 +15,10 @@ namespace millrace {
 class MessageImport
 {
 public:
-    /// `archiveKey` decrypts the Data Pruner's archives. The arguments must outlive this object.
-    MessageImport(const ChannelConfig &channel, MessageStore &store, const SecretKey &archiveKey,
+    /// `archiveKeys` decrypts the Data Pruner's archives. The arguments must outlive this object.
+    MessageImport(const ChannelConfig &channel, MessageStore &store, const ArchiveKeys &archiveKeys,
                   const JobControl &control)
-        : m_channel(channel), m_store(store), m_archiveKey(archiveKey), m_control(control)
+        : m_channel(channel), m_store(store), m_archiveKeys(archiveKeys), m_control(control)
     {}
 
     /// Stores the messages in `paths` under new IDs. Folders are read with their subfolders, and
@@ -35,7 +35,7 @@ private:
 
     const ChannelConfig &m_channel;
     MessageStore &m_store;
-    const SecretKey &m_archiveKey;
+    const ArchiveKeys &m_archiveKeys;
     const JobControl &m_control;
     JobOutcome m_outcome;
     qint64 m_bytesRead = 0; ///< Of the files that are finished.

@@ -10,6 +10,7 @@ millrace_add_module(millrace_store
         PkgConfig::zlib
         PkgConfig::zstd
     SOURCES
+        archive_keys.cpp
         backup.cpp
         batch_applier.cpp
         batch_handler.cpp
@@ -19,10 +20,12 @@ millrace_add_module(millrace_store
         disk_reserve.cpp
         database_check.cpp
         database_claim.cpp
+        file_reencryption.cpp
         journal.cpp
         journal_applier.cpp
         journal_record.cpp
         key_location.cpp
+        key_rotation.cpp
         load_queries.cpp
         log_damage.cpp
         memory_message_store.cpp
@@ -30,6 +33,7 @@ millrace_add_module(millrace_store
         message_removal.cpp
         message_rows.cpp
         queue_queries.cpp
+        row_reencryption.cpp
         schema.cpp
         search_index.cpp
         search_indexer.cpp

@@ -317,6 +317,9 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
         Result<std::shared_ptr<void>> lock = lockSpool(QDir(workspace), proceed);
         if (!lock)
             return lock.error();
+        // A key rotation may have held the lock since the key was copied.
+        if (const Result<void> keys = copyKeyFiles(QDir(workspace), folder); !keys)
+            return keys.error();
         const Result<qint64> messages = copyDatabaseToFile(
             database, folder.filePath(backupFileName), proceed);
         if (!messages)

@@ -8,6 +8,8 @@
 #include <QDir>
 #include <QFile>
 
+#include <unistd.h>
+
 namespace millrace {
 
 namespace {
@@ -18,13 +20,37 @@ QString keyFilePath(const KeyLocation &location)
                                    : location.file;
 }
 
-Result<SecretKey> readKeyFile(const QString &path)
+bool isInKeyring(const KeyLocation &location)
+{
+    return location.keyring && location.file.isEmpty() && !QFile::exists(keyFilePath(location))
+        && QDir(location.folder).exists(KeyLocation::keyringMarkerName);
+}
+
+// During a rotation, the file has two keys. Returns the one with `id`, or else the last.
+Result<SecretKey> parseKeyFile(const QByteArray &content, const QString &id)
+{
+    const QByteArrayList lines = content.trimmed().split('\n');
+    const Result<SecretKey> first = SecretKey::fromText(lines.front());
+    return !first || first->id() == id ? first : SecretKey::fromText(lines.back());
+}
+
+// Keeps the permissions and the group, through which a service may be reading the key.
+Result<void> replaceKeyFile(const QString &path, const QByteArray &content)
+{
+    const gid_t group = QFileInfo(path).groupId();
+    const Result<void> written = writeFileAtomically(path, content, FileAccess::Default);
+    if (written && ::chown(QFile::encodeName(path).constData(), uid_t(-1), group) != 0)
+        Log::warning("store", u"The key file now has another group"_s, {{"file", path}});
+    return written;
+}
+
+Result<SecretKey> readKeyFile(const QString &path, const QString &id = {})
 {
     constexpr qint64 maxBytes = 1024;
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
-    const Result<SecretKey> key = SecretKey::fromText(file.read(maxBytes));
+    const Result<SecretKey> key = parseKeyFile(file.read(maxBytes), id);
     if (!key)
         return Error{key.error().code, u"%1: %2"_s.arg(path, key.error().message)};
     // The group may read it: that is how a service shares a key, and how systemd's ACLs appear.
@@ -53,9 +79,8 @@ Result<void> storeInKeyring(const KeyLocation &location, const SecretKey &key)
 Result<SecretKey> KeyLocation::find(const QString &id) const
 {
     const QString path = keyFilePath(*this);
-    const bool usesKeyring = keyring && file.isEmpty() && !QFile::exists(path)
-        && QDir(folder).exists(keyringMarkerName);
-    const Result<SecretKey> key = usesKeyring ? keyring->find(id) : readKeyFile(path);
+    const bool usesKeyring = isInKeyring(*this);
+    const Result<SecretKey> key = usesKeyring ? keyring->find(id) : readKeyFile(path, id);
     if (!key) {
         return Error{
             ErrorCode::Invalid,
@@ -90,6 +115,28 @@ Result<SecretKey> KeyLocation::findOrCreate() const
         !written)
         return written.error();
     return key;
+}
+
+Result<void> KeyLocation::add(const SecretKey &current, const SecretKey &next) const
+{
+    return isInKeyring(*this)
+        ? storeInKeyring(*this, next)
+        : replaceKeyFile(keyFilePath(*this), current.toText() + next.toText());
+}
+
+Result<QString> KeyLocation::saveCopy(const SecretKey &key) const
+{
+    if (isInKeyring(*this))
+        return QString();
+    const QString path = u"%1.old-%2"_s.arg(QFileInfo(keyFilePath(*this)).canonicalFilePath(),
+                                            key.id());
+    const Result<void> written = writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly);
+    return written ? Result<QString>(path) : written.error();
+}
+
+Result<void> KeyLocation::keepOnly(const SecretKey &key) const
+{
+    return isInKeyring(*this) ? Result<void>() : replaceKeyFile(keyFilePath(*this), key.toText());
 }
 
 } // namespace millrace

@@ -23,6 +23,14 @@ struct KeyLocation
     /// Returns the key for a database that has none yet: that of an existing key file, or a new one
     /// that has been stored durably. Fails with Invalid or Io.
     Result<SecretKey> findOrCreate() const;
+
+    /// Stores `next` durably, so that find() finds both keys. Fails with Io.
+    Result<void> add(const SecretKey &current, const SecretKey &next) const;
+    /// Copies `key` to a file next to the key file, and returns its path. Returns an empty one for
+    /// a keyring, which never forgets a key. Fails with Io.
+    Result<QString> saveCopy(const SecretKey &key) const;
+    /// Removes all other keys from the key file, if there is one. Fails with Io.
+    Result<void> keepOnly(const SecretKey &key) const;
 };
 
 } // namespace millrace

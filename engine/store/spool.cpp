@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <map>
 #include <mutex>
 #include <set>
 #include <system_error>
@@ -421,6 +422,64 @@ private:
     int m_links = 0;
 };
 
+// Copies names to a spool with another key. Data files keep their IDs, so the lists stay the same.
+class SpoolReencryption
+{
+public:
+    SpoolReencryption(const SpoolFolder &from, const SpoolFolder &to) : m_from(from), m_to(to) {}
+
+    Result<void> copyName(const QString &name, const Blob &content)
+    {
+        const QString path = m_to.pathOf(name);
+        Result<void> state = createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly);
+        for (const Blob::Piece &piece : content.pieces()) {
+            const auto *file = dynamic_cast<const DataFile *>(piece.data.get());
+            // An interrupted removal of a folder can leave a list without its files.
+            if (state && file && QFileInfo::exists(file->path))
+                state = copyData(*file);
+        }
+        if (!state)
+            return state;
+        // This also syncs the folder with the links.
+        return copyChunks(name, QFileInfo(m_from.pathOf(name)).size(),
+                          [&name](qint64) { return name.toLatin1(); });
+    }
+
+private:
+    Result<void> copyData(const DataFile &file)
+    {
+        const QString name = file.path.mid(m_from.root.size() + 1);
+        const QByteArray target = QFile::encodeName(m_to.pathOf(name));
+        const auto [first, isNew] = m_copies.try_emplace(file.id, target);
+        if (!isNew && ::link(first->second.constData(), target.constData()) == 0)
+            return {};
+        return copyChunks(name, spoolChunkBytes + chunkOverhead,
+                          std::bind_front(chunkContext, file.id));
+    }
+
+    Result<void> copyChunks(const QString &name, qint64 chunkBytes,
+                            const std::function<QByteArray(qint64 index)> &contextOf) const
+    {
+        QFile source(m_from.pathOf(name));
+        if (!source.open(QIODevice::ReadOnly))
+            return spoolError(u"open"_s, source.fileName());
+        AtomicFile target(m_to.pathOf(name), FileAccess::OwnerOnly);
+        Result<void> state = target.open();
+        for (qint64 index = 0; state && !source.atEnd(); ++index) {
+            const auto plain = m_from.key.decrypt(source.read(chunkBytes), contextOf(index));
+            if (!plain)
+                return damagedSpoolFile(source.fileName());
+            const Result<QByteArray> stored = m_to.key.encrypt(*plain, contextOf(index));
+            state = stored ? target.write(*stored) : stored.error();
+        }
+        return state ? target.commit() : state;
+    }
+
+    const SpoolFolder &m_from;
+    const SpoolFolder &m_to;
+    std::map<QByteArray, QByteArray> m_copies; // Paths by the ID of the data file.
+};
+
 } // namespace
 
 struct Spool::Data : SpoolFolder
@@ -572,6 +631,28 @@ QStringList Spool::list(const QString &folder) const
         name = name.section(u'@', 0, 0);
     names.removeDuplicates();
     return names;
+}
+
+Result<void> Spool::reencryptTo(const QString &folder, const SecretKey &key)
+{
+    removeLeftovers();
+    QStringList names;
+    for (QDirIterator file(d->root, QDir::Files, QDirIterator::Subdirectories); file.hasNext();) {
+        const QString name = file.next().mid(d->root.size() + 1);
+        if (checkSpoolName(name))
+            names += name;
+        else if (!QFileInfo::exists(d->pathOf(name.section(u'@', 0, 0))))
+            d->unlink(file.filePath());
+    }
+    const SpoolFolder target(folder, key, {});
+    SpoolReencryption reencryption(*d, target);
+    for (const QString &name : names) {
+        const Result<Blob> content = open(name);
+        if (auto copied = content ? reencryption.copyName(name, *content) : content.error();
+            !copied)
+            return copied;
+    }
+    return {};
 }
 
 } // namespace millrace

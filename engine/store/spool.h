@@ -69,6 +69,11 @@ public:
     /// Returns the names and folders directly in `folder`, without their path.
     QStringList list(const QString &folder) const;
 
+    /// Durably writes a spool with the same files and hard links to `folder`, encrypted for `key`.
+    /// Deletes the files that belong to no name. Nothing else may use the spool meanwhile. Also
+    /// fails with Corrupt.
+    Result<void> reencryptTo(const QString &folder, const SecretKey &key);
+
 private:
     struct Data;
     const std::shared_ptr<Data> d;

@@ -10,6 +10,7 @@
 #include "engine/store/batch_handler.h"
 #include "engine/store/database_claim.h"
 #include "engine/store/disk_reserve.h"
+#include "engine/store/file_reencryption.h"
 #include "engine/store/journal.h"
 #include "engine/store/journal_applier.h"
 #include "engine/store/log_damage.h"
@@ -41,6 +42,11 @@ namespace {
 Error notOpen(const ChannelId &channelId)
 {
     return {ErrorCode::NotFound, u"channel %1 is not open in the store"_s.arg(channelId)};
+}
+
+QString workspaceFolderOf(const SqlStoreOptions &options)
+{
+    return options.key.folder.isEmpty() ? QFileInfo(options.database).path() : options.key.folder;
 }
 
 Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreOptions &options)
@@ -96,6 +102,11 @@ Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
     const Result<SecretKey> key = prepareSchemaAndKey(connection, options);
     if (!key)
         return key.error();
+    // Finishes or undoes an interrupted key rotation.
+    if (const Result<void> adopted = adoptStagedFiles(workspaceFolderOf(options), *key); !adopted)
+        return adopted.error();
+    if (options.access == DatabaseAccess::ReadWrite)
+        discardStagedFiles(workspaceFolderOf(options));
     const ContentCodec codec(*key);
     const auto run = selectSetting(connection, codec, claimCategory, claimName);
     return InspectedDatabase{codec, connection.isSqlite() && !hadLog && run && run->has_value()};
@@ -231,11 +242,6 @@ void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 c
         row->current.queued = std::max<qint64>(0, row->current.queued - count);
         row->lifetime.queued = std::max<qint64>(0, row->lifetime.queued - count);
     }
-}
-
-QString workspaceFolderOf(const SqlStoreOptions &options)
-{
-    return options.key.folder.isEmpty() ? QFileInfo(options.database).path() : options.key.folder;
 }
 
 QString spoolFolderOf(const SqlStoreOptions &options)

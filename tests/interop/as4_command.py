@@ -64,6 +64,7 @@ def push_over_tls_with_notifications_and_commands(box):
     stuck = until(lambda: sender.transfers()[4:], "the transfer")[0]["id"]
     assert "unfinished" in sender.run("as4", "remove-profile", "files", code=1)
     box.engine.stop()
+    sender.run("rotate-key")
     assert first["messageId"] in sender.run("as4", "receipt", first["id"])
     sender.run("as4", "source", last["id"], box.folder / "source")
     assert (box.folder / "source").read_bytes().lower().startswith(b"content-type: multipart/related")
@@ -82,13 +83,15 @@ def survive_kills(box, binding):
     connect(sender, receiver, SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 5}}, binding)
     serve(sender, receiver)
     digests = {}
-    for _ in range(box.options.kills):
+    for kill in range(box.options.kills):
         for size in random.randrange(FRAGMENT, 12 * FRAGMENT), random.randrange(FRAGMENT):
             drop(sender, digests, size)
         time.sleep(random.uniform(0, 0.6))
-        victim = random.choice([sender, receiver]).box
-        victim.kill()
-        victim.serve()
+        victim = random.choice([sender, receiver])
+        victim.box.kill()
+        if kill % 2:
+            victim.run("rotate-key")
+        victim.box.serve()
     drop(sender, digests, 3 * FRAGMENT)
     expect_delivered(sender, receiver, digests, seconds=120 + 5 * box.options.kills)
 

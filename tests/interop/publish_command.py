@@ -44,6 +44,7 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
     expect(run(box, "backup", box.folder / "backup")[0], 0)
     box.data = box.folder / "restored"
     expect(run(box, "restore", box.folder / "backup")[0], 0)
+    expect(run(box, "rotate-key")[0], 0)
     expect(lines(box, "outbound-store")[0]["storedDocuments"], 1)
     expect(run(box, "outbound-store", "--connection", "local", "--show", str(receipt["number"])), (0, '["Müller"]'))
     entry = lines(box, "publish-audit", "--status", "VALIDATION_ERROR")[0]

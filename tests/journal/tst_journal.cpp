@@ -6,6 +6,7 @@
 #include "engine/db/sql_connection.h"
 #include "engine/store/database_check.h"
 #include "engine/store/journal_record.h"
+#include "engine/store/key_rotation.h"
 #include "engine/store/log_damage.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/need.h"
@@ -512,6 +513,23 @@ private Q_SLOTS:
         workspace.open();
         QVERIFY(workspace.isConsistent(3));
         QCOMPARE(problems(), 0);
+    }
+
+    void rejectedMessagesSurviveAKeyRotation()
+    {
+        Workspace workspace;
+        QVERIFY_OK(workspace.execute(
+            "CREATE TRIGGER refuse BEFORE INSERT ON d_m1 BEGIN SELECT RAISE(ABORT, 'no'); END"));
+        {
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit(batchesOf(1, 100, {.encryption = {.content = true}})));
+        }
+        QVERIFY(workspace.ids().empty());
+        workspace.store.reset();
+        QVERIFY_OK(rotateKey(workspace.database, {workspace.folder.path()}));
+        QVERIFY_OK(workspace.execute("DROP TRIGGER refuse"));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(1));
     }
 
     void aDeletedMessageStaysDeleted()

@@ -65,12 +65,12 @@ class Workspace:
         channel.find("name").text = CHANNEL
         destinations = channel.find("destinationConnectors")
         del destinations[1:]
-        self._configure(destinations[0], "File Writer", "FileDispatcherProperties", {
+        self.configure(destinations[0], "File Writer", "FileDispatcherProperties", {
             "host": "out", "outputPattern": "${message.messageId}", "template": "${message.rawData}",
             "password": PASSWORD.decode(), "destinationConnectorProperties/queueEnabled": "true",
             "destinationConnectorProperties/retryIntervalMillis": "500"})
         if not listens:
-            self._configure(channel.find("sourceConnector"), "Channel Reader", "VmReceiverProperties", {})
+            self.configure(channel.find("sourceConnector"), "Channel Reader", "VmReceiverProperties", {})
         for elements in channel.iter("elements"):
             elements.clear()
         channel.find("preprocessingScript").text = "$c('mrn', /PID\\|1\\|\\|(\\d+)/.exec(message)[1]); return message;"
@@ -89,7 +89,7 @@ class Workspace:
         return path
 
     @staticmethod
-    def _configure(connector, transport, defaults, settings):
+    def configure(connector, transport, defaults, settings):
         properties = xml.parse(HERE.parent / "connectors" / "data" / f"{defaults}.xml").getroot()
         properties.set("class", properties.tag)
         properties.tag = "properties"

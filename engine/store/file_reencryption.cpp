@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/file_reencryption.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
+#include "engine/store/spool.h"
+
+#include <QDirIterator>
+
+#include <filesystem>
+
+namespace millrace {
+
+namespace {
+
+constexpr QLatin1String recoveryFolderName{"recovery"};
+
+QStringList encryptedFolders(const QDir &workspace)
+{
+    return {workspace.filePath(QLatin1String(Spool::folderName)),
+            workspace.filePath(recoveryFolderName)};
+}
+
+// Lies within `folder`, which may be on a disk of its own, and shared with a standby. No name in
+// the spool has a dot.
+QString stagingRoot(const QString &folder)
+{
+    return folder + u"/rotation.staged"_s;
+}
+
+QString stagingFolder(const QString &folder, const SecretKey &key)
+{
+    return stagingRoot(folder) + u'/' + key.id();
+}
+
+Result<void> stageRecoveryCopy(const QFileInfo &copy, const SecretKey &from, const SecretKey &to)
+{
+    QFile file(copy.filePath());
+    const QByteArray stored = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    if (file.error() != QFileDevice::NoError)
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+    const Result<QByteArray> plain = recoveryKeyOf(from).decryptText(stored);
+    const Result<QByteArray> converted = plain ? recoveryKeyOf(to).encryptText(*plain) : plain;
+    if (!converted)
+        return Error{converted.error().code,
+                     u"%1: %2"_s.arg(file.fileName(), converted.error().message)};
+    const QDir target(stagingFolder(copy.path(), to));
+    if (const Result<void> created = createFolders(target.path(), FileAccess::OwnerOnly); !created)
+        return created;
+    return writeFileAtomically(target.filePath(copy.fileName()), *converted, FileAccess::OwnerOnly);
+}
+
+Result<void> moveStagedFile(const QString &staged, const QString &original)
+{
+    std::error_code error;
+    std::filesystem::rename(QFile::encodeName(staged).toStdString(),
+                            QFile::encodeName(original).toStdString(), error);
+    if (error && QFileInfo::exists(staged)) // Otherwise another process has moved it.
+        return Error{ErrorCode::Io,
+                     u"cannot move %1 to finish the key rotation: %2"_s.arg(
+                         staged, QString::fromStdString(error.message()))};
+    return syncFolderOf(original);
+}
+
+} // namespace
+
+SecretKey recoveryKeyOf(const SecretKey &workspaceKey)
+{
+    return workspaceKey.derive("recovery");
+}
+
+Result<void> stageReencryptedFiles(const QDir &workspace, const SecretKey &from,
+                                   const SecretKey &to)
+{
+    const QDir recovery(workspace.filePath(recoveryFolderName));
+    for (const QFileInfo &copy : recovery.entryInfoList(QDir::Files)) {
+        if (const Result<void> staged = stageRecoveryCopy(copy, from, to); !staged)
+            return staged;
+    }
+    const QString spool = workspace.filePath(QLatin1String(Spool::folderName));
+    return Spool(spool, from).reencryptTo(stagingFolder(spool, to), to);
+}
+
+Result<void> adoptStagedFiles(const QDir &workspace, const SecretKey &key)
+{
+    for (const QString &folder : encryptedFolders(workspace)) {
+        const QString staging = stagingFolder(folder, key);
+        QStringList paths;
+        for (QDirIterator file(staging, QDir::Files, QDirIterator::Subdirectories); file.hasNext();)
+            paths += file.next();
+        for (const QString &path : paths) {
+            if (auto moved = moveStagedFile(path, folder + path.mid(staging.size())); !moved)
+                return moved;
+        }
+    }
+    return {};
+}
+
+void discardStagedFiles(const QDir &workspace)
+{
+    for (const QString &folder : encryptedFolders(workspace))
+        QDir(stagingRoot(folder)).removeRecursively();
+}
+
+} // namespace millrace
