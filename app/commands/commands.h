@@ -64,6 +64,7 @@ ExitCode restore(const CommandLine &line);
 ExitCode compact(const CommandLine &line);
 ExitCode check(const CommandLine &line);
 ExitCode exportKey(const CommandLine &line);
+ExitCode rotateKey(const CommandLine &line);
 ExitCode version(const CommandLine &line);
 ExitCode help(const CommandLine &line);
 

@@ -60,8 +60,10 @@
 #include "engine/services/workspace_mailer.h"
 #include "engine/services/workspace_publisher.h"
 #include "engine/services/workspace_repository.h"
+#include "engine/store/archive_keys.h"
 #include "engine/store/backup.h"
 #include "engine/store/compaction.h"
+#include "engine/store/file_reencryption.h"
 #include "engine/store/key_location.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
@@ -273,10 +275,10 @@ struct Engine::Components
     const PreviewRunner previews{compiler, workspace, deployer, scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events,
                         [this](const ChannelId &id) { return sharedMapsOf(id); }};
-    const SecretKey archiveKey = store->key().derive("archive");
+    const ArchiveKeys archiveKeys{store->key(), store->configuration()};
     PruneScheduler pruner{repository,
-                          {*store, store->configuration(), store->eventStore(), archiveKey,
-                           connectors.limits().pathMap},
+                          {*store, store->configuration(), store->eventStore(),
+                           archiveKeys.current(), connectors.limits().pathMap},
                           events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
@@ -284,7 +286,7 @@ struct Engine::Components
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{repository, deployer, router, *store};
     MessageFiles messageFiles{repository,     deployments, *store,
-                              store->spool(), archiveKey,  reservedFiles};
+                              store->spool(), archiveKeys, reservedFiles};
     MessageAudit audit{events};
     const MessageTracer tracer{repository, connectors, *store};
     ReaderThread reader{*store};
@@ -321,7 +323,7 @@ struct Engine::Components
         channelService,   deploymentService, messageService,  configurationService,
         historyService,   folderService,     monitorService,  storageService,
         previewService,   testService,       testPeerService, brokerService,
-        publisherService, as4Service,        options.dataDir, store->key().derive("recovery")};
+        publisherService, as4Service,        options.dataDir, recoveryKeyOf(store->key())};
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()

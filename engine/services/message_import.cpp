@@ -19,7 +19,7 @@ constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet 
 
 // Parses a message that OIE exported, or a line that Millrace wrote.
 Result<std::optional<MessageDocument>> parseRecord(const QByteArray &record,
-                                                   const SecretKey &archiveKey,
+                                                   const ArchiveKeys &archiveKeys,
                                                    DocumentLineReader &lines)
 {
     if (record.startsWith('<')) {
@@ -28,7 +28,7 @@ Result<std::optional<MessageDocument>> parseRecord(const QByteArray &record,
             return document.error();
         return std::optional(std::move(*document));
     }
-    const Result<QByteArray> plain = archiveKey.decryptText(record);
+    const Result<QByteArray> plain = archiveKeys.decryptText(record);
     if (!plain)
         return plain.error();
     return lines.read(*plain);
@@ -115,7 +115,7 @@ Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
 
 Result<void> MessageImport::store(const QByteArray &record, const QString &position)
 {
-    Result<std::optional<MessageDocument>> parsed = parseRecord(record, m_archiveKey, m_lines);
+    Result<std::optional<MessageDocument>> parsed = parseRecord(record, m_archiveKeys, m_lines);
     if (!parsed) {
         m_outcome.addFailure(0, position + parsed.error().message);
         return {};

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"
 #include "engine/services/document_lines.h"
 #include "engine/services/message_jobs.h"
+#include "engine/store/archive_keys.h"
 
 #include <deque>
 
@@ -16,10 +16,10 @@ namespace millrace {
 class MessageImport
 {
 public:
-    /// `archiveKey` decrypts the Data Pruner's archives. The arguments must outlive this object.
+    /// `archiveKeys` decrypts the Data Pruner's archives. The arguments must outlive this object.
     MessageImport(const ChannelConfig &channel, MessageStore &store, Spool &spool,
-                  const SecretKey &archiveKey, const JobControl &control)
-        : m_channel(channel), m_store(store), m_archiveKey(archiveKey), m_control(control),
+                  const ArchiveKeys &archiveKeys, const JobControl &control)
+        : m_channel(channel), m_store(store), m_archiveKeys(archiveKeys), m_control(control),
           m_lines(spool)
     {}
 
@@ -37,7 +37,7 @@ private:
 
     const ChannelConfig &m_channel;
     MessageStore &m_store;
-    const SecretKey &m_archiveKey;
+    const ArchiveKeys &m_archiveKeys;
     const JobControl &m_control;
     DocumentLineReader m_lines;
     JobOutcome m_outcome;
