@@ -21,7 +21,7 @@ QStringList encryptedFolders(const QDir &workspace)
             workspace.filePath(recoveryFolderName)};
 }
 
-// Lies within `folder`, which may be on a disk of its own, and shared with a standby. No name in
+// It is within `folder`, which may be on a disk of its own, and shared with a standby. No name in
 // the spool has a dot.
 QString stagingRoot(const QString &folder)
 {
