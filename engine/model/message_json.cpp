@@ -77,7 +77,7 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"postprocessor"_s, errorToJson(m.postprocessorError)},
         {u"response"_s, errorToJson(m.responseError)},
     };
-    return {
+    QJsonObject json{
         {u"metaDataId"_s, m.metaDataId},
         {u"connectorName"_s, m.connectorName},
         {u"status"_s, statusName(m.status)},
@@ -85,7 +85,6 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"chainId"_s, m.chainId},
         {u"orderId"_s, m.orderId},
         {u"errorCode"_s, m.errorCode()},
-        {u"warnings"_s, QJsonArray::fromStringList(m.warnings)},
         {u"receivedDate"_s, timestampToJson(m.receivedDate)},
         {u"sendDate"_s, timestampToJson(m.sendDate)},
         {u"responseDate"_s, timestampToJson(m.responseDate)},
@@ -94,6 +93,9 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"metaData"_s, mapToJson(m.metaData)},
         {u"errors"_s, errors},
     };
+    if (!m.warnings.isEmpty())
+        json.insert(u"warnings"_s, QJsonArray::fromStringList(m.warnings));
+    return json;
 }
 
 } // namespace
