@@ -497,10 +497,6 @@
         <translation>%1: Der Bereich endet, bevor er beginnt</translation>
     </message>
     <message>
-        <source>has: expects error or attachment</source>
-        <translation>has: erwartet error oder attachment</translation>
-    </message>
-    <message>
         <source>processed: expects yes or no</source>
         <translation>processed: erwartet yes oder no</translation>
     </message>
@@ -575,6 +571,14 @@
     <message>
         <source>Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; use quotes to search for this text</source>
         <translation>Einen Pfad wie PID-5.1, /Patient/id/@value oder $.name[0] schreiben; Anführungszeichen suchen nach diesem Text</translation>
+    </message>
+    <message>
+        <source>in the warnings</source>
+        <translation>in den Warnungen</translation>
+    </message>
+    <message>
+        <source>has: expects error, warning or attachment</source>
+        <translation>has: erwartet error, warning oder attachment</translation>
     </message>
 </context>
 <context>
@@ -698,6 +702,14 @@
     <message>
         <source>Filtered by %1</source>
         <translation>Gefiltert durch %1</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Warnung: %1</translation>
     </message>
 </context>
 <context>
@@ -5182,6 +5194,10 @@
         <source>Email cannot be sent until a mail server is entered in Settings.</source>
         <translation>E-Mails werden erst gesendet, wenn in den Einstellungen ein Mailserver eingetragen ist.</translation>
     </message>
+    <message>
+        <source>Message warning</source>
+        <translation>Nachrichtenwarnung</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AlertsPage</name>
@@ -5841,6 +5857,34 @@
     <message>
         <source>The document was not deleted.</source>
         <translation>Das Dokument wurde nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Resubmit all</source>
+        <translation>Alle erneut einreichen</translation>
+    </message>
+    <message>
+        <source>Not all documents were resubmitted.</source>
+        <translation>Nicht alle Dokumente wurden erneut eingereicht.</translation>
+    </message>
+    <message>
+        <source>Documents resubmitted: %1</source>
+        <translation>Erneut eingereichte Dokumente: %1</translation>
+    </message>
+    <message>
+        <source>Resubmit all parked documents?</source>
+        <translation>Alle zurückgestellten Dokumente erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>Resubmit all parked documents of the type %1?</source>
+        <translation>Alle zurückgestellten Dokumente des Typs %1 erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>They are sent in their original order, after those that are waiting.</source>
+        <translation>Sie werden in der ursprünglichen Reihenfolge gesendet, nach den wartenden.</translation>
+    </message>
+    <message>
+        <source>Resubmit documents</source>
+        <translation>Dokumente erneut einreichen</translation>
     </message>
 </context>
 <context>
@@ -8552,6 +8596,10 @@
     <message>
         <source>New messages cannot be received.</source>
         <translation>Neue Nachrichten können nicht empfangen werden.</translation>
+    </message>
+    <message>
+        <source>Undelivered: %1 waiting, %2 failed</source>
+        <translation>Nicht zugestellt: %1 wartend, %2 fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -12165,6 +12213,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Open the script, %1</source>
         <translation>Skript öffnen, %1</translation>
     </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessagePanes</name>
@@ -13867,6 +13919,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Queued messages removed: %1</source>
         <translation>Entfernte eingereihte Nachrichten: %1</translation>
     </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RawSettingsView</name>
@@ -15452,6 +15512,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Reload</source>
         <translation>Neu laden</translation>
     </message>
+    <message>
+        <source>Windows path mappings</source>
+        <translation>Zuordnung von Windows-Pfaden</translation>
+    </message>
+    <message>
+        <source>Treat message warnings as errors</source>
+        <translation>Nachrichtenwarnungen als Fehler behandeln</translation>
+    </message>
+    <message>
+        <source>A message that is empty, or has replaced characters or unset variables, is not sent. Applies from the next deployment.</source>
+        <translation>Eine Nachricht, die leer ist oder ersetzte Zeichen oder nicht gesetzte Variablen enthält, wird nicht gesendet. Gilt ab der nächsten Bereitstellung.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StageView</name>
@@ -15718,6 +15790,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show the messages with errors</source>
         <translation>Die Nachrichten mit Fehlern zeigen</translation>
+    </message>
+    <message>
+        <source>Dead messages, parked documents and failed AS4 transfers</source>
+        <translation>Unzustellbare Nachrichten, zurückgestellte Dokumente und fehlgeschlagene AS4-Übertragungen</translation>
+    </message>
+    <message>
+        <source>%1 queued (outdated)</source>
+        <translation>%1 eingereiht (veraltet)</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -17380,6 +17464,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>There are no transfers. They appear when a channel sends or receives an AS4 message.</source>
         <translation>Es gibt keine Übertragungen. Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt.</translation>
     </message>
+    <message>
+        <source>Resubmit all…</source>
+        <translation>Alle erneut einreichen…</translation>
+    </message>
+    <message>
+        <source>Resubmit all failed transfers?</source>
+        <translation>Alle fehlgeschlagenen Übertragungen erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>Resubmit all failed transfers of %1?</source>
+        <translation>Alle fehlgeschlagenen Übertragungen von %1 erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>They are sent in their original order and keep their message IDs. Canceled transfers are left out.</source>
+        <translation>Sie werden in der ursprünglichen Reihenfolge gesendet und behalten ihre Nachrichten-IDs. Abgebrochene Übertragungen sind ausgenommen.</translation>
+    </message>
+    <message>
+        <source>Resubmit all</source>
+        <translation>Alle erneut einreichen</translation>
+    </message>
+    <message>
+        <source>Not all transfers were resubmitted.</source>
+        <translation>Nicht alle Übertragungen wurden erneut eingereicht.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TreePage</name>
@@ -17394,6 +17502,33 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Fields of the focused pane</source>
         <translation>Felder des aktiven Bereichs</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::UndeliveredFeed</name>
+    <message>
+        <source>Source queue</source>
+        <translation>Quellwarteschlange</translation>
+    </message>
+    <message>
+        <source>Destination queue</source>
+        <translation>Zielwarteschlange</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Dead messages</source>
+        <translation>Unzustellbare Nachrichten</translation>
+    </message>
+    <message>
+        <source>Outbound store</source>
+        <translation>Ausgangsspeicher</translation>
+    </message>
+    <message>
+        <source>AS4 transfers</source>
+        <translation>AS4-Übertragungen</translation>
     </message>
 </context>
 <context>
