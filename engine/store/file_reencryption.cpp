@@ -15,10 +15,19 @@ namespace {
 
 constexpr QLatin1String recoveryFolderName{"recovery"};
 
+// Each window after the first has a folder of its own.
+QStringList recoveryFolders(const QDir &workspace)
+{
+    QStringList folders{workspace.filePath(recoveryFolderName)};
+    const QDir windows(workspace.filePath(u"windows"_s));
+    for (const QString &name : windows.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        folders += QDir(windows.filePath(name)).filePath(recoveryFolderName);
+    return folders;
+}
+
 QStringList encryptedFolders(const QDir &workspace)
 {
-    return {workspace.filePath(QLatin1String(Spool::folderName)),
-            workspace.filePath(recoveryFolderName)};
+    return recoveryFolders(workspace) << workspace.filePath(QLatin1String(Spool::folderName));
 }
 
 // It is within `folder`, which may be on a disk of its own, and shared with a standby. No name in
@@ -72,8 +81,10 @@ SecretKey recoveryKeyOf(const SecretKey &workspaceKey)
 Result<void> stageReencryptedFiles(const QDir &workspace, const SecretKey &from,
                                    const SecretKey &to)
 {
-    const QDir recovery(workspace.filePath(recoveryFolderName));
-    for (const QFileInfo &copy : recovery.entryInfoList(QDir::Files)) {
+    QFileInfoList copies;
+    for (const QString &folder : recoveryFolders(workspace))
+        copies += QDir(folder).entryInfoList(QDir::Files);
+    for (const QFileInfo &copy : std::as_const(copies)) {
         if (const Result<void> staged = stageRecoveryCopy(copy, from, to); !staged)
             return staged;
     }

@@ -66,10 +66,18 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(workspace.folder.filePath(KeyLocation::defaultFileName)));
     }
 
+    void unsavedEditsStayRecoverable_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::newRow("first window") << u"recovery/channel.xml"_s;
+        QTest::newRow("second window") << u"windows/2/recovery/channel.xml"_s;
+    }
+
     void unsavedEditsStayRecoverable()
     {
+        QFETCH(QString, path);
         Workspace workspace;
-        QFile copy(workspace.folder.filePath(u"recovery/channel.xml"_s));
+        QFile copy(workspace.folder.filePath(path));
         QVERIFY_OK(createFolders(QFileInfo(copy).path(), FileAccess::Default));
         const QByteArray stored = need(recoveryKeyOf(workspace.open()->key()).encryptText("edit"));
         QVERIFY_OK(writeFileAtomically(copy.fileName(), stored, FileAccess::Default));
