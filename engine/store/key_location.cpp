@@ -7,7 +7,10 @@
 
 #include <QDir>
 #include <QFile>
+#include <QScopeGuard>
 
+#include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 namespace millrace {
@@ -34,9 +37,47 @@ Result<SecretKey> parseKeyFile(const QByteArray &content, const QString &id)
     return !first || first->id() == id ? first : SecretKey::fromText(lines.back());
 }
 
-// Keeps the permissions and the group, through which a service may be reading the key.
-Result<void> replaceKeyFile(const QString &path, const QByteArray &content)
+QString oldKeyPath(const QString &keyFile, const SecretKey &key)
 {
+    return u"%1.old-%2"_s.arg(QFileInfo(keyFile).canonicalFilePath(), key.id());
+}
+
+// The rotation of another workspace that shares the file may have left its only key there.
+Result<void> saveDisplacedKeys(const QString &path, const QByteArray &newContent)
+{
+    QFile file(path);
+    const QByteArray content = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    if (file.error() != QFileDevice::NoError)
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
+    for (const QByteArray &line : content.split('\n')) {
+        const Result<SecretKey> key = SecretKey::fromText(line);
+        if (!key || newContent.contains(key->toText()) || QFile::exists(oldKeyPath(path, *key)))
+            continue;
+        const QString copy = u"%1.other-%2"_s.arg(path, key->id());
+        if (auto saved = writeFileAtomically(copy, key->toText(), FileAccess::OwnerOnly); !saved)
+            return saved;
+    }
+    return {};
+}
+
+// Keeps the permissions and the group, through which a service may be reading the key.
+Result<void> replaceKeyFile(const QString &keyFile, const QByteArray &content)
+{
+    // For a link, it is the folder of the target that must be synced.
+    const QString path = QFileInfo(keyFile).canonicalFilePath();
+    if (path.isEmpty())
+        return Error{ErrorCode::Io, u"%1 no longer exists"_s.arg(keyFile)};
+    // Rotations that share the file take turns, if the folder can be locked.
+    const int folder = ::open(QFile::encodeName(QFileInfo(path).path()).constData(),
+                              O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const auto unlock = qScopeGuard([folder] {
+        if (folder >= 0)
+            ::close(folder);
+    });
+    if (folder >= 0)
+        ::flock(folder, LOCK_EX);
+    if (const Result<void> saved = saveDisplacedKeys(path, content); !saved)
+        return saved;
     const gid_t group = QFileInfo(path).groupId();
     const Result<void> written = writeFileAtomically(path, content, FileAccess::Default);
     if (written && ::chown(QFile::encodeName(path).constData(), uid_t(-1), group) != 0)
@@ -128,8 +169,7 @@ Result<QString> KeyLocation::saveCopy(const SecretKey &key) const
 {
     if (isInKeyring(*this))
         return QString();
-    const QString path = u"%1.old-%2"_s.arg(QFileInfo(keyFilePath(*this)).canonicalFilePath(),
-                                            key.id());
+    const QString path = oldKeyPath(keyFilePath(*this), key);
     const Result<void> written = writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly);
     return written ? Result<QString>(path) : written.error();
 }

@@ -66,6 +66,18 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(workspace.folder.filePath(KeyLocation::defaultFileName)));
     }
 
+    void aSharedKeyFileLosesNoKey()
+    {
+        Workspace workspace;
+        workspace.location.file = workspace.folder.filePath(u"key"_s);
+        const SecretKey other = SecretKey::generate();
+        // As if the rotation of another workspace had been killed after its commit.
+        QVERIFY_OK(workspace.location.add(workspace.open()->key(), other));
+        QVERIFY_OK(workspace.rotate());
+        const KeyLocation copy{{}, workspace.folder.filePath(u"key.other-"_s + other.id())};
+        QVERIFY_OK(copy.find(other.id()));
+    }
+
     void unsavedEditsStayRecoverable_data()
     {
         QTest::addColumn<QString>("path");
