@@ -65,6 +65,7 @@
 #include "engine/store/compaction.h"
 #include "engine/store/file_reencryption.h"
 #include "engine/store/key_location.h"
+#include "engine/store/key_rotation.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 
@@ -89,6 +90,8 @@ ScriptAccess accessProtectingSecrets(const EngineOptions &options)
     ScriptAccess access;
     access.protect(options.dataDir);
     access.protect(options.keyFile);
+    for (const QString &path : savedKeyFiles({options.dataDir, options.keyFile}))
+        access.protect(path);
     access.protect(QDir(options.dataDir).filePath(KeyLocation::defaultFileName)); // May be a link.
     access.protect(QDir(options.dataDir).filePath(QLatin1String(Spool::folderName))); // Likewise.
     access.protect(qEnvironmentVariable("PGPASSFILE"));

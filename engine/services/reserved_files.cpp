@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/key_location.h"
+#include "engine/store/key_rotation.h"
 #include "engine/store/log_damage.h"
 #include "engine/store/spool.h"
 
@@ -43,13 +44,8 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
     add(folder.filePath(KeyLocation::keyringMarkerName));
     if (!keyFile.isEmpty())
         add(keyFile);
-    // Earlier backups need the keys that rotations have saved.
-    const QFileInfo key(
-        QFileInfo(keyFile.isEmpty() ? folder.filePath(KeyLocation::defaultFileName) : keyFile)
-            .canonicalFilePath());
-    const QStringList copies{key.fileName() + u".old-*"_s, key.fileName() + u".other-*"_s};
-    for (const QFileInfo &copy : key.dir().entryInfoList(copies, QDir::Files | QDir::Hidden))
-        add(copy.filePath());
+    for (const QString &path : savedKeyFiles({dataDir, keyFile}))
+        add(path);
     const QString spool = QDir(folder.absolutePath()).filePath(QLatin1String(Spool::folderName));
     m_spool = resolvedAsFolder(QFile::encodeName(spool));
     m_sandbox.protect(spool);

@@ -5,8 +5,6 @@
 #include "engine/base/literals.h"
 #include "engine/store/spool.h"
 
-#include <QDirIterator>
-
 #include <filesystem>
 
 namespace millrace {
@@ -59,6 +57,26 @@ Result<void> stageRecoveryCopy(const QFileInfo &copy, const SecretKey &from, con
     return writeFileAtomically(target.filePath(copy.fileName()), *converted, FileAccess::OwnerOnly);
 }
 
+// QDirIterator would hide an error, and the files that it missed would then be discarded.
+Result<QStringList> listStagedFiles(const QString &staging)
+{
+    QStringList paths;
+    if (!QFileInfo::exists(staging))
+        return paths;
+    std::error_code error;
+    std::filesystem::recursive_directory_iterator entry(QFile::encodeName(staging).toStdString(),
+                                                        error);
+    for (; !error && entry != end(entry); entry.increment(error)) {
+        const QString path = QFile::decodeName(entry->path().c_str());
+        if (!QFileInfo(path).isDir())
+            paths += path;
+    }
+    if (error && error != std::errc::no_such_file_or_directory) // Another process has finished.
+        return Error{ErrorCode::Io,
+                     u"%1: %2"_s.arg(staging, QString::fromStdString(error.message()))};
+    return paths;
+}
+
 Result<void> moveStagedFile(const QString &staged, const QString &original)
 {
     std::error_code error;
@@ -96,10 +114,10 @@ Result<void> adoptStagedFiles(const QDir &workspace, const SecretKey &key)
 {
     for (const QString &folder : encryptedFolders(workspace)) {
         const QString staging = stagingFolder(folder, key);
-        QStringList paths;
-        for (QDirIterator file(staging, QDir::Files, QDirIterator::Subdirectories); file.hasNext();)
-            paths += file.next();
-        for (const QString &path : paths) {
+        const Result<QStringList> paths = listStagedFiles(staging);
+        if (!paths)
+            return paths.error();
+        for (const QString &path : *paths) {
             if (auto moved = moveStagedFile(path, folder + path.mid(staging.size())); !moved)
                 return moved;
         }

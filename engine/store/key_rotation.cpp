@@ -4,6 +4,7 @@
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 #include "engine/store/archive_keys.h"
+#include "engine/store/database_check.h"
 #include "engine/store/file_reencryption.h"
 #include "engine/store/log_damage.h"
 #include "engine/store/row_reencryption.h"
@@ -36,6 +37,43 @@ Result<void> checkRotatingUser(const QDir &workspace)
         return {};
     return Error{ErrorCode::Invalid,
                  u"Rotate the key as the engine's user, who owns %1"_s.arg(lock.filePath())};
+}
+
+// Backups would go on including the key in the workspace folder, although it opens nothing.
+Result<void> checkSingleKeyFile(const KeyLocation &location)
+{
+    const QFileInfo inFolder(QDir(location.folder).filePath(KeyLocation::defaultFileName));
+    if (location.file.isEmpty() || !inFolder.exists() || inFolder == QFileInfo(location.file))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"%1 would keep the old key. Remove it, or rotate without --key-file."_s.arg(
+                     inFolder.filePath())};
+}
+
+// A standby's folder need not share the engine's spool, which would then stay under the old key.
+Result<void> checkSpoolIsHere(SqlConnection &connection, const QString &database,
+                              const QDir &workspace, const SecretKey &key)
+{
+    if (connection.isSqlite())
+        return {};
+    const auto refusal = [](const QString &reason) {
+        return Error{ErrorCode::Corrupt,
+                     u"The key was not changed. Rotating it needs intact data, and the folder "
+                     "that has the engine's spool: %1"_s.arg(reason)};
+    };
+    const Spool spool(workspace.filePath(QLatin1String(Spool::folderName)), key);
+    const auto report = checkDatabase(database, key, spool, [] { return Result<void>(); });
+    if (!report)
+        return report.error();
+    if (!report->problems.isEmpty())
+        return refusal(report->problems.front());
+    Result<QSqlQuery> transfers = connection.query(
+        u"SELECT 1 FROM as4_transfer WHERE expires = 0 LIMIT 1"_s);
+    if (!transfers)
+        return transfers.error();
+    if (transfers->next() && spoolFiles(workspace).isEmpty())
+        return refusal(u"AS4 transfers are unfinished, but this spool is empty"_s);
+    return {};
 }
 
 // Opening the store upgrades it, and applies the journal and what an earlier rotation has left.
@@ -109,8 +147,11 @@ Result<RotatedKey> replaceKey(const QString &database, const KeyLocation &locati
     if (!opened)
         return opened.error();
     SqlConnection &connection = **opened;
-    const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive);
-    const Result<QString> oldKeyFile = locked ? location.saveCopy(old) : locked.error();
+    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive); !locked)
+        return locked.error();
+    if (const auto here = checkSpoolIsHere(connection, database, location.folder, old); !here)
+        return here.error();
+    const Result<QString> oldKeyFile = location.saveCopy(old);
     if (!oldKeyFile)
         return oldKeyFile.error();
     const SecretKey next = SecretKey::generate();
@@ -152,6 +193,8 @@ Result<RotatedKey> rotateKey(const QString &database, const KeyLocation &locatio
         return allowed.error();
     if (const Result<void> exists = checkWorkspaceExists(database, location.folder); !exists)
         return exists.error();
+    if (const Result<void> single = checkSingleKeyFile(location); !single)
+        return single.error();
     const auto lock = FolderLock::take(location.folder);
     if (!lock)
         return lock.error();
@@ -164,6 +207,20 @@ Result<RotatedKey> rotateKey(const QString &database, const KeyLocation &locatio
             recorded.error().code,
             u"The key was changed, but no event records that: %1"_s.arg(recorded.error().message)};
     return rotated;
+}
+
+QStringList savedKeyFiles(const KeyLocation &location)
+{
+    const QString inFolder = QDir(location.folder).filePath(KeyLocation::defaultFileName);
+    const QFileInfo key(
+        QFileInfo(location.file.isEmpty() ? inFolder : location.file).canonicalFilePath());
+    if (!key.exists())
+        return {};
+    const QStringList names{key.fileName() + u".old-*"_s, key.fileName() + u".other-*"_s};
+    QStringList paths;
+    for (const QFileInfo &copy : key.dir().entryInfoList(names, QDir::Files | QDir::Hidden))
+        paths += copy.filePath();
+    return paths;
 }
 
 } // namespace millrace

@@ -20,4 +20,7 @@ struct RotatedKey
 /// Corrupt if something encrypted is damaged.
 Result<RotatedKey> rotateKey(const QString &database, const KeyLocation &location);
 
+/// Returns the paths of the keys that rotations have saved beside the key file. Thread-safe.
+QStringList savedKeyFiles(const KeyLocation &location);
+
 } // namespace millrace

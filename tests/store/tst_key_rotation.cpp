@@ -78,6 +78,20 @@ private Q_SLOTS:
         QVERIFY_OK(copy.find(other.id()));
     }
 
+    void noOutdatedKeyStaysInTheFolder()
+    {
+        Workspace workspace;
+        workspace.location.keyring = nullptr;
+        workspace.open();
+        QFile inFolder(workspace.folder.filePath(KeyLocation::defaultFileName));
+        workspace.location.file = workspace.folder.filePath(u"copy"_s);
+        QVERIFY(inFolder.copy(workspace.location.file));
+        QVERIFY(!workspace.rotate());
+        QVERIFY(inFolder.remove());
+        const RotatedKey rotated = need(workspace.rotate());
+        QCOMPARE(savedKeyFiles(workspace.location), QStringList{rotated.oldKeyFile});
+    }
+
     void unsavedEditsStayRecoverable_data()
     {
         QTest::addColumn<QString>("path");
