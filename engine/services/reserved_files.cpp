@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/key_location.h"
+#include "engine/store/key_rotation.h"
 #include "engine/store/log_damage.h"
 #include "engine/store/spool.h"
 
@@ -43,6 +44,8 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
     add(folder.filePath(KeyLocation::keyringMarkerName));
     if (!keyFile.isEmpty())
         add(keyFile);
+    for (const QString &path : savedKeyFiles({dataDir, keyFile}))
+        add(path);
     const QString spool = QDir(folder.absolutePath()).filePath(QLatin1String(Spool::folderName));
     m_spool = resolvedAsFolder(QFile::encodeName(spool));
     m_sandbox.protect(spool);

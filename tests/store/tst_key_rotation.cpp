@@ -66,10 +66,44 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(workspace.folder.filePath(KeyLocation::defaultFileName)));
     }
 
-    void unsavedEditsStayRecoverable()
+    void aSharedKeyFileLosesNoKey()
     {
         Workspace workspace;
-        QFile copy(workspace.folder.filePath(u"recovery/channel.xml"_s));
+        workspace.location.file = workspace.folder.filePath(u"key"_s);
+        const SecretKey other = SecretKey::generate();
+        // As if the rotation of another workspace had been killed after its commit.
+        QVERIFY_OK(workspace.location.add(workspace.open()->key(), other));
+        QVERIFY_OK(workspace.rotate());
+        const KeyLocation copy{{}, workspace.folder.filePath(u"key.other-"_s + other.id())};
+        QVERIFY_OK(copy.find(other.id()));
+    }
+
+    void noOutdatedKeyStaysInTheFolder()
+    {
+        Workspace workspace;
+        workspace.location.keyring = nullptr;
+        workspace.open();
+        QFile inFolder(workspace.folder.filePath(KeyLocation::defaultFileName));
+        workspace.location.file = workspace.folder.filePath(u"copy"_s);
+        QVERIFY(inFolder.copy(workspace.location.file));
+        QVERIFY(!workspace.rotate());
+        QVERIFY(inFolder.remove());
+        const RotatedKey rotated = need(workspace.rotate());
+        QCOMPARE(savedKeyFiles(workspace.location), QStringList{rotated.oldKeyFile});
+    }
+
+    void unsavedEditsStayRecoverable_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::newRow("first window") << u"recovery/channel.xml"_s;
+        QTest::newRow("second window") << u"windows/2/recovery/channel.xml"_s;
+    }
+
+    void unsavedEditsStayRecoverable()
+    {
+        QFETCH(QString, path);
+        Workspace workspace;
+        QFile copy(workspace.folder.filePath(path));
         QVERIFY_OK(createFolders(QFileInfo(copy).path(), FileAccess::Default));
         const QByteArray stored = need(recoveryKeyOf(workspace.open()->key()).encryptText("edit"));
         QVERIFY_OK(writeFileAtomically(copy.fileName(), stored, FileAccess::Default));
