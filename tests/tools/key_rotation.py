@@ -6,7 +6,7 @@
 
 The tests of the broker, publisher and AS4 commands in tests/interop cover their tables.
 """
-import argparse, itertools, os, pathlib, signal, subprocess, sys, tempfile, traceback
+import argparse, itertools, os, pathlib, shutil, signal, subprocess, sys, tempfile, traceback
 import xml.etree.ElementTree as xml
 
 from rig import HERE, Tally
@@ -34,6 +34,11 @@ def a_kill_at_any_step_loses_nothing(w, options):
     queue_streamed_file(w, content)
     files = sorted((w.data / "spool").rglob("*"))
     assert any(file.name.endswith("@0") for file in files), files
+    if not w.database.exists():  # On PostgreSQL, a standby's folder can lack the spool.
+        spool = (w.data / "spool").rename(w.top / "spool")
+        assert b"engine's spool" in w.run("rotate-key", code=1).stderr
+        shutil.rmtree(w.data / "spool", ignore_errors=True)
+        spool.rename(w.data / "spool")
     shim = {"LD_PRELOAD": options.shim, "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
     for sync in itertools.count(1):
         done = subprocess.run([w.binary, "rotate-key", "--data-dir", w.data], capture_output=True, timeout=120,
