@@ -7,6 +7,7 @@
 #include "ui/commands/channel_maker.h"
 #include "ui/core/activity.h"
 #include "ui/core/command_registry.h"
+#include "ui/core/undelivered_feed.h"
 #include "ui/document/channel_documents.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
@@ -152,6 +153,8 @@ void tst_FramePages::init()
     auto *previews = new Previews({services.channels, services.messages, services.configuration,
                                    services.preview, services.tests},
                                   *documents, *problems, window);
+    auto *undelivered = new UndeliveredFeed(services.monitor, *channels);
+    undelivered->setParent(window);
     const PageType notes{
         u"note"_s,
         [this](const NavigationTarget &location, const PageContext &, QWidget *parent) -> Page * {
@@ -165,7 +168,8 @@ void tst_FramePages::init()
         }};
     m_area = new PageArea({notes},
                           {m_workspace->engine().services(), *theme, *channels, *activity,
-                           *commands, *documents, *maker, *registry, *problems, *previews},
+                           *undelivered, *commands, *documents, *maker, *registry, *problems,
+                           *previews},
                           window);
     window->resize(900, 600);
     m_area->resize(window->size());
