@@ -186,12 +186,15 @@ bool startsLikeHtml(const QByteArray &body)
     return html.match(QString::fromUtf8(body.left(4096))).hasMatch();
 }
 
+// Does not look for the end of the tag, because attribute values can contain '>'. Missing a login
+// page loses a message, whereas a false match only reports an error.
 bool hasPasswordField(const QByteArray &body)
 {
-    static const QRegularExpression field(
-        uR"(<input\b[^<>]*?[\s"'/]type\s*+=\s*+["']?password\b)"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return field.match(QString::fromLatin1(body)).hasMatch();
+    static const QRegularExpression type(uR"([\s"'/]type\s*+=\s*+["']?password\b)"_s,
+                                         QRegularExpression::CaseInsensitiveOption);
+    const QString page = QString::fromLatin1(body);
+    const qsizetype firstInput = page.indexOf(u"<input", 0, Qt::CaseInsensitive);
+    return firstInput >= 0 && type.match(page, firstInput).hasMatch();
 }
 
 Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes)

@@ -203,6 +203,7 @@ def accepted_http_requests_are_not_repeated(box):
         (reply(200, b"half", missing=4), b"", "SENT", 1),
         (reply(302, b"", "Location: /page"), b"", "ERROR", 0),
         (see_other, reply(200, b"<INPUT name=p Type='password'>"), "ERROR", 0),
+        (see_other, reply(200, b'<input onkeyup="e=>x" type="password">'), "ERROR", 0),
         (see_other, reply(200, b"Saved. <input name=password-hint>"), "SENT", 0),
         (see_other, reply(503), "ERROR", 0),
         (see_other, b"", "ERROR", 0)])
