@@ -165,6 +165,7 @@ void TestTemplateText::warnsOfReferencesLeftAsText()
     add("url", TemplateTarget::Url, "http://host/Patient/$everything");
     add("password", TemplateTarget::Password, "pa$word");
     add("query", TemplateTarget::Sql, "CALL f(${d})");
+    add("typo", TemplateTarget::Content, "${ data } ${a:b} ${ATTACH:1}");
     add("broken", TemplateTarget::Content, "US$x[");
     ConnectorMessage message;
     message.channelMap.insert(u"data"_s, u"${e}"_s);
@@ -174,6 +175,8 @@ void TestTemplateText::warnsOfReferencesLeftAsText()
         warnings,
         (QStringList{u"${a} has no value and was left as text in the setting \"body\"."_s,
                      u"${d} has no value and was left as text in the setting \"query\"."_s,
+                     u"${ data } has no value and was left as text in the setting \"typo\"."_s,
+                     u"${a:b} has no value and was left as text in the setting \"typo\"."_s,
                      u"The setting \"broken\" is not a valid template and was used as text."_s}));
 }
 

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cctype>
 
 namespace millrace {
 
@@ -205,6 +206,27 @@ bool keepsPlaceholder(const QByteArray &source, const QByteArray &output)
     return false;
 }
 
+// Reports what Velocity copies as plain text although it looks like a reference, such as ${ name }.
+void reportMistypedReferences(const QByteArray &source, const QByteArray &output,
+                              MessageContext &context)
+{
+    const auto startsName = [](char c) { return std::isalpha(uchar(c)) || c == '_'; };
+    const auto continuesName = [](char c) { return std::isalnum(uchar(c)) || c == '_'; };
+    for (qsizetype begin = source.indexOf("${"); begin >= 0;
+         begin = source.indexOf("${", begin + 1)) {
+        const qsizetype end = source.indexOf('}', begin);
+        if (end < 0)
+            return;
+        const QByteArrayView written = QByteArrayView(source).sliced(begin, end + 1 - begin);
+        const char afterName = *std::find_if_not(written.begin() + 2, written.end(), continuesName);
+        const bool isReference = startsName(written[2]) && afterName != ':';
+        const bool isEscaped = begin > 0 && source[begin - 1] == '\\';
+        if (!isReference && !isEscaped && !written.startsWith("${ATTACH:")
+            && output.contains(written))
+            context.leftAsText(written.toByteArray());
+    }
+}
+
 // Tells a template with a syntax error from text that merely contains '$', such as "pa$word[".
 bool isMeantAsTemplate(const QByteArray &source, MessageContext &context)
 {
@@ -252,6 +274,7 @@ Result<RenderedText> TemplateText::trace(const TemplateScope &scope) const
     if (!text)
         return Error{text.error().code,
                      u"A template cannot be rendered: "_s + text.error().message};
+    reportMistypedReferences(m_text, *text, context);
     return context.finish(std::move(*text));
 }
 
