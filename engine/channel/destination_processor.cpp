@@ -334,7 +334,11 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
             allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy);
             return allowed;
         };
-        Response sent = m_destination.connector().send(message, m_processing.stop);
+        if (reattacher.hasLeftUnknownToken())
+            allowed = message.warn(u"An attachment token of unknown origin was left as text."_s);
+        Response sent;
+        if (allowed)
+            sent = m_destination.connector().send(message, m_processing.stop);
         if (!allowed) {
             const QString &reason = allowed.error().message;
             return {.status = MessageStatus::Error,

@@ -79,6 +79,8 @@ def escaped_text_is_not_a_token(box):
     for name, (_, escape) in rows.items():
         box.send(name, escape(text).encode())
         expect(output(box, name + "1"), text)
+        # The engine cannot see through Base64, so it does not know who made those tokens.
+        expect("warnings" in box.engine.messages(name)[0]["connectorMessages"][1], name == "base64")
 
 
 @check

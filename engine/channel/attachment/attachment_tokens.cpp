@@ -96,8 +96,11 @@ Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting,
             : isConfirmedByStore(token);
         if (!isValid)
             return isValid.error();
-        if (!*isValid
-            || (token.isDicom() && (m_dicom == Dicom::Keep || what == Reattach::AbsoluteTokens)))
+        if (!*isValid) {
+            m_distrusted += token.text();
+            continue;
+        }
+        if (token.isDicom() && (m_dicom == Dicom::Keep || what == Reattach::AbsoluteTokens))
             continue;
         const Result<QByteArray> content = token.isDicom() ? wholeDicom()
                                                            : replacement(token, what, streamed);
@@ -112,6 +115,11 @@ Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting,
         return text;
     replaced += QByteArrayView(text).sliced(done);
     return replaced;
+}
+
+bool Reattacher::hasLeftUnknownToken() const
+{
+    return !m_distrusted.isEmpty() && !literalTokensOf(m_message).contains(m_distrusted);
 }
 
 std::vector<Attachment> Reattacher::split(const QByteArray &text) const

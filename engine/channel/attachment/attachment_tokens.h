@@ -53,6 +53,8 @@ public:
     /// Splits `text` at the tokens that replaceTokens() has left; see
     /// OutgoingMessage::splitAtAttachments.
     std::vector<Attachment> split(const QByteArray &text) const;
+    /// Returns whether a token was left as text although no peer is known to have sent it.
+    bool hasLeftUnknownToken() const;
 
 private:
     Result<bool> namesOwnAttachment(const AttachmentToken &token);
@@ -66,6 +68,7 @@ private:
     TokenTrust m_trust;
     std::optional<std::vector<AttachmentInfo>> m_own; ///< Listed on first use.
     QSet<QString> m_madeAbsolute; ///< The tokens that were written in place of content.
+    QSet<QString> m_distrusted; ///< The tokens that were left as text.
     std::unique_ptr<MessageReader> m_reader;
     QSet<QByteArray> m_loaded; ///< The absolute tokens of the attachments that have been read.
     std::map<QByteArray, Attachment> m_streamed; ///< By the token that was left.
