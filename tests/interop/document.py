@@ -47,7 +47,8 @@ def pdf_keeps_all_text(box):
 @check
 def pdf_needs_its_password(box):
     box.serve(writer(box, "pdf", encrypt=True, password="s3cret", output="BOTH"), writer(box, "unset", encrypt=True, password="${pw}"))
-    assert "is not set" in write(box, "unset", "x", "ERROR")
+    write(box, "unset", "x", "ERROR")
+    assert "is not set" in box.engine.messages("unset")[0]["connectorMessages"][-1]["errors"]["processing"]
     attachment = re.search(r"ATTACH:([^}]+)", write(box, "pdf", "diagnosis")).group(1)
     expect(run(box, "pdftotext", "pdf", "-"), "")
     expect(run(box, "pdftotext", "-upw", "s3cret", "pdf", "-").strip(), "diagnosis")

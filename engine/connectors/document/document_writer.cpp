@@ -277,10 +277,6 @@ Result<QByteArray> DocumentWriter::render(const PropertyTree &settings,
     const QByteArray password = encrypts ? settings.value("password") : QByteArray();
     if (encrypts && password.isEmpty())
         return Error{ErrorCode::Invalid, u"the password is empty"_s};
-    static const QRegularExpression reference(uR"(\$\{[^}]+\})"_s);
-    const QString leftover = reference.match(QString::fromUtf8(password)).captured();
-    if (!leftover.isEmpty() && properties().string("password").contains(leftover))
-        return Error{ErrorCode::Invalid, u"a variable in the password is not set"_s};
     const Result<QSizeF> page = pageInPoints(settings);
     if (!page)
         return page.error();
