@@ -5,7 +5,6 @@
 #include "app/commands/open_workspace.h"
 #include "app/commands/progress_line.h"
 #include "engine/base/literals.h"
-#include "engine/services/workspace_rotation.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -100,7 +99,7 @@ ExitCode rotateKey(const CommandLine &line)
 {
     const Result<RotatedKey> key = [&line] {
         const ProgressLine progress("Rotating the key");
-        return rotateWorkspaceKey(workspaceOptions(line));
+        return Engine::rotateKey(workspaceOptions(line));
     }();
     if (!key)
         return failed(key.error());

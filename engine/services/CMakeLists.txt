@@ -98,5 +98,4 @@ millrace_add_module(millrace_services
         workspace_mailer.cpp
         workspace_publisher.cpp
         workspace_repository.cpp
-        workspace_rotation.cpp
 )

@@ -65,7 +65,6 @@
 #include "engine/store/compaction.h"
 #include "engine/store/file_reencryption.h"
 #include "engine/store/key_location.h"
-#include "engine/store/key_rotation.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 
@@ -427,6 +426,15 @@ Result<qint64> Engine::compact(EngineOptions options)
         return lock.error();
     (*lock)->passOnAbandonment();
     return compactDatabase(*database);
+}
+
+Result<RotatedKey> Engine::rotateKey(const EngineOptions &options)
+{
+    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
+    if (!database)
+        return database.error();
+    return millrace::rotateKey(*database,
+                               {options.dataDir, options.keyFile, options.keyring.get()});
 }
 
 std::shared_ptr<TestPeerService> Engine::createTestPeer()

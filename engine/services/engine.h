@@ -4,6 +4,7 @@
 #include "engine/api/engine_services.h"
 #include "engine/base/keyring.h"
 #include "engine/base/result.h"
+#include "engine/store/key_rotation.h"
 
 #include <chrono>
 #include <functional>
@@ -71,6 +72,9 @@ public:
     /// Creates the workspace that `options` describes from a backup, and blocks until it is done.
     /// Fails with Invalid unless its folder and database are empty, and with Corrupt, Newer or Io.
     static Result<BackupReport> restore(const QString &backup, const EngineOptions &options);
+    /// Encrypts a workspace whose engine is stopped with a new key. Blocks, and fails like
+    /// millrace::rotateKey().
+    static Result<RotatedKey> rotateKey(const EngineOptions &options);
     /// Gives the unused space of a workspace's database back to the disk, and returns its size in
     /// bytes. Blocks. Fails like open(), so with Busy while an engine is running.
     static Result<qint64> compact(EngineOptions options);
