@@ -309,17 +309,22 @@ Response DestinationProcessor::send(const PropertyTree &properties)
 
 Response DestinationProcessor::sendWithAttachments(const PropertyTree &properties)
 {
+    // Without a queue nothing would try again, so the message waits for the database here.
+    const auto readStore = [this](const auto &read) {
+        return m_settings.queueEnabled ? read()
+                                       : m_parts.storeOutage->outlast(m_processing.stop, read);
+    };
     Reattacher reattacher(m_parts, m_message);
-    const auto whole = m_destination.withAttachments(reattacher, properties);
+    const auto whole = readStore(
+        [&] { return m_destination.withAttachments(reattacher, properties); });
     Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
     if (whole) {
         OutgoingMessage message = outgoing(*whole ? **whole : properties);
-        message.reattach = [this, &reattached](const QByteArray &text) {
-            Result<QByteArray> content = Reattacher(m_parts, m_message)
-                                             .replaceTokens(text,
-                                                            m_settings.reattachAttachments
-                                                                ? Reattach::Contents
-                                                                : Reattach::AbsoluteTokens);
+        message.reattach = [this, &reattached, &readStore](const QByteArray &text) {
+            const Reattach what = m_settings.reattachAttachments ? Reattach::Contents
+                                                                 : Reattach::AbsoluteTokens;
+            Result<QByteArray> content = readStore(
+                [&] { return Reattacher(m_parts, m_message).replaceTokens(text, what); });
             if (!content)
                 reattached = content.error();
             return content;

@@ -145,5 +145,19 @@ def a_channel_responds_with_its_attachment(box):
     expect(output(box, "end1"), text + "OWN")
 
 
+@check
+def reattaching_waits_for_the_database(box):
+    box.serve(box.channel("c", destination=writer(box), settings=ENTIRE | {"respondAfterProcessing": False}))
+    # The writer keeps the file open, but no reader can connect.
+    database = box.data / "millrace.db"
+    hidden = database.rename(box.data / "hidden")
+    database.symlink_to(box.folder)
+    box.send("c", b"content")
+    until(lambda: "storageProblem" in json.loads(box.engine.cli("status", "--data-dir", str(box.data))), "the message to wait")
+    hidden.rename(database)
+    box.wait_for("c", sent=1, error=0)
+    expect(output(box, "c1"), "content")
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
