@@ -15,7 +15,7 @@ namespace millrace {
 void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured);
 /// Returns whether maskUsernameToken() has changed the setting.
 bool hasMaskedUsernameToken(const PropertyTree &stored);
-/// Gives `stored` the token of `current`, which is the setting rendered anew. Fails with Busy if
+/// Gives `stored` the token of `current`, which is the setting rendered again. Fails with Busy if
 /// that has none.
 Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &current);
 
