@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
 
-millrace_add_module(millrace_services
+millrace_add_module(millrace_services UNITY_BATCH_SIZE 15
     DEPENDS
         millrace_base
         millrace_model

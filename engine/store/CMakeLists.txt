@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_store
+millrace_add_module(millrace_store UNITY_BATCH_SIZE 11
     DEPENDS
         millrace_base
         millrace_model

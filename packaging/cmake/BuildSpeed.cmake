@@ -3,6 +3,8 @@
 # source file includes what it uses, which the "debug" preset checks.
 
 option(CMAKE_UNITY_BUILD "Compile the sources of a module as one translation unit" ON)
+set(MILLRACE_NO_UNITY "" CACHE STRING
+    "Modules to compile file by file in a unity build, such as store;channel")
 set(MILLRACE_UI_OPTIMIZATION "" CACHE STRING
     "Optimization flag for ui/ and app/, which spend their time inside Qt; empty for the default")
 
