@@ -152,6 +152,8 @@ struct PropertySpec
     /// For a Folder, the setting that selects how it is reached. Unless that has its default value,
     /// the target is RemoteFolder.
     QByteArray protocolKey = {};
+    /// Set for a destination's password that encrypts the output, instead of being sent to a peer.
+    bool protectsOutput = false;
 };
 
 /// Returns the target that `spec` declares, or else the one that its kind implies, if any.

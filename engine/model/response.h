@@ -13,10 +13,11 @@ namespace millrace {
 /// Whether the data type's response validator must check a response (Validate Response).
 enum class ResponseCheck { None, Validate };
 
-/// Whether a destination's Retry Count applies to a failed send.
+/// Whether and how a failed send is retried.
 enum class SendRetry {
     Allowed,
     Never, ///< The peer may have acted on the request, or another attempt would fail too.
+    WithBackoff, ///< The peer may have the message, so a queue doubles its interval each time.
 };
 
 /// The result of a send, or the reply to a sender. A plain value. A failed send is reported as a

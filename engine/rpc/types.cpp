@@ -259,7 +259,7 @@ ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
 ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
 ENUM(RuleOperator, None, And, Or);
-ENUM(SendRetry, Allowed, Never);
+ENUM(SendRetry, Allowed, Never, WithBackoff);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
 ENUM(SourceLocation::Kind, Script, Rule, Step, CodeTemplate);
