@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/connector_forms.h"
 
-#include "engine/connectors/builtin_connectors.h"
 #include "engine/model/property_values.h"
 
 #include <algorithm>
@@ -47,12 +46,9 @@ std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const Propert
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
                     const PropertyTree &properties)
 {
-    static const ConnectorRegistry registry = builtinConnectors();
-    if (const ConnectorType *builtin = registry.find(type.transportName, type.mode)) {
-        const auto [first, last] = builtin->formConditions.equal_range(key);
-        if (!std::all_of(first, last, [&](const auto &each) { return each.second(properties); }))
-            return false;
-    }
+    const auto spec = std::ranges::find(type.properties, key, &PropertySpec::key);
+    if (spec != type.properties.end() && !isInUse(*spec, type, properties))
+        return false;
     return queueSettingApplies(key, properties);
 }
 

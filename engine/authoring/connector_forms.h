@@ -12,8 +12,7 @@ namespace millrace::authoring {
 /// Returns editableSpecs(), with the labels that fit `properties`.
 std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const PropertyTree &properties);
 
-/// Returns false if other settings keep the setting `key` from having an effect, in a way that
-/// PropertySpec::shownWhenKey cannot express; see ConnectorType::showWhile().
+/// Returns false if other settings keep the setting `key` from having an effect; see isInUse().
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
                     const PropertyTree &properties);
 

@@ -12,6 +12,7 @@
 #include "engine/channel/validation/foreign_paths.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
+#include "engine/model/property_values.h"
 #include "engine/script/step_generator.h"
 
 #include <cassert>
@@ -230,7 +231,7 @@ private:
         for (const PropertySpec &spec : type.properties) {
             if (spec.kind != PropertyKind::Script)
                 continue;
-            const QString text = isShown(spec, type.properties, config.properties)
+            const QString text = isInUse(spec, type, config.properties)
                 ? config.properties.string(spec.key)
                 : QString();
             const ScriptId script = compile(

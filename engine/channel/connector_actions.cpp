@@ -57,7 +57,7 @@ Result<ActionOutcome> runConnectorAction(const ChannelConfig &channel, const Act
     QString hints;
     for (const PropertySpec &spec : editableSpecs(*type, config->properties)) {
         if (spec.use != PropertyUse::Template || spec.kind == PropertyKind::MultiLine
-            || !isShown(spec, type->properties, config->properties))
+            || !isInUse(spec, *type, config->properties))
             continue;
         const Result<void> resolved = resolveSetting(spec, properties, configured, maps);
         if (!resolved && isSecuritySetting(spec))

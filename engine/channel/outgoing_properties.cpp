@@ -303,7 +303,7 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting, const Rend
                                               const TemplateScope &scope) const
 {
     if (setting.target == TemplateTarget::Url && hasUnresolvedCredentials(rendered)
-        && isShown(setting.spec, m_type.properties, m_configured))
+        && isInUse(setting.spec, m_type, m_configured))
         return refusedSetting(setting.spec, u"a variable in its credentials is not set"_s);
     if (isContentTarget(setting.target) || rendered.data.empty())
         return {};
@@ -314,7 +314,7 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting, const Rend
         problem = u"attachments can be inserted only into content"_s;
     else if (setting.spec.validate && setting.spec.validate(rendered.text))
         problem = u"message data makes it empty or invalid"_s;
-    if (problem.isEmpty() || !isShown(setting.spec, m_type.properties, m_configured))
+    if (problem.isEmpty() || !isInUse(setting.spec, m_type, m_configured))
         return {};
     return refusedSetting(setting.spec, problem);
 }
@@ -323,7 +323,7 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                                                        const TemplateScope &scope,
                                                        QStringList *warnings) const
 {
-    const auto isInUse = [&] { return isShown(setting.spec, m_type.properties, m_configured); };
+    const auto isUsed = [&] { return isInUse(setting.spec, m_type, m_configured); };
     PropertyTree root = *m_configured.find(setting.spec.key);
     for (const Template &each : setting.templates) {
         PropertyTree *element = &root;
@@ -334,14 +334,14 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                 && isCredentialEntry(root.children[each.children.front()]));
         Result<RenderedText> traced = isCredential ? each.text.traceCredential(scope)
                                                    : each.text.trace(scope);
-        if (!traced && isInUse())
+        if (!traced && isUsed())
             return refusedSetting(setting.spec, traced.error().message);
         if (!traced)
             continue;
         RenderedText &rendered = *traced;
         const bool isInvalid = !each.text.problem().isEmpty();
         if (warnings && !isCredential && (isInvalid || !rendered.unresolved.isEmpty())
-            && isInUse()) {
+            && isUsed()) {
             *warnings += unresolvedWarnings(setting.spec, rendered);
             if (isInvalid)
                 *warnings +=
@@ -462,7 +462,7 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
             insertCredentials(*stored, *current, setting.target);
         else if (const auto restored = restoreUsernameToken(*stored, current->text); !restored)
             return restored.error();
-        if (*stored != masked && isShown(setting.spec, m_type.properties, *properties))
+        if (*stored != masked && isInUse(setting.spec, m_type, *properties))
             hasCredentials = true;
     }
     if (hasCredentials && namesOtherServer(*properties, scope)) {
@@ -487,7 +487,7 @@ RenderedText OutgoingProperties::trace(const Setting &setting, const TemplateSco
 bool OutgoingProperties::isOutdated(const Setting &setting, const PropertyTree &stored,
                                     const TemplateScope &scope) const
 {
-    if (!isShown(setting.spec, m_type.properties, stored))
+    if (!isInUse(setting.spec, m_type, stored))
         return false;
     const RenderedText current = trace(setting, scope);
     const QByteArray text = stored.value(setting.spec.key);

@@ -97,7 +97,7 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
         const PropertyTree *element = properties.find(spec.key);
         const auto isOfPlugin = [&](const TlsPlugin &tls) { return spec.key.startsWith(tls.path); };
         if (!element || std::ranges::any_of(tlsPlugins(), isOfPlugin)
-            || !isShown(spec, type.properties, properties))
+            || !isInUse(spec, type, properties))
             continue;
         if (resolvesAtStart(spec) && hasBracedVariable(*element)
             && !isResolvedByOie(type, spec.key))

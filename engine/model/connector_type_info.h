@@ -22,6 +22,9 @@ struct OptionalElement
     std::vector<std::pair<QByteArray, QByteArray>> attributes = {};
 };
 
+/// Tells from a connector's properties whether a setting has an effect.
+using SettingCondition = std::function<bool(const PropertyTree &)>;
+
 /// Describes a connector type. The UI builds its forms, icons and summaries from this alone, so it
 /// needs no code for any particular connector. A plain value that can be read from any thread.
 struct ConnectorTypeInfo
@@ -37,6 +40,8 @@ struct ConnectorTypeInfo
     std::map<QByteArray, QByteArray> elementClasses;
     /// The elements that editors add and remove; see updateOptionalElements().
     std::vector<OptionalElement> optionalElements = {};
+    /// The conditions of ConnectorType::showWhile(), by key.
+    std::multimap<QByteArray, SettingCondition> settingConditions = {};
     /// The buttons of the form; see ConnectorType::addAction().
     std::vector<ConnectorActionInfo> actions = {};
     /// The name of an icon in resources/icons.

@@ -185,6 +185,14 @@ std::vector<PropertySpec> editableSpecs(const ConnectorTypeInfo &type,
     return specs;
 }
 
+bool isInUse(const PropertySpec &spec, const ConnectorTypeInfo &type,
+             const PropertyTree &properties)
+{
+    const auto [first, last] = type.settingConditions.equal_range(spec.key);
+    return isShown(spec, type.properties, properties)
+        && std::all_of(first, last, [&](const auto &each) { return each.second(properties); });
+}
+
 bool isOptionalSetting(const ConnectorTypeInfo &type, const PropertySpec &spec)
 {
     return spec.kind == PropertyKind::ElementChoice

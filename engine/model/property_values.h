@@ -30,6 +30,11 @@ bool hasVariable(const QByteArray &text);
 std::vector<PropertySpec> editableSpecs(const ConnectorTypeInfo &type,
                                         const PropertyTree &properties);
 
+/// Returns whether `spec`, a setting of `type`, has an effect given the values in `properties`.
+/// Editors hide a setting that has none, so its value must not stop a channel or a message.
+bool isInUse(const PropertySpec &spec, const ConnectorTypeInfo &type,
+             const PropertyTree &properties);
+
 /// Returns whether `spec` selects or lies in one of the optional elements of `type`.
 bool isOptionalSetting(const ConnectorTypeInfo &type, const PropertySpec &spec);
 /// Adds, completes or removes the optional elements that contain or depend on the setting

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel_builder.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/model/property_values.h"
 #include "engine/model/setting_schema.h"
 
 #include <algorithm>
@@ -30,7 +31,7 @@ std::vector<ChannelProblem> checkMissingSecrets(const ChannelConfig &channel,
             if (const auto *type = connectors.find(connector->transportName, connector->mode)) {
                 const auto spec = std::ranges::find(type->properties, key, &PropertySpec::key);
                 if (spec != type->properties.end()) {
-                    if (!isShown(*spec, type->properties, connector->properties))
+                    if (!isInUse(*spec, *type, connector->properties))
                         continue;
                     setting = spec->label;
                 }

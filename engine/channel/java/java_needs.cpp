@@ -95,7 +95,7 @@ public:
             return;
         const PropertyTree &properties = connector.properties;
         for (const PropertySpec &spec : effectiveSpecs(type->properties, properties)) {
-            if (spec.kind == PropertyKind::Script && isShown(spec, type->properties, properties)) {
+            if (spec.kind == PropertyKind::Script && isInUse(spec, *type, properties)) {
                 addScript({id, ProblemPart::Properties, QString::fromUtf8(spec.key)}, where,
                           properties.string(spec.key),
                           connector.isSource() ? SourceReceiver : DestinationDispatcher);

@@ -29,9 +29,6 @@ struct ActionRequest
 /// requested. Its error is shown to the user and must not contain a password.
 using ActionHandler = std::function<Result<ActionOutcome>(const ActionRequest &)>;
 
-/// Tells from a connector's properties whether a setting has an effect.
-using SettingCondition = std::function<bool(const PropertyTree &)>;
-
 /// The settings with which a connector opens a database. They may contain variables.
 struct JdbcSettings
 {
@@ -72,15 +69,13 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};
     /// The implementations of `actions`, by ID.
     std::map<QByteArray, ActionHandler> actionHandlers = {};
-    /// The conditions of showWhile(), by key.
-    std::multimap<QByteArray, SettingCondition> formConditions = {};
 
-    /// Hides the fields `keys` unless `condition` holds, where PropertySpec::shownWhenKey cannot
-    /// express that. It does not change how the connector is validated or run.
+    /// Declares that the settings `keys` are in use only while `condition` holds, where
+    /// PropertySpec::shownWhenKey cannot express that. See isInUse().
     void showWhile(const QByteArrayList &keys, const SettingCondition &condition)
     {
         for (const QByteArray &key : keys)
-            formConditions.emplace(key, condition);
+            settingConditions.emplace(key, condition);
     }
 
     /// Offers an action in the form and on the command line.

@@ -42,8 +42,7 @@ void addConnectorScripts(const ConnectorConfig &connector, const ConnectorType *
     if (!type)
         return;
     for (const PropertySpec &spec : effectiveSpecs(type->properties, connector.properties)) {
-        if (spec.kind == PropertyKind::Script
-            && isShown(spec, type->properties, connector.properties))
+        if (spec.kind == PropertyKind::Script && isInUse(spec, *type, connector.properties))
             scripts.push_back(
                 {{connector.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
                  where,

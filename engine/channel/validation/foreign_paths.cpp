@@ -38,7 +38,7 @@ std::vector<std::pair<QByteArray, Result<QString>>> mapConnectorPaths(
     for (const PropertySpec &spec : type.properties) {
         const bool isPath = spec.kind == PropertyKind::File
             || (spec.kind == PropertyKind::Folder && !isRemote);
-        if (isPath && isShown(spec, type.properties, properties))
+        if (isPath && isInUse(spec, type, properties))
             mapped.emplace_back(spec.key, paths.toLocal(properties.trimmed(spec.key)));
     }
     if (type.externalResources) { // These include the paths in tables.

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/model/property_values.h"
 #include "engine/model/setting_schema.h"
 #include "engine/script/script_check.h"
 
@@ -123,7 +124,7 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
             reported.insert(problem.location.item);
     }
     for (const PropertySpec &spec : type.properties) {
-        if (!isShown(spec, type.properties, config.properties))
+        if (!isInUse(spec, type, config.properties))
             continue;
         const PropertyTree *setting = config.properties.find(spec.key);
         const QString key = QString::fromUtf8(spec.key);
