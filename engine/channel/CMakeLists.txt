@@ -19,7 +19,6 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         attachment/script_attachments.cpp
         attachment/streamed_content.cpp
         attachment/token_text.cpp
-        attachment/token_trust.cpp
         attempt_journal.cpp
         batch.cpp
         channel.cpp

@@ -138,7 +138,6 @@ private:
 
     void attachments()
     {
-        m_parts.tokenMakers = TokenMakers::of(m_parts.config, m_services);
         const ConnectorConfig &source = m_parts.config.source;
         if (source.properties.flag(streamingKey, false) && !m_parts.storage.storeAttachments) {
             m_report.error(

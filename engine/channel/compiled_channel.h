@@ -3,7 +3,6 @@
 
 #include "engine/base/budget.h"
 #include "engine/channel/attachment/attachment_handler.h"
-#include "engine/channel/attachment/token_trust.h"
 #include "engine/channel/channel_connector_context.h"
 #include "engine/channel/connector_host.h"
 #include "engine/channel/destination.h"
@@ -92,7 +91,6 @@ struct CompiledChannel
     ScriptId globalPostprocessor;
 
     std::unique_ptr<AttachmentHandler> attachmentHandler;
-    TokenMakers tokenMakers = {};
     std::unique_ptr<DataType> sourceInbound; ///< Generates acknowledgments.
     std::optional<Batching> batching;
     std::unique_ptr<FilterTransformer> sourceFilterTransformer;

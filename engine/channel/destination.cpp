@@ -20,18 +20,17 @@ bool refersToAttachments(const PropertyTree &setting)
         || std::ranges::any_of(setting.children, refersToAttachments);
 }
 
-Result<void> reattachInSetting(PropertyTree &setting, SpelledTokens byTemplate,
+Result<void> reattachInSetting(PropertyTree &setting, Reattacher::Dicom dicom,
                                Reattacher &reattacher, Reattach mode, Reattacher::Streamed streamed)
 {
     for (PropertyTree &child : setting.children) {
-        if (const Result<void> done = reattachInSetting(child, byTemplate, reattacher, mode,
-                                                        streamed);
+        if (const Result<void> done = reattachInSetting(child, dicom, reattacher, mode, streamed);
             !done)
             return done;
     }
     if (!hasAttachmentTokens(setting.text))
         return {};
-    auto content = reattacher.replaceInSetting(setting, byTemplate, mode, streamed);
+    auto content = reattacher.replaceInSetting(setting, mode, streamed, dicom);
     if (!content)
         return content.error();
     setting.text = std::move(*content);
@@ -155,15 +154,14 @@ Result<std::optional<PropertyTree>> Destination::withAttachments(
             continue;
         if (!replaced)
             replaced = properties;
-        // SQL parameters come from the statement, which is another setting.
-        const PropertyTree *configured = path == SqlTemplate::parametersKey
-            ? &m_config.properties
-            : m_config.properties.find(path);
-        SpelledTokens byTemplate;
-        byTemplate.add(*configured);
+        // This decides for messages that version 1.0 queued, which do not mark the template's
+        // tokens.
+        const auto dicom = m_config.properties.value(path).contains(dicomToken)
+            ? Reattacher::Dicom::Replace
+            : Reattacher::Dicom::Keep;
         const bool streams = m_streamedKey && m_streamedKey(properties) == path;
         const Result<void> done = reattachInSetting(
-            *replaced->find(path), byTemplate, reattacher,
+            *replaced->find(path), dicom, reattacher,
             m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens,
             streams ? Reattacher::Streamed::Token : Reattacher::Streamed::Base64);
         if (!done)

@@ -320,27 +320,31 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
     Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
     if (whole) {
         OutgoingMessage message = outgoing(*whole ? **whole : properties);
-        message.reattach = [this, &reattached, &readStore](const QByteArray &text) {
+        const auto warnOfTokens = [&] {
+            return reattacher.warning().isEmpty() ? Result<void>()
+                                                  : message.warn(reattacher.warning());
+        };
+        message.reattach = [&](const QByteArray &text) -> Result<QByteArray> {
             const Reattach what = m_settings.reattachAttachments ? Reattach::Contents
                                                                  : Reattach::AbsoluteTokens;
             Result<QByteArray> content = readStore(
-                [&] { return Reattacher(m_parts, m_message).replaceTokens(text, what); });
+                [&] { return reattacher.replaceTokens(text, what); });
             if (!content)
                 reattached = content.error();
+            if (const Result<void> warned = warnOfTokens(); !warned)
+                return warned.error();
             return content;
         };
         message.splitAtAttachments = [&reattacher](const QByteArray &text) {
             return Result<std::vector<Attachment>>(reattacher.split(text));
         };
-        message.vouchForTokens = [&reattacher](RawMessage &routed) { reattacher.vouchFor(routed); };
         Result<void> allowed;
         message.warn = [this, &allowed](const QString &warning) {
             m_message.addWarning(warning);
             allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy);
             return allowed;
         };
-        if (reattacher.hasLeftUnknownToken())
-            allowed = message.warn(u"An attachment token of unknown origin was left as text."_s);
+        allowed = warnOfTokens();
         Response sent;
         if (allowed)
             sent = m_destination.connector().send(message, m_processing.stop);

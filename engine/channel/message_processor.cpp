@@ -163,7 +163,6 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.channelName = m_parts.config.name;
     m_source.connectorName = u"Source"_s;
     m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
-    recordReceivedTokens(raw, m_parts.tokenMakers);
     m_source.warnings = inputWarnings(raw);
     m_source.sourceMap = std::move(raw.sourceMap);
     if (raw.batch) {

@@ -2,10 +2,11 @@
 #include "engine/channel/outgoing_properties.h"
 
 #include "engine/base/literals.h"
-#include "engine/channel/attachment/token_trust.h"
+#include "engine/channel/attachment/token_text.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/username_token.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/model/channel_config.h"
 #include "engine/model/credentials.h"
 #include "engine/model/property_values.h"
 #include "engine/model/setting_schema.h"
@@ -119,16 +120,6 @@ QStringList unresolvedWarnings(const PropertySpec &spec, const RenderedText &ren
                 QString::fromUtf8(reference), spec.label);
     }
     return warnings;
-}
-
-bool needsAttachments(const QByteArray &text, const ConnectorMessage *message)
-{
-    const std::vector<AttachmentToken> tokens = tokensIn(text);
-    const QSet<QString> literal = message && !tokens.empty() ? literalTokensOf(*message)
-                                                             : QSet<QString>();
-    return std::ranges::any_of(tokens, [&literal](const AttachmentToken &token) {
-        return !literal.contains(token.text());
-    });
 }
 
 bool hasUnresolvedCredentials(const RenderedText &url)
@@ -299,8 +290,8 @@ void OutgoingProperties::addUndeclaredPasswords(const PropertyTree &parent,
     }
 }
 
-Result<void> OutgoingProperties::checkSetting(const Setting &setting, const RenderedText &rendered,
-                                              const TemplateScope &scope) const
+Result<void> OutgoingProperties::checkSetting(const Setting &setting,
+                                              const RenderedText &rendered) const
 {
     if (setting.target == TemplateTarget::Url && hasUnresolvedCredentials(rendered)
         && isInUse(setting.spec, m_type, m_configured))
@@ -310,7 +301,8 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting, const Rend
     QString problem;
     if (const Result<void> checked = rendered.check(setting.target); !checked)
         problem = checked.error().message;
-    else if (!isTableTarget(setting.target) && needsAttachments(rendered.text, scope.message))
+    else if (!isTableTarget(setting.target)
+             && std::ranges::any_of(tokensIn(rendered.text), &AttachmentToken::hasGeneratedId))
         problem = u"attachments can be inserted only into content"_s;
     else if (setting.spec.validate && setting.spec.validate(rendered.text))
         problem = u"message data makes it empty or invalid"_s;
@@ -348,16 +340,20 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                     u"The setting \"%1\" is not a valid template and was used as text."_s.arg(
                         setting.spec.label);
         }
-        if (const Result<void> checked = checkSetting(setting, rendered, scope); !checked)
+        if (const Result<void> checked = checkSetting(setting, rendered); !checked)
             return checked.error();
         if (setting.target == TemplateTarget::Headers && !each.children.empty()
             && isAddressEntry(root.children[each.children.front()])) {
             const Setting addresses{setting.spec, TemplateTarget::MailAddresses};
-            if (const Result<void> checked = checkSetting(addresses, rendered, scope); !checked)
+            if (const Result<void> checked = checkSetting(addresses, rendered); !checked)
                 return checked.error();
         }
         if (isContentTarget(setting.target))
             markTemplateTokens(*element, rendered);
+        else if (warnings && hasAttachmentTokens(rendered.text) && isUsed()
+                 && DestinationSettings::from(m_configured).reattachAttachments)
+            *warnings += u"An attachment token was left as text in the setting \"%1\"."_s.arg(
+                setting.spec.label);
         element->text = std::move(rendered.text);
     }
     return root;
@@ -541,7 +537,7 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
             if (!isContentTarget(setting.target) && setting.target != TemplateTarget::FileName)
                 continue;
             updated.set(setting.spec.key, stored->value(setting.spec.key));
-            // The attributes mark genuine tokens, and a mask in place of a password.
+            // The attributes mark the template's tokens, and a mask in place of a password.
             if (const PropertyTree *kept = stored->find(setting.spec.key))
                 updated.find(setting.spec.key)->attributes = kept->attributes;
         }

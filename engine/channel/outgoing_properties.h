@@ -68,8 +68,7 @@ private:
                              std::vector<size_t> &children);
     void addSql(const PropertySpec &spec, const QByteArray &text);
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
-    Result<void> checkSetting(const Setting &setting, const RenderedText &rendered,
-                              const TemplateScope &scope) const;
+    Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
                                        QStringList *warnings = nullptr) const;
     RenderedText trace(const Setting &setting, const TemplateScope &scope) const;

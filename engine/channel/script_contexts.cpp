@@ -113,11 +113,6 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
         raw.trail = processing.trail;
         raw.origin = MessageOrigin{
             parts.config.id, parts.storage.enabled ? processing.messageId : 0, message.metaDataId};
-        // This pass only finds the genuine tokens. As in OIE, the content is routed unchanged.
-        Reattacher tokens(parts, message);
-        if (const auto found = tokens.replaceTokens(raw.content, Reattach::AbsoluteTokens); !found)
-            return routingFailed(*parts.scripts, processing.stop, found.error());
-        tokens.vouchFor(raw);
         return route(*parts.host, *parts.scripts, target, byId, std::move(raw));
     };
     return context;
@@ -127,13 +122,7 @@ ScriptContext scriptContext(const CompiledChannel &parts,
                             std::shared_ptr<const MessageTrail> sender)
 {
     ScriptContext context = channelScriptContext(parts);
-    const ScriptRouter router = scriptRouter(parts.host, *parts.scripts, std::move(sender));
-    context.router = [&parts, router](const QString &target, bool byId, RawMessage raw) {
-        // What a reader has read is not on record, so only its own script may count as a maker.
-        if (parts.tokenMakers.source.attachment)
-            TokenTrust(parts, ConnectorMessage()).vouchFor(raw);
-        return router(target, byId, std::move(raw));
-    };
+    context.router = scriptRouter(parts.host, *parts.scripts, std::move(sender));
     return context;
 }
 

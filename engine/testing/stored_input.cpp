@@ -62,14 +62,13 @@ Result<RawMessage> storedInput(MessageReader &reader, const Message &message,
     input.content = source.raw->data;
     input.sourceMap = source.sourceMap;
     input.sourceMap.remove(MapKey::destinationSet);
-    const QSet<QString> literal = literalTokensOf(source);
     qsizetype from = 0;
     while (const std::optional<AttachmentToken> token = findAttachmentToken(input.content, from)) {
         const Result<Attachment> attachment = token->isLocal()
             ? reader.attachment(message.channelId, message.messageId, token->id)
             : Error{ErrorCode::NotFound, {}};
         if (!attachment && attachment.error().code == ErrorCode::NotFound) {
-            if (!literal.contains(token->text()))
+            if (token->hasGeneratedId() || !token->isLocal())
                 return unusable(u"not stored with it"_s);
             from = token->start + token->size;
             continue;

@@ -136,10 +136,10 @@ void TestAttachmentPath::putBack()
     const Message message = h->process("all\xff");
     const QByteArray absolute = absoluteAttachmentToken(h->config.id, message.messageId,
                                                         message.attachments.front().id);
-    const QByteArray none = absoluteAttachmentToken(h->config.id, message.messageId, u"none"_s);
     QCOMPARE(sent,
-             QByteArrayList{on ? QByteArray("<all\xff|all\xff|>")
-                               : '<' + absolute + '|' + absolute + '|' + none + '>'});
+             QByteArrayList{on ? QByteArray("<all\xff|all\xff|${ATTACH:none}>")
+                               : '<' + absolute + '|' + absolute + "|${ATTACH:none}>"});
+    QCOMPARE(message.connectorMessages[1].warnings.size(), on ? 1 : 0);
 }
 
 void TestAttachmentPath::storedContentKeepsToken()

@@ -71,7 +71,9 @@ Attack attackOn(TemplateTarget target)
     case TemplateTarget::Folder: return {"@DIR@/a/${value}", {"..", "b/../..", nul}};
     case TemplateTarget::RemoteFolder: return {"127.0.0.1${value}", {"0/a", "/a/..", nul, lines}};
     case TemplateTarget::FileName:
-        return {"a/${value}.hl7", {"../x", nul, QByteArray(300, 'x'), "${ATTACH:1}"}};
+        return {
+            "a/${value}.hl7",
+            {"../x", nul, QByteArray(300, 'x'), "${ATTACH:0f8fad5b-d9cb-469f-a165-70867728950e}"}};
     case TemplateTarget::Url:
         return {"http://127.0.0.1:@PORT@${value}",
                 {"@localhost/", "/a/../b", "/a?b", "/a#", nul, lines}};

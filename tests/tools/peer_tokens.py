@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests that genuine attachment tokens are expanded, and that a peer's text never is."""
-import base64, http.server, json, pathlib, re, sys, threading, uuid
+"""Tests which attachment tokens are expanded; see docs/security.md."""
+import json, pathlib, re, sys, uuid
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "interop"))
 from harness import DESTINATION, FAST_POLLING, QUEUED, check, expect, main, until
@@ -10,8 +10,9 @@ DICOM = "${DICOMMESSAGE}"
 ENCODED = "${message.encodedData}"
 STORING = {"properties/storeAttachments": True}
 ENTIRE = STORING | {"properties/attachmentProperties/type": "Entire Message"}
-# With this, the channel's scripts could have made any token.
-SPELLING = "var forms = ['${ATTACH:', '${DICOMMESSAGE}'];"
+# Tokens that a peer can make up. The last one names a stored attachment.
+GUESSES = DICOM + " ${ATTACH:x} ${ATTACH:vault:1:chosen}"
+CHOOSE_ID = "updateAttachment('chosen', 'CHOSEN', 'text/plain');"
 
 
 def writer(box, template=ENCODED, **settings):
@@ -34,115 +35,100 @@ def run(box, command, channel, *arguments, stdin=None):
 
 def serve_with_secret(box, *channels):
     """Returns the absolute token of an attachment in a further channel."""
-    box.serve(box.channel("vault", step="$g('id', getAttachmentIds().get(0));", settings=ENTIRE), *channels)
+    box.serve(box.channel("vault", step="$g('id', getAttachmentIds().get(0));" + CHOOSE_ID, settings=ENTIRE), *channels)
     box.send("vault", b"SECRET")
     return "${ATTACH:vault:1:%s}" % re.search(r"ATTACH:([0-9a-f-]{36})", json.dumps(box.engine.messages("vault"))).group(1)
 
 
-def lookalikes(token):
-    return f"{token} {DICOM} ${{ATTACH:x}} ${{ATTACH:{uuid.uuid4()}}}"
+def outcomes(box, name, connector=1):
+    """Returns each message's status and number of warnings."""
+    rows = [message["connectorMessages"][connector] for message in box.engine.messages(name)]
+    return [(row["status"], len(row.get("warnings", []))) for row in rows]
 
 
 @check
 def text_survives_queue_restart_and_reprocessing(box):
     (box.folder / "out").touch()    # Keeps the messages queued.
-    text = lookalikes(serve_with_secret(
+    text, token = GUESSES, serve_with_secret(
         box, box.channel("plain", destination=writer(box, **QUEUED), step="msg = msg.replace('PID ', '');", settings=STORING),
         box.channel("mixed", destination=writer(box, ENCODED + "|" + DICOM + "|${ATTACH:vault:1:${id}}", **QUEUED)),
-        box.channel("entire", destination=writer(box, **QUEUED), settings=ENTIRE)))
+        box.channel("entire", destination=writer(box, **QUEUED), settings=ENTIRE))
     expected = {"plain": text, "mixed": f"PID {text}|PID {text}|SECRET", "entire": "PID " + text}
     for name in expected:
         box.send(name, b"PID " + text.encode())
     box.engine.stop()
     (box.folder / "out").unlink()
-    box.serve(box.channel("id", settings={"deployScript": f"$g('id', '{text.split('}')[0][-36:]}');"}))
+    box.serve(box.channel("id", settings={"deployScript": f"$g('id', '{token[-37:-1]}');"}))
     for name, content in expected.items():
         box.wait_for(name, queued=0)
         run(box, "reprocess", name, "--id", "1")
         box.wait_for(name, queued=0)
         expect([output(box, name + number) for number in "12"], [content] * 2)
+        expect(outcomes(box, name), [("SENT", int(name != "entire"))] * 2)
 
 
 @check
-def escaped_text_is_not_a_token(box):
-    def each(form):
-        return lambda text: "".join(form % ord(c) for c in text)
-    rows = {"xml": (SPELLING + "msg = new XML('<a>' + msg + '</a>').toString();", each("&#%d;")),
-            "json": (SPELLING + "msg = JSON.parse('\"' + msg + '\"');", each("\\u%04x")),
-            "hl7": (SPELLING + r"msg = unescape(String(msg).replace(/\\X(..)\\/g, '%$1'));", each("\\X%02X\\")),
-            "hl7pairs": (SPELLING + r"msg = unescape(String(msg).replace(/\\X(..)(..)\\/g, '%$1%$2'));", lambda text: text.replace("${", "\\X247B\\")),
-            "url": (SPELLING + "msg = decodeURIComponent(msg);", each("%%%02X")),
-            "base64": ("msg = String(new java.lang.String(FileUtil.decode(msg)));", lambda text: base64.b64encode(text.encode()).decode())}
-    text = lookalikes(serve_with_secret(box, *(
-        box.channel(name, destination=writer(box), step=step, settings={"properties/storeAttachments": name != "base64"})
-        for name, (step, _) in rows.items())))
-    for name, (_, escape) in rows.items():
-        box.send(name, escape(text).encode())
-        expect(output(box, name + "1"), text)
-        # The engine cannot see through Base64, so it does not know who made those tokens.
-        expect("warnings" in box.engine.messages(name)[0]["connectorMessages"][1], name == "base64")
+def a_generated_id_is_valid_on_any_way(box):
+    staging = box.folder / "staging"
+    staging.mkdir()
+    reader = "File Reader", "FileReceiver", FAST_POLLING | {"host": staging, "afterProcessingAction": "DELETE", "checkFileAge": False}
+    box.serve(box.channel("staged", destination=writer(box, f"a<{ENCODED}>b", reattachAttachments=False), settings=ENTIRE),
+              box.channel("linked", settings=ENTIRE | route("end", f"a<{ENCODED}>b")), box.channel("end", reader, writer(box)))
+    box.send("staged", b"DOCUMENT")
+    (box.folder / "out/staged1").rename(staging / "file")
+    box.wait_for("end", sent=1)
+    box.send("linked", b"DOCUMENT")
+    raw = box.engine.messages("end")[1]["connectorMessages"][0]["content"]["raw"]["text"]
+    assert "${ATTACH:" in raw, raw
+    box.send("end", raw.encode())
+    expect([output(box, f"end{n}") for n in (1, 2, 3)], ["a<DOCUMENT>b"] * 3)
+    expect(outcomes(box, "staged") + outcomes(box, "end"), [("SENT", 0)] * 4)
 
 
 @check
-def source_maps_scripts_and_file_names(box):
-    step = SPELLING + "msg = AttachmentUtil.reAttachMessage(msg, connectorMessage);"
-    token = serve_with_secret(box, box.channel("c", destination=writer(box, ENCODED + "${p}", outputPattern="${name}"), step=step))
-    for name, content, value in (DICOM, "x", token), ("script", token, "x"):
-        entries = [f"p={value}", f"name={name}", "sourceChannelId=vault", "sourceMessageId=1"]
-        run(box, "send", "c", *("--source-map=" + entry for entry in entries), "-", stdin=content.encode())
-        expect(output(box, name), content + value)
-
-
-@check
-def responses_are_text(box):
-    class Peer(http.server.BaseHTTPRequestHandler):
-        def do_POST(self):
-            self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            self.wfile.write(f"HTTP/1.0 200 OK\r\nContent-Type: text/plain\r\n\r\n{text}".encode())
-    peer = box.enter_context(http.server.HTTPServer(("127.0.0.1", 0), Peer))
-    threading.Thread(target=peer.serve_forever, daemon=True).start()
-    box.callback(peer.shutdown)
-    sender = "HTTP Sender", "HttpDispatcher", {"host": f"http://127.0.0.1:{peer.server_port}/", "content": "x"}
-    forward = {"postprocessingScript": SPELLING + "router.routeMessage('end', $r('d1').getMessage());"}
-    text = lookalikes(serve_with_secret(box, box.channel("ask", destination=sender, settings=forward), box.channel("end", destination=writer(box))))
-    box.send("ask", b"x")
-    expect(output(box, "end1"), text)
-
-
-@check
-def routing_keeps_tokens_and_text_apart(box):
-    attach = "msg = msg + addAttachment('OWN', 'text/plain').getAttachmentId();"
-    text = lookalikes(serve_with_secret(
-        box, box.channel("own", step=attach, settings=STORING | route("hop")),
-        box.channel("template", settings=route("hop", "${ATTACH:vault:1:${id}}")),
-        box.channel("script", step="router.routeMessage('hop', '${ATTACH:vault:1:' + $g('id') + '}');"),
-        box.channel("hop", settings=route("end")), box.channel("end", destination=writer(box), settings=STORING)))
-    for name, content in ("own", text), ("template", "x"), ("script", "x"):
-        box.send(name, content.encode())
-    box.serve()
+def any_id_is_valid_along_the_route(box):
+    attach = CHOOSE_ID + "msg = msg + '${ATTACH:chosen}' + addAttachment('OWN', 'text/plain').getAttachmentId();"
+    serve_with_secret(box, box.channel("writer", step=attach, settings=STORING | route("unstored")),
+                      box.channel("script", step=attach + "router.routeMessage('hop', msg);", settings=STORING),
+                      box.channel("unstored", settings=route("hop") | {"messageStorageMode": "DISABLED"}),
+                      box.channel("hop", settings=route("end")), box.channel("end", destination=writer(box), settings=STORING))
+    for name in "writer", "script":
+        box.send(name, GUESSES.encode())
     run(box, "reprocess", "end", "--all")
-    expect([output(box, f"end{n}") for n in range(1, 7)], [text + "OWN", "SECRET", "SECRET"] * 2)
+    expect([output(box, f"end{n}") for n in range(1, 5)], [GUESSES + "CHOSENOWN"] * 4)
 
 
 @check
-def readers_route_the_tokens_that_they_make(box):
-    token = serve_with_secret(box, box.channel("end", destination=writer(box)))
-    script = f"router.routeMessage('end', '{token}');"
-    box.serve(box.channel("reader", ("JavaScript Reader", "JavaScriptReceiver", FAST_POLLING | {"script": script})))
-    until(lambda: box.engine.statistics("end")["sent"], "the routed message")
-    expect(output(box, "end1"), "SECRET")
+def a_missing_attachment_is_an_error(box):
+    local, absolute = (f"${{ATTACH:{prefix}{uuid.uuid4()}}}" for prefix in ("", "gone:1:"))
+    box.serve(box.channel("on", destination=writer(box), settings=STORING),
+              box.channel("off", destination=writer(box, reattachAttachments=False), settings=STORING),
+              box.channel("unstored", destination=writer(box), settings={"properties/storeAttachments": False}))
+    for name, expected in ("on", [("ERROR", 0)] * 2), ("off", [("SENT", 0)] * 2), ("unstored", [("SENT", 1), ("ERROR", 0)]):
+        for token in local, absolute:
+            box.send(name, token.encode())
+        expect(outcomes(box, name), expected)
+    expect([output(box, name) for name in ("off1", "off2", "unstored1")], [local, absolute, local])
 
 
 @check
-def a_channel_responds_with_its_attachment(box):
-    reply = "$r('reply', msg + '${ATTACH:child:1:' + addAttachment('OWN', 'text/plain').getId() + '}');"
-    forward = {"postprocessingScript": "router.routeMessage('end', $r('d1').getMessage());"}
-    text = lookalikes(serve_with_secret(
-        box, box.channel("ask", settings=route("child") | forward), box.channel("end", destination=writer(box)),
-        box.channel("child", step=reply, settings=STORING | {"responseVariable": "reply"})))
-    text += "".join(f"${{ATTACH:{channel}:1:{uuid.uuid4()}}}" for channel in ("ask", "child", "unknown"))
-    box.send("ask", text.encode())
-    expect(output(box, "end1"), text + "OWN")
+def message_data_cannot_ask_for_the_whole_message(box):
+    redact = "msg = msg.replace('PID ', '').toUpperCase(); // not ${DICOMMESSAGE}"
+    box.serve(box.channel("comment", destination=writer(box), step=redact),
+              box.channel("branch", destination=writer(box, f"#if($image){DICOM}#{{else}}{ENCODED}#end", **QUEUED), step=redact),
+              box.channel("script", destination=writer(box), step=f"msg = 'x' + AttachmentUtil.reAttachMessage('{DICOM}', connectorMessage);"))
+    for name, content, warnings in ("comment", DICOM, 1), ("branch", DICOM, 1), ("script", "xPID ${dicommessage}", 0):
+        box.send(name, b"PID ${dicommessage}")
+        box.wait_for(name, sent=1)
+        expect((output(box, name + "1"), outcomes(box, name)), (content, [("SENT", warnings)]))
+
+
+@check
+def a_file_name_takes_no_attachment(box):
+    token = serve_with_secret(box, box.channel("c", destination=writer(box, "x", outputPattern=ENCODED)))
+    for name in token, DICOM, "plain":
+        box.send("c", name.encode())
+    expect(outcomes(box, "c"), [("ERROR", 0), ("SENT", 1), ("SENT", 0)])
 
 
 @check

@@ -9,8 +9,6 @@
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 
-#include <QUuid>
-
 #include <algorithm>
 #include <set>
 
@@ -34,92 +32,58 @@ bool lacksPixelData(const QByteArray &base64)
         && !findDicomElement(file->data, pixelDataProviderUrl);
 }
 
-Result<bool> wasRouted(MessageReader &reader, const MessageOrigin &from, const MessageOrigin &to)
+// Returns one of the two lists in which Channel Writers record the route of a message.
+ValueList routeEntries(const ValueMap &sourceMap, const QString &key)
 {
-    MessageQuery query;
-    query.channelId = to.channelId;
-    query.ids = {to.messageId};
-    query.routedFrom = from;
-    const Result<std::vector<MessageId>> found = reader.findIds(query);
-    if (!found)
-        return found.error();
-    return !found->empty();
+    if (const Value all = sourceMap.value(key + u's'); all.list())
+        return *all.list();
+    return ValueList(sourceMap.contains(key) ? 1 : 0, sourceMap.value(key));
 }
 
-// Returns whether `token` names a stored attachment of a message that `message` was routed to or
-// from. Nothing else vouches for the tokens in a channel's response, or those that 1.0 routed.
-Result<bool> namesLinkedAttachment(MessageReader &reader, const AttachmentToken &token,
-                                   const MessageOrigin &message)
+Result<std::optional<QByteArray>> asReplacement(Result<QByteArray> content)
 {
-    const auto stored = reader.attachments(token.channelId, token.messageId);
-    if (!stored && stored.error().code != ErrorCode::NotFound)
-        return stored.error();
-    if (!stored || std::ranges::count(*stored, token.id, &AttachmentInfo::id) == 0)
-        return false;
-    const MessageOrigin owner{token.channelId, token.messageId};
-    const Result<bool> isTarget = wasRouted(reader, message, owner);
-    return !isTarget || *isTarget ? isTarget : wasRouted(reader, owner, message);
+    if (!content)
+        return content.error();
+    return std::optional(std::move(*content));
 }
 
 } // namespace
 
 Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach what,
-                                             Streamed streamed)
+                                             Streamed streamed, Dicom dicom)
 {
-    return replaceInSetting({{}, {}, text, {}}, {}, what, streamed);
+    return replaceInSetting({{}, {}, text, {}}, what, streamed, dicom);
 }
 
 // One pass, so that inserted content is never searched for tokens.
-Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting,
-                                                SpelledTokens byTemplate, Reattach what,
-                                                Streamed streamed)
+Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting, Reattach what,
+                                                Streamed streamed, Dicom dicom)
 {
     const QByteArray &text = setting.text;
-    const QSet<qsizetype> marked = templateTokensOf(setting);
-    // Without marks, the template built its tokens in variables, or version 1.0 rendered it.
-    if (!marked.isEmpty())
-        byTemplate = {};
-    const auto isConfirmedByStore = [this](const AttachmentToken &token) -> Result<bool> {
-        if (m_trust.namesThisMessage(token))
-            return namesOwnAttachment(token);
-        // A peer could predict an ID that was not generated.
-        if (!m_parts.storage.enabled || QUuid::fromString(token.id).isNull())
-            return false;
-        return namesLinkedAttachment(reader(), token, {m_parts.config.id, m_message.messageId});
-    };
+    const std::optional<QSet<qsizetype>> marked = templateTokensOf(setting);
     QByteArray replaced;
     qsizetype done = 0, index = 0;
     for (const AttachmentToken &token : tokensIn(text)) {
-        const Result<bool> isValid = marked.contains(index++)
-                || m_trust.isGenuine(token, byTemplate)
-            ? true
-            : isConfirmedByStore(token);
-        if (!isValid)
-            return isValid.error();
-        if (!*isValid) {
-            m_distrusted += token.text();
+        const bool isFromTemplate = marked ? marked->contains(index++) : dicom == Dicom::Replace;
+        if (token.isDicom() && !isFromTemplate) {
+            m_warning =
+                u"${DICOMMESSAGE} was left as text, because it is not part of a connector's template."_s;
             continue;
         }
-        if (token.isDicom() && (m_dicom == Dicom::Keep || what == Reattach::AbsoluteTokens))
-            continue;
-        const Result<QByteArray> content = token.isDicom() ? wholeDicom()
-                                                           : replacement(token, what, streamed);
+        const auto content = replacement(token, what, streamed);
         if (!content)
             return content.error();
+        if (!*content)
+            continue;
         replaced += QByteArrayView(text).sliced(done, token.start - done);
-        Budget::charge(content->size());
-        replaced += *content;
+        Budget::charge((*content)->size());
+        replaced += **content;
         done = token.start + token.size;
     }
     if (done == 0)
         return text;
     replaced += QByteArrayView(text).sliced(done);
     return replaced;
-}
-
-bool Reattacher::hasLeftUnknownToken() const
-{
-    return !m_distrusted.isEmpty() && !literalTokensOf(m_message).contains(m_distrusted);
 }
 
 std::vector<Attachment> Reattacher::split(const QByteArray &text) const
@@ -197,58 +161,144 @@ MessageReader &Reattacher::reader()
     return *m_reader;
 }
 
-Result<bool> Reattacher::namesOwnAttachment(const AttachmentToken &token)
+Reattacher::MessageKey Reattacher::ownKey() const
 {
-    if (!m_parts.storage.enabled)
-        return false;
-    if (!m_own) {
-        auto stored = reader().attachments(m_parts.config.id, m_message.messageId);
-        if (!stored)
-            return stored.error();
-        m_own = std::move(*stored);
-    }
-    return std::ranges::find(*m_own, token.id, &AttachmentInfo::id) != m_own->end();
+    return {m_parts.config.id, m_message.messageId};
 }
 
-Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattach what,
-                                           Streamed streamed)
+// Returns this message and those that it was routed from. Only the store knows of `router`, and
+// only the source map knows of channels that store nothing.
+Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
 {
-    const ChannelId &channelId = token.isLocal() ? m_parts.config.id : token.channelId;
-    const MessageId messageId = token.isLocal() ? m_message.messageId : token.messageId;
-    if (what == Reattach::AbsoluteTokens || (what == Reattach::LocalContents && !token.isLocal())) {
-        const QByteArray absolute = absoluteAttachmentToken(channelId, messageId, token.id);
-        m_madeAbsolute.insert(QString::fromUtf8(absolute));
-        return absolute;
+    if (m_route)
+        return *m_route;
+    std::vector<MessageKey> found{ownKey()};
+    const ValueList channels = routeEntries(m_message.sourceMap, u"sourceChannelId"_s);
+    const ValueList messages = routeEntries(m_message.sourceMap, u"sourceMessageId"_s);
+    for (size_t i = std::min(channels.size(), messages.size()); i-- > 0;)
+        found.emplace_back(channels[i].toText(), messages[i].toText().toLongLong());
+    const auto add = [&found](const MessageKey &message) {
+        if (std::ranges::count(found, message) == 0)
+            found.push_back(message);
+    };
+    for (size_t i = m_parts.storage.enabled ? 0 : 1; i < found.size(); ++i) {
+        MessageQuery query;
+        query.channelId = found[i].first;
+        query.ids = {found[i].second};
+        const Result<MessagePage> page = reader().find(query);
+        if (!page && page.error().code != ErrorCode::NotFound)
+            return page.error();
+        if (!page || page->messages.empty())
+            continue;
+        const MessageSummary &message = page->messages.front();
+        if (message.origin)
+            add({message.origin->channelId, message.origin->messageId});
+        if (message.originalId)
+            add({query.channelId, *message.originalId});
     }
+    m_route = found;
+    return found;
+}
+
+Result<bool> Reattacher::isStored(const MessageKey &message, const QString &id)
+{
     // In Disabled mode every message has ID 1, which may belong to an older, stored message.
-    if (token.isLocal() && !m_parts.storage.enabled)
-        return QByteArray();
-    Result<Attachment> attachment = reader().attachment(channelId, messageId, token.id);
+    if (message == ownKey() && !m_parts.storage.enabled)
+        return false;
+    if (!m_storedIds.contains(message)) {
+        Budget::check();
+        const auto stored = reader().attachments(message.first, message.second);
+        if (!stored && stored.error().code != ErrorCode::NotFound)
+            return stored.error();
+        QSet<QString> &ids = m_storedIds[message];
+        for (const AttachmentInfo &info : stored ? *stored : std::vector<AttachmentInfo>())
+            ids.insert(info.id);
+    }
+    return m_storedIds[message].contains(id);
+}
+
+// Returns the message that has the attachment, if this message may use it.
+Result<std::optional<Reattacher::MessageKey>> Reattacher::findOwner(const AttachmentToken &token)
+{
+    const MessageKey named = token.isLocal() ? ownKey()
+                                             : MessageKey(token.channelId, token.messageId);
+    const Result<bool> exists = isStored(named, token.id);
+    if (!exists)
+        return exists.error();
+    // A peer could guess an ID that a script has chosen.
+    if (*exists && (named == ownKey() || token.hasGeneratedId()))
+        return std::optional(named);
+    const Result<std::vector<MessageKey>> upstream = route();
+    if (!upstream)
+        return upstream.error();
+    for (const MessageKey &message : *upstream) {
+        if (!token.isLocal() && message != named)
+            continue;
+        const Result<bool> isOwner = isStored(message, token.id);
+        if (!isOwner)
+            return isOwner.error();
+        if (*isOwner)
+            return std::optional(message);
+    }
+    return std::optional<MessageKey>();
+}
+
+Result<std::optional<QByteArray>> Reattacher::replacement(const AttachmentToken &token,
+                                                          Reattach what, Streamed streamed)
+{
+    const std::optional<QByteArray> unchanged;
+    const bool keepsTokens = what == Reattach::AbsoluteTokens;
+    if (token.isDicom() && !keepsTokens)
+        return asReplacement(wholeDicom());
+    if (token.isDicom() || (!token.isLocal() && what != Reattach::Contents))
+        return unchanged;
+    const auto absoluteIn = [&token](const MessageKey &message) {
+        return std::optional(absoluteAttachmentToken(message.first, message.second, token.id));
+    };
+    const Result<std::optional<MessageKey>> owner = findOwner(token);
+    if (!owner)
+        return owner.error();
+    if (*owner && keepsTokens)
+        return absoluteIn(**owner);
+    if (*owner)
+        return asReplacement(contentOf(**owner, token.id, streamed));
+
+    const bool isNeverStored = !m_parts.storage.storeAttachments
+        && (token.isLocal() || token.channelId == m_parts.config.id);
+    const QString &handler = m_parts.config.attachmentHandler.type;
+    // As in OIE, extracting attachments without storing them removes them from the message.
+    if (token.hasGeneratedId() && isNeverStored && !handler.isEmpty() && handler != "None"_L1)
+        return keepsTokens ? absoluteIn(ownKey()) : std::optional(QByteArray());
+    if (keepsTokens)
+        return unchanged;
+    if (token.hasGeneratedId() && !isNeverStored)
+        return missingAttachment();
+    m_warning =
+        u"An attachment token was left as text, because the message has no such attachment."_s;
+    return unchanged;
+}
+
+Result<QByteArray> Reattacher::contentOf(const MessageKey &owner, const QString &id,
+                                         Streamed streamed)
+{
+    const QByteArray absolute = absoluteAttachmentToken(owner.first, owner.second, id);
+    Result<Attachment> attachment = reader().attachment(owner.first, owner.second, id);
     if (attachment && attachment->streamed && streamed == Streamed::Token) {
-        const QByteArray left = token.isLocal()
-            ? localAttachmentToken(token.id)
-            : absoluteAttachmentToken(channelId, messageId, token.id);
+        const QByteArray left = owner == ownKey() ? localAttachmentToken(id) : absolute;
         m_streamed[left] = std::move(*attachment);
         return left;
     }
     attachment = loadIntoMemory(std::move(attachment), m_parts.budget);
     Budget::check();
-    if (attachment) {
-        // A message can repeat a token, but the attachment counts as input only once.
-        if (const QByteArray key = absoluteAttachmentToken(channelId, messageId, token.id);
-            !m_loaded.contains(key)) {
-            m_loaded.insert(key);
-            Budget::addInput(attachment->content.size());
-        }
-        return m_parts.attachmentHandler->outbound(std::move(attachment->content));
+    if (!attachment)
+        return attachment.error().code == ErrorCode::NotFound ? missingAttachment()
+                                                              : attachment.error();
+    // A message can repeat a token, but the attachment counts as input only once.
+    if (!m_loaded.contains(absolute)) {
+        m_loaded.insert(absolute);
+        Budget::addInput(attachment->content.size());
     }
-    if (attachment.error().code != ErrorCode::NotFound)
-        return attachment.error();
-    // OIE drops every unknown token, but a generated ID shows that there was content.
-    const bool isDiscarded = channelId == m_parts.config.id && !m_parts.storage.storeAttachments;
-    if (isDiscarded || QUuid::fromString(token.id).isNull())
-        return QByteArray();
-    return missingAttachment();
+    return m_parts.attachmentHandler->outbound(std::move(attachment->content));
 }
 
 Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
@@ -278,7 +328,7 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
     ConnectorMessage original;
     original.messageId = messageId;
     original.sourceMap = sourceMap;
-    Result<QByteArray> whole = Reattacher(parts, original, Reattacher::Dicom::Keep)
+    Result<QByteArray> whole = Reattacher(parts, original)
                                    .replaceTokens(raw, Reattach::LocalContents,
                                                   Reattacher::Streamed::Token);
     if (!whole)

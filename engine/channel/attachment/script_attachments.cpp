@@ -70,7 +70,10 @@ Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QBy
         return settled.error();
     ConnectorMessage message = m_message ? *m_message : ConnectorMessage();
     message.messageId = messageId;
-    return Reattacher(m_parts, message, Reattacher::Dicom::Keep).replaceTokens(text, what);
+    const auto dicom = QByteArrayView(text) == dicomToken ? Reattacher::Dicom::Replace
+                                                          : Reattacher::Dicom::Keep;
+    return Reattacher(m_parts, message)
+        .replaceTokens(text, what, Reattacher::Streamed::Base64, dicom);
 }
 
 } // namespace millrace

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/token_text.h"
 
+#include "engine/channel/spi/rendered_text.h"
 #include "engine/channel/spi/streamed_attachments.h"
+
+#include <QUuid>
 
 #include <algorithm>
 
@@ -9,6 +12,7 @@ namespace millrace {
 
 namespace {
 
+constexpr char templateTokensAttribute[] = "tokens";
 constexpr qsizetype longestToken = 600; // Each of the two IDs has at most 255 characters.
 
 // Parses the text between "${ATTACH:" and "}".
@@ -30,63 +34,12 @@ bool readToken(const QByteArray &inside, AttachmentToken &token)
     return isNumber;
 }
 
-// Moves one byte, or the meaning of one escape sequence, from the start of `rest` to `decoded`.
-void decodeNext(QByteArrayView &rest, QByteArray &decoded)
-{
-    const auto takeCode = [&](qsizetype from, qsizetype to, qsizetype size, int base) {
-        const uint code = from < to && size <= rest.size()
-            ? rest.sliced(from, to - from).toUInt(nullptr, base)
-            : 0;
-        if (code == 0 || code > 0x7f)
-            return false;
-        decoded += char(code);
-        rest = rest.sliced(size);
-        return true;
-    };
-    const QByteArrayView window = rest.first(std::min(rest.size(), 2 * longestToken));
-    if (rest.startsWith("&#")) {
-        const qsizetype end = window.indexOf(';');
-        const bool isHex = rest.startsWith("&#x");
-        if (takeCode(isHex ? 3 : 2, end, end + 1, isHex ? 16 : 10))
-            return;
-    } else if (rest.startsWith("\\X")) {
-        if (const qsizetype end = window.indexOf('\\', 2); end > 3) {
-            decoded += QByteArray::fromHex(rest.sliced(2, end - 2).toByteArray());
-            rest = rest.sliced(end + 1);
-            return;
-        }
-    } else if ((rest.startsWith("\\u") && takeCode(2, 6, 6, 16))
-               || (rest.startsWith('%') && takeCode(1, 3, 3, 16))) {
-        return;
-    }
-    decoded += rest.front();
-    rest = rest.sliced(1);
-}
-
-// Decodes the start of `rest` for as long as it may be one token.
-void decodeCandidate(QByteArrayView rest, QByteArray &decoded)
-{
-    decoded.resize(0);
-    decodeNext(rest, decoded);
-    if (!decoded.contains('$'))
-        return;
-    while (!rest.isEmpty() && decoded.size() <= attachmentTokenStart.size() + longestToken) {
-        const qsizetype known = decoded.size();
-        decodeNext(rest, decoded);
-        // The next '$' is a candidate of its own. Stopping there keeps the search linear.
-        if (decoded.endsWith('}') || decoded.indexOf('$', known) >= 0)
-            return;
-    }
-}
-
 } // namespace
 
-QString AttachmentToken::text() const
+bool AttachmentToken::hasGeneratedId() const
 {
-    if (isDicom())
-        return QString::fromUtf8(dicomToken);
-    return QString::fromUtf8(isLocal() ? localAttachmentToken(id)
-                                       : absoluteAttachmentToken(channelId, messageId, id));
+    constexpr qsizetype uuidSize = 36; // The ID of a DICOM fragment has a prefix.
+    return !QUuid::fromString(id.right(uuidSize)).isNull();
 }
 
 QByteArray localAttachmentToken(const QString &id)
@@ -135,22 +88,36 @@ std::vector<AttachmentToken> tokensIn(const QByteArray &text)
     return tokens;
 }
 
-QSet<QString> possibleTokensIn(const QByteArray &text)
+void markTemplateTokens(PropertyTree &setting, const RenderedText &rendered)
 {
-    QSet<QString> found;
-    const auto addTokensIn = [&found](const QByteArray &part) {
-        for (const AttachmentToken &token : tokensIn(part))
-            found.insert(token.text());
-    };
-    addTokensIn(text);
-    QByteArray decoded;
-    for (const char first : {'$', '&', '\\', '%'}) {
-        for (qsizetype at = text.indexOf(first); at >= 0; at = text.indexOf(first, at + 1)) {
-            decodeCandidate(QByteArrayView(text).sliced(at), decoded);
-            addTokensIn(decoded);
-        }
+    if (!rendered.text.contains('$') || !rendered.text.contains(dicomToken))
+        return;
+    QByteArrayList own;
+    auto span = rendered.data.begin();
+    qsizetype index = 0;
+    for (const AttachmentToken &token : tokensIn(rendered.text)) {
+        while (span != rendered.data.end() && span->end <= token.start)
+            ++span;
+        if (token.isDicom()
+            && (span == rendered.data.end() || span->begin >= token.start + token.size))
+            own += QByteArray::number(index);
+        ++index;
     }
-    return found;
+    setting.attributes.emplace_back(templateTokensAttribute,
+                                    own.isEmpty() ? QByteArray("none") : own.join(' '));
+}
+
+std::optional<QSet<qsizetype>> templateTokensOf(const PropertyTree &setting)
+{
+    const QByteArray record = setting.attribute(templateTokensAttribute);
+    if (record.isEmpty())
+        return std::nullopt;
+    QSet<qsizetype> indexes;
+    for (const QByteArray &index : record.split(' ')) {
+        if (index != "none")
+            indexes.insert(index.toLongLong());
+    }
+    return indexes;
 }
 
 } // namespace millrace

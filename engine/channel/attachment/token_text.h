@@ -2,9 +2,10 @@
 #pragma once
 
 /// \file
-/// Finds text that has the form of a token, whoever wrote it. Reentrant.
+/// Finds the tokens that stand for attachments; see docs/security.md. Reentrant.
 
 #include "engine/base/ids.h"
+#include "engine/model/property_tree.h"
 
 #include <QByteArray>
 #include <QSet>
@@ -13,6 +14,8 @@
 #include <vector>
 
 namespace millrace {
+
+struct RenderedText;
 
 /// How each attachment token begins.
 inline constexpr QByteArrayView attachmentTokenStart("${ATTACH:");
@@ -31,8 +34,8 @@ struct AttachmentToken
 
     bool isLocal() const { return channelId.isEmpty(); }
     bool isDicom() const { return id.isEmpty(); }
-    /// Returns the token in the form in which the engine writes it.
-    QString text() const;
+    /// Returns whether the ID has the form of those that the engine generates.
+    bool hasGeneratedId() const;
 };
 
 /// Returns a token that remains valid in other messages and channels.
@@ -44,8 +47,12 @@ std::optional<AttachmentToken> findAttachmentToken(const QByteArray &text, qsize
 bool hasAttachmentTokens(const QByteArray &text);
 /// Returns the tokens of both kinds, in order.
 std::vector<AttachmentToken> tokensIn(const QByteArray &text);
-/// Returns the text() of all tokens, including those that appear only after the escapes of XML,
-/// JSON, HL7 or URLs have been decoded.
-QSet<QString> possibleTokensIn(const QByteArray &text);
+
+/// Records in an attribute of `setting` which occurrences of dicomToken in `rendered` the template
+/// itself wrote.
+void markTemplateTokens(PropertyTree &setting, const RenderedText &rendered);
+/// Returns what markTemplateTokens() recorded, as indexes into tokensIn(). Returns nothing if there
+/// is no record, as in the messages that version 1.0 queued.
+std::optional<QSet<qsizetype>> templateTokensOf(const PropertyTree &setting);
 
 } // namespace millrace

@@ -154,7 +154,6 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
         raw.attachments.push_back(std::move(part));
     }
     raw.sourceMap = sourceMapFor(message);
-    message.vouchForTokens(raw);
     raw.outputDurability = message.durability;
     raw.duringOutage = DuringOutage::Wait;
     raw.trail = message.trail;

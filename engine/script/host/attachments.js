@@ -146,6 +146,8 @@ const AttachmentUtil = Object.freeze({
             args.length === 1 ? message.getEncodedData() || message.getRawData() : args[0];
         if (whole === null || whole === undefined)
             return null;
+        if (args.length === 1 && String(whole) === '${DICOMMESSAGE}') // It is the message's text.
+            return whole;
         const [charset, binary, reattach, localOnly] = args.slice(2);
         const what = reattach === false ? 2 : localOnly ? 1 : 0; // Reattach in model/message.h
         const replaced = native.reattach(Number(message.getMessageId()), String(whole), what);
