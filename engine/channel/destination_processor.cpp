@@ -192,8 +192,10 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     m_message.setError(ErrorKind::Response, {});
     m_message.responseTransformed.reset();
     m_message.processedResponse.reset();
-    if (m_settings.regenerateTemplate)
+    if (transformsInQueue())
         m_message.warnings.clear();
+    else if (m_settings.regenerateTemplate)
+        m_message.warnings.removeIf(std::not_fn(isScriptWarning));
 
     if (transformsInQueue()) {
         if (!m_message.raw)

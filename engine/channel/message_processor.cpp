@@ -305,11 +305,12 @@ void MessageProcessor::runSourceStage()
 {
     const auto done = withinBudget(m_parts.budget, m_source.raw->data.size(), m_processing.stop,
                                    [this] {
+                                       const QStringList knownWarnings = m_source.warnings;
                                        if (!runPreprocessor())
                                            return;
                                        if (m_source.processedRaw)
                                            Budget::addInput(m_source.processedRaw->data.size());
-                                       processSource();
+                                       processSource(knownWarnings);
                                    });
     if (done)
         return;
@@ -366,8 +367,16 @@ void MessageProcessor::addSourceFailure(WriteBatch &batch, const QString &error,
     batch.updateStatus(m_source, previous);
 }
 
+void MessageProcessor::storeNewWarnings(WriteBatch &batch, const QStringList &known) const
+{
+    if (m_source.warnings == known)
+        return;
+    reportWarnings(m_parts, m_source, known);
+    batch.storeWarnings(m_source);
+}
+
 // T2: filter and transformer, and the first connector message of each chain.
-void MessageProcessor::processSource()
+void MessageProcessor::processSource(const QStringList &knownWarnings)
 {
     const WorkList::Scope running(*m_parts.work,
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
@@ -380,12 +389,21 @@ void MessageProcessor::processSource()
     }
     if (halted())
         return; // Discard the result; the row stays RECEIVED for recovery.
+    if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
+        if (const auto allowed = checkWarnings(m_source.warnings, m_parts.warningPolicy);
+            !allowed) {
+            m_source.status = MessageStatus::Error;
+            m_source.setError(ErrorKind::Processing, allowed.error().message);
+            publishError(m_parts, m_source, ErrorEventType::Transformer, allowed.error().message);
+        }
+    }
     if (m_source.status == MessageStatus::Error)
         logFailure(m_parts, m_source, m_source.processingError);
     fillMetaDataColumns(m_source, m_parts.config.metaDataColumns, sharedMaps(m_parts));
 
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
+    storeNewWarnings(batch, knownWarnings);
     batch.storeMetaData(m_source);
     batch.storeMaps(m_source);
     if (m_parts.storage.storeMaps)
@@ -532,6 +550,7 @@ void MessageProcessor::finish()
     merge(m_source.responseMap, merged.responseMap);
 
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Finish);
+    storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
     if (!m_source.postprocessorError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
     if (isIntact)
@@ -615,8 +634,7 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         const QStringList known = m_source.warnings;
         for (const QString &warning : delivery.warnings)
             m_source.addWarning(warning);
-        reportWarnings(m_parts, m_source, known);
-        batch.storeWarnings(m_source);
+        storeNewWarnings(batch, known);
     }
     if (m_response && !m_contentRemoved && m_parts.storage.storeSourceResponse)
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());

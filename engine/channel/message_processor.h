@@ -70,7 +70,8 @@ private:
     bool runPreprocessor();
     void failSource(const QString &error, const SourceLocation &location = {});
     void addSourceFailure(WriteBatch &batch, const QString &error, const SourceLocation &location);
-    void processSource();
+    void processSource(const QStringList &knownWarnings);
+    void storeNewWarnings(WriteBatch &batch, const QStringList &known) const;
     void takeStored(const Message &stored);
     void resumeChains(const std::vector<MetaDataId> &enabled);
     void runChains();

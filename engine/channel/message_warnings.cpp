@@ -5,6 +5,8 @@ namespace millrace {
 
 namespace {
 
+constexpr auto scriptWarningPrefix = "Script: "_L1;
+
 // The source map tells, because it is all that remains of the request when it is reprocessed.
 bool isRequestWithoutBody(const RawMessage &raw)
 {
@@ -28,6 +30,16 @@ QStringList inputWarnings(const RawMessage &raw)
     if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
         return {u"The message has bytes that are invalid in the source's encoding (U+FFFD)."_s};
     return {};
+}
+
+QString scriptWarning(const QString &text)
+{
+    return scriptWarningPrefix + text;
+}
+
+bool isScriptWarning(const QString &warning)
+{
+    return warning.startsWith(scriptWarningPrefix);
 }
 
 Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy)

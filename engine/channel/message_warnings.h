@@ -14,6 +14,10 @@ namespace millrace {
 bool hasUndecodableBytes(const QByteArray &text);
 /// Returns the warnings about what a source received.
 QStringList inputWarnings(const RawMessage &raw);
+/// Returns `text` as a warning that arose while a script ran.
+QString scriptWarning(const QString &text);
+/// Returns whether `warning` is a result of scriptWarning().
+bool isScriptWarning(const QString &warning);
 /// Fails with Invalid if `policy` does not let a message with these warnings be sent.
 Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy);
 

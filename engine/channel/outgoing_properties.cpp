@@ -172,6 +172,14 @@ void refreshLoginOptions(PropertyTree &stored, const PropertyTree &configured,
     }
 }
 
+// The default destination is a Channel Writer without a channel, which ignores its template.
+bool routesNowhere(const ConnectorTypeInfo &type, const PropertyTree &configured)
+{
+    const auto channel = std::ranges::find(type.properties, TemplateTarget::Channel, targetOf);
+    return channel != type.properties.end()
+        && configured.trimmed(channel->key, u"none"_s) == "none"_L1;
+}
+
 QByteArray urlOrigin(const QByteArray &url)
 {
     const UrlLayout layout(url);
@@ -356,6 +364,10 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                 setting.spec.label);
         element->text = std::move(rendered.text);
     }
+    if (warnings && setting.spec.key == m_type.payloadKey
+        && QByteArrayView(root.text).trimmed().isEmpty() && isUsed()
+        && !routesNowhere(m_type, m_configured))
+        *warnings += u"The setting \"%1\" produced no content."_s.arg(setting.spec.label);
     return root;
 }
 

@@ -6,7 +6,10 @@
 #include "engine/channel/attachment/script_attachments.h"
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/error_events.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/template_text.h"
+
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -42,6 +45,25 @@ std::optional<Response> route(ConnectorHost &host, ScriptPool &scripts, const QS
     if (!outcome)
         return routingFailed(scripts, halted, outcome.error());
     return *outcome;
+}
+
+// The text may be message data, and warnings are logged, so this one quotes only a plain name.
+Result<QByteArray> replaceValuesAndWarn(ConnectorMessage &current, const QByteArray &text,
+                                        const ConnectorMessage *message, const ScriptMaps &maps,
+                                        const ValueMap &variables)
+{
+    static const QRegularExpression plainName(uR"(^\$\{[A-Za-z_][\w-]{0,63}\}$)"_s);
+    Result<RenderedText> replaced = traceForScript(text, {message, maps, &variables});
+    if (!replaced)
+        return replaced.error();
+    QByteArrayList missing = replaced->missingValues();
+    missing.removeIf(hasAttachmentTokens);
+    if (!missing.isEmpty()) {
+        const QString first = QString::fromUtf8(missing.first());
+        current.addWarning(scriptWarning(u"%1 has no value and was left as text by replacer."_s.arg(
+            first.contains(plainName) ? first : u"A variable"_s)));
+    }
+    return std::move(replaced->text);
 }
 
 ScriptContext channelScriptContext(const CompiledChannel &parts)
@@ -95,7 +117,9 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
     context.fileDurability = processing.outputDurability;
-    context.attachments = std::make_shared<ChannelAttachments>(parts, &message, &pending);
+    context.attachments = std::make_shared<ChannelAttachments>(parts, &message, &pending,
+                                                               processing.stop);
+    context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
     context.report = [&parts, &message](ErrorEventType type, const QString &error) {
         publishError(parts, message, type, error);
     };

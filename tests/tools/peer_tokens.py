@@ -131,18 +131,46 @@ def a_file_name_takes_no_attachment(box):
     expect(outcomes(box, "c"), [("ERROR", 0), ("SENT", 1), ("SENT", 0)])
 
 
-@check
-def reattaching_waits_for_the_database(box):
-    box.serve(box.channel("c", destination=writer(box), settings=ENTIRE | {"respondAfterProcessing": False}))
+def send_during_outage(box, channel, meanwhile=lambda: None):
+    box.serve(channel)
     # The writer keeps the file open, but no reader can connect.
     database = box.data / "millrace.db"
     hidden = database.rename(box.data / "hidden")
     database.symlink_to(box.folder)
     box.send("c", b"content")
     until(lambda: "storageProblem" in json.loads(box.engine.cli("status", "--data-dir", str(box.data))), "the message to wait")
+    meanwhile()
     hidden.rename(database)
+
+
+def expect_content(box):
     box.wait_for("c", sent=1, error=0)
-    expect(output(box, "c1"), "content")
+    expect((output(box, "c1"), outcomes(box, "c", 0)), ("content", [("TRANSFORMED", 0)]))
+
+
+def mapping_channel(box, expression):
+    """Returns a channel whose step hides errors, as a Mapper does."""
+    step = f"try {{ $c('v', {expression}); }} catch (e) {{ $c('v', ''); }}"
+    return box.channel("c", destination=writer(box, "${v}"), step=step, settings=ENTIRE | {"respondAfterProcessing": False})
+
+
+@check
+def reattaching_waits_for_the_database(box):
+    send_during_outage(box, box.channel("c", destination=writer(box), settings=ENTIRE | {"respondAfterProcessing": False}))
+    expect_content(box)
+
+
+@check
+def a_script_waits_for_the_database(box):
+    send_during_outage(box, mapping_channel(box, "getAttachments().get(0).getContentString()"))
+    expect_content(box)
+
+
+@check
+def a_halt_ends_the_wait_of_a_script(box):
+    send_during_outage(box, mapping_channel(box, "AttachmentUtil.reAttachMessage(connectorMessage)"), lambda: run(box, "halt", "c"))
+    run(box, "start", "c")
+    expect_content(box)
 
 
 if __name__ == "__main__":

@@ -113,5 +113,36 @@ def sources_report_failures(box):
     assert done.returncode == 1 and "has no value" in done.stdout + done.stderr, done
 
 
+def warnings_of(box, name):
+    """Sends a message, and returns the status and the warnings of its last connector that has any."""
+    box.send(name, b"x")
+    box.wait_for(name, queued=0)
+    rows = [row for row in box.engine.messages(name)[-1]["connectorMessages"] if "warnings" in row]
+    return (rows[-1]["status"], *rows[-1]["warnings"]) if rows else None
+
+
+@check
+def empty_results_and_unset_variables_of_scripts_warn(box):
+    empty, replace = "$c('pdf', '');", "msg = replacer.replaceValues('a ${nope} $ref', connectorMessage);"
+    queued = box.channel("queued", destination=writer(box, "x", regenerateTemplate=True, **QUEUED), step=replace)
+    tree = ET.parse(queued)
+    source, destination = (tree.find(f".//{name}/transformer/elements") for name in ("sourceConnector", "connector"))
+    source[:], destination[:] = [], source[:]
+    tree.write(queued)
+    box.serve(box.channel("empty", destination=writer(box, "${pdf}", binary=True), step=empty), box.channel("source", step=replace), queued,
+              box.channel("after", settings={"postprocessingScript": "replacer.replaceValues('${nope}');"}),
+              box.channel("blank", destination=writer(box, "")), box.channel("set", step="$c('nope', 1);" + replace),
+              box.channel("nowhere", step=empty, settings={"channelTemplate": "${pdf}"}))
+    unset = "Script: ${nope} has no value and was left as text by replacer."
+    for is_strict in False, True:
+        if is_strict:
+            box.engine.cli("settings", "--set", "warningsAsErrors=true", "--data-dir", str(box.data))
+            box.serve()
+        sent, transformed = ("ERROR", "ERROR") if is_strict else ("SENT", "TRANSFORMED")
+        expected = {"empty": (sent, 'The setting "Template" produced no content.'), "source": (transformed, unset), "queued": (sent, unset),
+                    "after": ("TRANSFORMED", unset), "blank": None, "set": None, "nowhere": None}
+        expect({name: warnings_of(box, name) for name in expected}, expected)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

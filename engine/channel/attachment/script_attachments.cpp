@@ -4,6 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/compiled_channel.h"
+#include "engine/channel/message_warnings.h"
+#include "engine/channel/store_outage.h"
 
 namespace millrace {
 
@@ -13,9 +15,29 @@ bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
     return channelId == m_parts.config.id && !m_parts.storage.enabled;
 }
 
-Result<void> ChannelAttachments::waitForAll()
+// A Mapper would catch the error of an outage, and the message would go on without its attachment.
+template<typename Read>
+auto ChannelAttachments::readStore(const Read &access) -> decltype(access())
 {
-    return m_pending ? m_pending->waitForAll() : Result<void>();
+    if (!m_pending)
+        return access();
+    const Result<void> settled = m_pending->waitForAll();
+    auto result = settled ? m_parts.storeOutage->outlast(m_halted, access)
+                          : decltype(access())(settled.error());
+    if (result || result.error().code == ErrorCode::NotFound)
+        return result;
+    if (m_halted.stop_requested()) { // The halt ends this wait before it reaches the script.
+        m_parts.scripts->requestStop();
+        Budget::check();
+    }
+    warn(u"An attachment could not be read."_s);
+    return result;
+}
+
+void ChannelAttachments::warn(const QString &text)
+{
+    if (m_message && !text.isEmpty())
+        m_message->addWarning(scriptWarning(text));
 }
 
 MessageReader &ChannelAttachments::reader()
@@ -30,9 +52,7 @@ Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &ch
 {
     if (keepsNothingOf(channelId))
         return std::vector<AttachmentInfo>();
-    if (const auto settled = waitForAll(); !settled)
-        return settled.error();
-    auto listed = reader().attachments(channelId, messageId);
+    auto listed = readStore([&] { return reader().attachments(channelId, messageId); });
     if (!listed && listed.error().code == ErrorCode::NotFound)
         return std::vector<AttachmentInfo>();
     return listed;
@@ -44,9 +64,9 @@ Result<Attachment> ChannelAttachments::read(const ChannelId &channelId, MessageI
     if (keepsNothingOf(channelId))
         return Error{ErrorCode::NotFound,
                      u"there are no attachments in the storage mode Disabled"_s};
-    if (const auto settled = waitForAll(); !settled)
-        return settled.error();
-    return loadIntoMemory(reader().attachment(channelId, messageId, id), m_parts.budget);
+    return readStore([&] {
+        return loadIntoMemory(reader().attachment(channelId, messageId, id), m_parts.budget);
+    });
 }
 
 Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId messageId,
@@ -66,14 +86,15 @@ Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId mes
 Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QByteArray &text,
                                                   Reattach what)
 {
-    if (const auto settled = waitForAll(); !settled)
-        return settled.error();
     ConnectorMessage message = m_message ? *m_message : ConnectorMessage();
     message.messageId = messageId;
     const auto dicom = QByteArrayView(text) == dicomToken ? Reattacher::Dicom::Replace
                                                           : Reattacher::Dicom::Keep;
-    return Reattacher(m_parts, message)
-        .replaceTokens(text, what, Reattacher::Streamed::Base64, dicom);
+    Reattacher reattacher(m_parts, message);
+    const Result<QByteArray> replaced = readStore(
+        [&] { return reattacher.replaceTokens(text, what, Reattacher::Streamed::Base64, dicom); });
+    warn(reattacher.warning());
+    return replaced;
 }
 
 } // namespace millrace

@@ -15,11 +15,12 @@ struct CompiledChannel;
 class ChannelAttachments final : public ScriptAttachments
 {
 public:
-    /// `pending` holds the commits of `message`, which are awaited before reading. Both are null
-    /// for scripts without a message. The arguments must outlive this object.
-    ChannelAttachments(const CompiledChannel &parts, const ConnectorMessage *message,
-                       PendingCommits *pending)
-        : m_parts(parts), m_message(message), m_pending(pending)
+    /// `pending` holds the commits of `message`, which are awaited before reading. Reads outlast an
+    /// outage of the database until `halted` is requested, and `message` gets the warnings. Both
+    /// pointers are null for scripts without a message. The arguments must outlive this object.
+    ChannelAttachments(const CompiledChannel &parts, ConnectorMessage *message,
+                       PendingCommits *pending, std::stop_token halted = {})
+        : m_parts(parts), m_message(message), m_pending(pending), m_halted(std::move(halted))
     {}
 
     Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId,
@@ -33,12 +34,15 @@ public:
 
 private:
     bool keepsNothingOf(const ChannelId &channelId) const;
-    Result<void> waitForAll();
+    template<typename Read>
+    auto readStore(const Read &access) -> decltype(access());
+    void warn(const QString &text);
     MessageReader &reader();
 
     const CompiledChannel &m_parts;
-    const ConnectorMessage *const m_message;
+    ConnectorMessage *const m_message;
     PendingCommits *const m_pending;
+    const std::stop_token m_halted;
     std::unique_ptr<MessageReader> m_reader;
 };
 

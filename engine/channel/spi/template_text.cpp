@@ -303,16 +303,24 @@ QByteArrayList TemplateText::variables() const
     return names;
 }
 
-Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
-                                 const ScriptMaps &maps, const ValueMap &variables)
+Result<RenderedText> traceForScript(const QByteArray &text, const TemplateScope &scope)
 {
-    Result<QByteArray> replaced = TemplateText(text).render({message, maps, &variables});
+    Result<RenderedText> replaced = TemplateText(text).trace(scope);
     if (Budget *budget = Budget::current();
         budget && !replaced && replaced.error().code != ErrorCode::Script) {
         budget->fail(replaced.error().message);
         Budget::check();
     }
     return replaced;
+}
+
+Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
+                                 const ScriptMaps &maps, const ValueMap &variables)
+{
+    Result<RenderedText> replaced = traceForScript(text, {message, maps, &variables});
+    if (!replaced)
+        return replaced.error();
+    return std::move(replaced->text);
 }
 
 } // namespace millrace

@@ -54,8 +54,10 @@ private:
     QString m_problem;
 };
 
-/// Parses and renders `text`. This is the ScriptReplacer of all scripts. A failure that Java would
-/// not have had also ends the current Budget, so that the script cannot catch it.
+/// Parses and renders `text` for a script. A failure that Java would not have had also ends the
+/// current Budget, so that the script cannot catch it.
+Result<RenderedText> traceForScript(const QByteArray &text, const TemplateScope &scope);
+/// Like traceForScript(). This is the ScriptReplacer of scripts that have no message.
 Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
                                  const ScriptMaps &maps, const ValueMap &variables);
 
