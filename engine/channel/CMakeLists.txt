@@ -73,6 +73,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         validation/channel_check.cpp
         validation/channel_scripts.cpp
         validation/foreign_paths.cpp
+        validation/literal_words.cpp
         validation/name_check.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp

@@ -10,6 +10,7 @@
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/channel/validation/foreign_paths.h"
+#include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
 #include "engine/model/property_values.h"
@@ -379,6 +380,8 @@ private:
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);
+        compiled.literalWords = reportLiteralWords(config, *type, m_parts.config, m_services,
+                                                   m_report);
         if (!connector || !compiled.filterTransformer || !compiled.responseTransformer)
             return {};
         compiled.connector = std::move(*connector);

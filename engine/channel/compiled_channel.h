@@ -7,6 +7,7 @@
 #include "engine/channel/connector_host.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/wait_graph.h"
 #include "engine/channel/work_list.h"
@@ -108,6 +109,7 @@ struct CompiledChannel
     MessageStore *store = nullptr;
     StoreOutage *storeOutage = nullptr; ///< Set by the Channel, which owns it.
     std::unique_ptr<WorkList> work = std::make_unique<WorkList>();
+    std::unique_ptr<LoggedWarnings> loggedWarnings = std::make_unique<LoggedWarnings>();
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;

@@ -42,7 +42,7 @@ Result<void> reattachInSetting(PropertyTree &setting, Reattacher::Dicom dicom,
 Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
                          Compiled compiled)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
-      m_properties(config.properties, type), m_streamedKey(type.streamedKey),
+      m_properties(config.properties, type, compiled.literalWords), m_streamedKey(type.streamedKey),
       m_compiled(std::move(compiled))
 {}
 

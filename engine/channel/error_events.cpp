@@ -77,6 +77,8 @@ void reportWarnings(const CompiledChannel &parts, const ConnectorMessage &messag
         if (known.contains(warning))
             continue;
         publishError(parts, message, ErrorEventType::Warning, warning);
+        if (!parts.loggedWarnings->admit(message.metaDataId, warning))
+            continue;
         Log::warning("channel", u"A message has a warning"_s,
                      {{"channel", parts.config.name},
                       {"message", QString::number(message.messageId)},

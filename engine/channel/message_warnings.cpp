@@ -51,4 +51,14 @@ Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy)
                      + warnings.join(u' ')};
 }
 
+bool LoggedWarnings::admit(MetaDataId connector, const QString &warning)
+{
+    const std::lock_guard lock(m_mutex);
+    if (const auto time = std::chrono::steady_clock::now(); time >= m_expiry) {
+        m_logged.clear();
+        m_expiry = time + std::chrono::minutes(1);
+    }
+    return m_logged.emplace(connector, warning).second;
+}
+
 } // namespace millrace

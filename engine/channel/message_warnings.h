@@ -7,6 +7,10 @@
 
 #include "engine/model/message.h"
 
+#include <chrono>
+#include <mutex>
+#include <set>
+
 namespace millrace {
 
 /// Returns whether decoded `text` has U+FFFD, or malformed UTF-8, which becomes that once a script
@@ -20,5 +24,18 @@ QString scriptWarning(const QString &text);
 bool isScriptWarning(const QString &warning);
 /// Fails with Invalid if `policy` does not let a message with these warnings be sent.
 Result<void> checkWarnings(const QStringList &warnings, WarningPolicy policy);
+
+/// Keeps a warning that many messages of a channel share from flooding the log. Thread-safe.
+class LoggedWarnings
+{
+public:
+    /// Returns true at most once a minute for the same arguments.
+    bool admit(MetaDataId connector, const QString &warning);
+
+private:
+    std::mutex m_mutex; ///< Guards the members below.
+    std::chrono::steady_clock::time_point m_expiry;
+    std::set<std::pair<MetaDataId, QString>> m_logged;
+};
 
 } // namespace millrace

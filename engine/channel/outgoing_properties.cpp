@@ -230,9 +230,10 @@ private:
     QVarLengthArray<std::unique_ptr<PropertyTree>, 16> m_trees; // Never grows, so cannot throw.
 };
 
-OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type)
+OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
+                                       QByteArrayList literalWords)
     : m_configured(std::move(configured)), m_type(std::move(type)),
-      m_spareTrees(std::make_shared<SpareTrees>())
+      m_literalWords(std::move(literalWords)), m_spareTrees(std::make_shared<SpareTrees>())
 {
     for (const PropertySpec &spec : effectiveSpecs(m_type.properties, m_configured)) {
         const PropertyTree *element = m_configured.find(spec.key);
@@ -339,6 +340,8 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         if (!traced)
             continue;
         RenderedText &rendered = *traced;
+        for (const QByteArray &word : m_literalWords)
+            rendered.unresolved.removeOne(word);
         const bool isInvalid = !each.text.problem().isEmpty();
         if (warnings && !isCredential && (isInvalid || !rendered.unresolved.isEmpty())
             && isUsed()) {

@@ -18,7 +18,9 @@ namespace millrace {
 class OutgoingProperties
 {
 public:
-    OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type);
+    /// `literalWords` are references, such as `$ref`, that may stay text without a warning.
+    OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
+                       QByteArrayList literalWords = {});
 
     /// Renders all templates, and adds a sentence to `warnings` for each reference that is left as
     /// text. Fails with Invalid, naming the setting, if a template fails, a credential stays
@@ -81,6 +83,7 @@ private:
 
     const PropertyTree m_configured;
     const ConnectorTypeInfo m_type;
+    const QByteArrayList m_literalWords;
     std::vector<Setting> m_settings;
     std::vector<QByteArray> m_contentKeys;
     std::shared_ptr<SpareTrees> m_spareTrees;

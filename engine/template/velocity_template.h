@@ -53,6 +53,8 @@ public:
     /// Returns the distinct variables that the template outputs without setting them, in order of
     /// appearance. Optional uses (`$!{name}`, `${name|'else'}` and conditions) are not counted.
     QByteArrayList references() const;
+    /// Like references(), for those that are written as `$name`, without braces or members.
+    QByteArrayList bareWords() const;
 
 private:
     explicit VelocityTemplate(std::shared_ptr<const TemplateTree> tree) : m_tree(std::move(tree)) {}

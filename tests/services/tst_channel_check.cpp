@@ -283,6 +283,13 @@ void TestChannelCheck::finds_data()
     row("a template that is none", destinationSetting(0, "properties/template", "#if($mrn)"),
         {"Warning Property 1 Properties template:0"},
         "Destination 1 \"to file\" (File Writer), Template: the template is invalid");
+    row("a template that cannot work", destinationSetting(0, "properties/template", "${mrn} #end"),
+        {"Warning Property 1 Properties template:0"}, "it fails for every message");
+    row("a word with a dollar sign", destinationSetting(0, "properties/template", "$ref $ref"),
+        {"Warning Variable 1 Properties template:0"}, "Write #[[$ref]]#");
+    row("words that are set or escaped",
+        destinationSetting(0, "properties/template", "$mrn $UUID $remoteAddress #[[$ref]]#"), {},
+        "");
     row("a setting that is not shown", destinationSetting(0, "properties/timeout", "0.5 s"), {},
         "");
     row("no folder to write to", destinationSetting(0, folder, " "),

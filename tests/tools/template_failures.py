@@ -144,5 +144,37 @@ def empty_results_and_unset_variables_of_scripts_warn(box):
         expect({name: warnings_of(box, name) for name in expected}, expected)
 
 
+def log_of(box):
+    return next(box.data.rglob("millrace.log")).read_text()
+
+
+@check
+def properties_of_a_channel_are_reported_once(box):
+    step = "$c('v', '1'); if (msg == 'y') $c('rare', 1);"
+    templates = {"json": '{"$ref":"#/a","v":"${v}"}', "escaped": "#[[$id]]# $v $UUID", "rare": "$rare", "invalid": "${v} #end"}
+    box.serve(*(box.channel(name, destination=writer(box, template), step=step) for name, template in templates.items()))
+    expect([warnings_of(box, name) for name in ("json", "escaped")], [None, None])
+    expect((box.folder / "json.out").read_text(), '{"$ref":"#/a","v":"1"}')
+    expect([warnings_of(box, "rare") for _ in range(3)], [("SENT", '$rare has no value and was left as text in the setting "Template".')] * 3)
+    log = log_of(box)
+    expect([log.count(text) for text in ("Write #[[", "Write #[[$ref]]#", "it fails for every message")], [1, 1, 1])
+    assert 0 < log.count("A message has a warning") < 3, log
+
+
+@check
+def a_static_page_that_is_no_template_is_served(box):
+    port, page, resources = reserve_port(), "<script>let s = `${a + b}`;</script>", ET.Element("staticResources")
+    for path, value in ("page", page), ("template", "${method}"):
+        resource = ET.SubElement(resources, "com.mirth.connect.connectors.http.HttpStaticResource")
+        for key, text in {"contextPath": path, "resourceType": "CUSTOM", "value": value, "contentType": "text/html"}.items():
+            ET.SubElement(resource, key).text = text
+    box.serve(box.channel("c", listener(port, staticResources=resources)))
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as client:
+        for path, body in ("/page", page), ("/template", "GET"):
+            client.request("GET", path)
+            expect(client.getresponse().read().decode(), body)
+    assert "it is served unchanged" in log_of(box)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

@@ -255,6 +255,13 @@ TemplateText::TemplateText(const QByteArray &text) : m_text(text)
         m_problem = parsed.error().message;
 }
 
+TemplateText TemplateText::literalIfInvalid(const QByteArray &text)
+{
+    TemplateText result(text);
+    result.m_problem.clear();
+    return result;
+}
+
 Result<QByteArray> TemplateText::render(const TemplateScope &scope) const
 {
     Result<RenderedText> rendered = trace(scope);

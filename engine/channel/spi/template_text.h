@@ -33,6 +33,8 @@ class TemplateText
 public:
     TemplateText() = default;
     explicit TemplateText(const QByteArray &text);
+    /// Returns a template that renders as `text` itself if that cannot be parsed.
+    static TemplateText literalIfInvalid(const QByteArray &text);
 
     /// Returns whether the text is a template: it contains '$' and could be parsed.
     bool hasReferences() const { return m_template.has_value(); }

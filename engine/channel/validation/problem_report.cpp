@@ -40,6 +40,24 @@ QString templateProblem(const PropertyTree &setting)
     return problem;
 }
 
+bool alwaysFails(const PropertyTree &setting)
+{
+    const TemplateText text(setting.text);
+    const ConnectorMessage anyMessage;
+    return (!text.problem().isEmpty() && !text.render({&anyMessage, {}}))
+        || std::ranges::any_of(setting.children, alwaysFails);
+}
+
+QString effectOfInvalid(const PropertySpec &spec, const PropertyTree &setting)
+{
+    if (spec.key == "staticResources")
+        return u"it is served unchanged"_s;
+    // In SQL, only the references are rendered, one by one.
+    if (spec.target != TemplateTarget::Sql && alwaysFails(setting))
+        return u"it fails for every message"_s;
+    return u"its variables may fail or stay text"_s;
+}
+
 QString beginningSmall(QString text)
 {
     if (text.startsWith(QLatin1String("This ")))
@@ -135,7 +153,8 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
                 : QString();
             !problem.isEmpty()) {
             warning(ProblemKind::Property, location, field,
-                    u"the template is invalid, and fails if it has references: %1."_s.arg(problem));
+                    u"the template is invalid, so %1: %2."_s.arg(effectOfInvalid(spec, *setting),
+                                                                 problem));
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();

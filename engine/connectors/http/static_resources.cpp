@@ -67,8 +67,8 @@ Result<StaticResources> StaticResources::load(const ConnectorContext &context,
 {
     StaticResources all(context, charset);
     for (const PropertyTree &item : configuredResources(context.config().properties)) {
-        const Result<QByteArray> rendered = context.render(TemplateText(item.value("contextPath")),
-                                                           TemplateTarget::Content);
+        const Result<QByteArray> rendered = context.render(
+            TemplateText::literalIfInvalid(item.value("contextPath")), TemplateTarget::Content);
         if (!rendered)
             return rendered.error();
         const QByteArray &target = *rendered;
@@ -85,8 +85,8 @@ Result<StaticResources> StaticResources::load(const ConnectorContext &context,
         resource.path = normalizedContextPath(target.left(mark));
         resource.parameters = *parameters;
         std::ranges::stable_sort(resource.parameters, {}, &HttpHeaders::value_type::first);
-        resource.value = TemplateText(item.value("value"));
-        resource.contentType = TemplateText(item.value("contentType").trimmed());
+        resource.value = TemplateText::literalIfInvalid(item.value("value"));
+        resource.contentType = TemplateText::literalIfInvalid(item.value("contentType").trimmed());
         all.m_resources.push_back(std::move(resource));
     }
     std::ranges::stable_sort(all.m_resources, std::greater(), &Resource::path);
