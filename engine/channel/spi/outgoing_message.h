@@ -33,9 +33,6 @@ struct OutgoingMessage
     /// channel then supplies the response.
     std::function<Result<std::vector<Attachment>>(const QByteArray &)> splitAtAttachments =
         &unsplit;
-    /// Call this on a complete message before routing it, so that its genuine attachment tokens
-    /// stay valid in the other channel.
-    std::function<void(RawMessage &)> vouchForTokens = [](RawMessage &) {};
     /// Stores a warning about what is going to be sent. This fails if warnings are errors: send
     /// nothing, and the channel supplies the response. For a warning about the peer's response, use
     /// ConnectorMessage::addWarning().
