@@ -49,7 +49,19 @@ QString normalizeStatus(Response &response, bool queueEnabled)
 
 bool mayRepeat(const Response &response)
 {
-    return response.status != MessageStatus::Sent && response.retry == SendRetry::Allowed;
+    return response.status != MessageStatus::Sent && response.retry != SendRetry::Never;
+}
+
+constexpr auto unsetCredentialWarning = "A variable in a credential is not set"_L1;
+
+// Extends the summary of a failure, which is the part that the Queues pane shows.
+void explainFailure(Response &response, const QString &sentence)
+{
+    const QString addition = (response.statusMessage.endsWith(u'.') ? u" "_s : u". "_s) + sentence;
+    const qsizetype summary = response.error.indexOf(response.statusMessage);
+    response.error.insert(
+        summary < 0 ? response.error.size() : summary + response.statusMessage.size(), addition);
+    response.statusMessage += addition;
 }
 
 // Templates can draw on the maps as well as on the content.
@@ -176,7 +188,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
         const Destination::DirectSend allowed(m_destination);
         if (!allowed)
             return queueUnsent();
-        response = send(**properties);
+        response = send(*properties);
     }
     if (mayRepeat(response) && halted())
         return {Outcome::Lost, std::nullopt};
@@ -216,7 +228,9 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     } else if (m_settings.regenerateTemplate && !m_message.encoded) {
         return endUnsendable(missingContentError(u"Encoded"_s));
     }
-    const Result<Properties> properties = m_settings.regenerateTemplate ? build() : restore();
+    const Result<Properties> properties = m_settings.regenerateTemplate
+        ? build()
+        : restore(m_message.sent->data);
     if (!properties && properties.error().code == ErrorCode::Busy)
         return keepQueued(properties.error().message);
     if (!properties)
@@ -254,7 +268,7 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
     const OutgoingProperties &outgoing = m_destination.properties();
     QStringList warnings;
     const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_parts)},
-                                                          warnings);
+                                                          warnings, m_unsetCredentials);
     if (!properties)
         return properties;
     for (const QString &warning : std::as_const(warnings))
@@ -271,12 +285,14 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
     return properties;
 }
 
-Result<DestinationProcessor::Properties> DestinationProcessor::restore() const
+Result<DestinationProcessor::Properties> DestinationProcessor::restore(const QByteArray &sent)
 {
+    QStringList unsetCredentials;
     Result<PropertyTree> properties = m_destination.properties().fromSent(
-        m_message.sent->data, {&m_message, sharedMaps(m_parts)});
+        sent, {&m_message, sharedMaps(m_parts)}, unsetCredentials);
     if (!properties)
         return properties.error();
+    m_unsetCredentials = unsetCredentials;
     return std::make_shared<const PropertyTree>(std::move(*properties));
 }
 
@@ -294,18 +310,22 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 }
 
 // Sends from a chain, retrying up to the destination's Retry Count.
-Response DestinationProcessor::send(const PropertyTree &properties)
+Response DestinationProcessor::send(Properties properties)
 {
     const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
-        Response response = attempt(properties);
+        Response response = attempt(*properties);
         if (!mayRepeat(response) || left <= 0)
             return response;
         if (m_parts.execution == Execution::Preview
                 ? halted()
                 : !m_destination.waitForRetry(m_processing.stop))
             return response;
+        if (m_unsetCredentials.isEmpty())
+            continue;
+        if (const auto current = restore(m_destination.properties().toSent(*properties)))
+            properties = *current;
     }
 }
 
@@ -369,7 +389,38 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
     return response;
 }
 
+// A restart empties the global maps, where channels keep their access tokens. Until a token is
+// back, a refusal says nothing about the message, so a queue keeps it.
 Response DestinationProcessor::attempt(const PropertyTree &properties)
+{
+    m_message.warnings.removeIf(
+        [](const QString &each) { return each.startsWith(unsetCredentialWarning); });
+    const MessageStatus failed = m_settings.queueEnabled ? MessageStatus::Queued
+                                                         : MessageStatus::Error;
+    QString warning;
+    if (!m_unsetCredentials.isEmpty()) {
+        warning = u"%1 (setting \"%2\")."_s.arg(unsetCredentialWarning, m_unsetCredentials.first());
+        m_message.addWarning(warning);
+        if (const auto allowed = checkWarnings({warning}, m_parts.warningPolicy); !allowed) {
+            const QString &reason = allowed.error().message;
+            publishError(m_parts, m_message, ErrorEventType::DestinationConnector, reason);
+            return {failed, {}, reason, reason};
+        }
+    }
+    Response response = sendAndValidate(properties);
+    if (!warning.isEmpty() && response.status != MessageStatus::Sent) {
+        explainFailure(response, warning);
+        response.status = failed;
+        if (m_settings.queueEnabled && response.retry == SendRetry::Never)
+            response.retry = SendRetry::WithBackoff;
+    }
+    if (response.status == MessageStatus::Queued && response.retry == SendRetry::WithBackoff)
+        explainFailure(
+            response, u"The peer may have the message, so the retry interval doubles each time."_s);
+    return response;
+}
+
+Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
 {
     const Budget::Scope budgetScope;
     ++m_message.sendAttempts;

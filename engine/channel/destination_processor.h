@@ -49,11 +49,12 @@ private:
     FilterTransformer::Verdict transform();
     using Properties = std::shared_ptr<const PropertyTree>;
     Result<Properties> build();
-    Result<Properties> restore() const; ///< From the Sent content.
+    Result<Properties> restore(const QByteArray &sent); ///< Inserts the current credentials.
     OutgoingMessage outgoing(const PropertyTree &properties);
-    Response send(const PropertyTree &properties);
+    Response send(Properties properties);
     Response sendWithAttachments(const PropertyTree &properties);
     Response attempt(const PropertyTree &properties);
+    Response sendAndValidate(const PropertyTree &properties);
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
@@ -85,6 +86,7 @@ private:
     Stage m_stage = Stage::Chain;
     MessageStatus m_stored; ///< The status in the database.
     QStringList m_storedWarnings;
+    QStringList m_unsetCredentials; ///< The labels of such settings in the latest properties.
     bool m_isTransformed = false;
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
     bool m_isBuilt = false; ///< Whether the Sent content was built.

@@ -122,12 +122,27 @@ QStringList unresolvedWarnings(const PropertySpec &spec, const RenderedText &ren
     return warnings;
 }
 
-bool hasUnresolvedCredentials(const RenderedText &url)
+// A URL and a SOAP envelope can contain credentials. Takes the references in those out of
+// `rendered.unresolved`, and returns whether there were any.
+bool takeUnsetCredentials(RenderedText &rendered, TemplateTarget target)
 {
-    return std::ranges::any_of(url.missingValues(), [&url](const QByteArray &reference) {
-        return url.text.first(UrlLayout(url.text).host).contains(reference)
-            || maskedUrl(url.text).count(reference) < url.text.count(reference);
-    });
+    const QByteArray &text = rendered.text;
+    bool hasAny = false;
+    for (const QByteArray &reference : rendered.missingValues()) {
+        const bool isCredential = target == TemplateTarget::Url
+            ? text.first(UrlLayout(text).host).contains(reference)
+                || maskedUrl(text).count(reference) < text.count(reference)
+            : isInUsernameToken(text, reference);
+        if (isCredential)
+            hasAny |= rendered.unresolved.removeOne(reference);
+    }
+    return hasAny;
+}
+
+// A peer refuses a wrong credential, but nothing would notice a wrong value in these settings.
+bool protectsData(const PropertySpec &spec)
+{
+    return spec.protectsOutput || spec.group == PropertyGroup::Tls;
 }
 
 Result<void> bindSql(PropertyTree &properties, const PropertySpec &spec, const SqlTemplate &sql,
@@ -302,9 +317,6 @@ void OutgoingProperties::addUndeclaredPasswords(const PropertyTree &parent,
 Result<void> OutgoingProperties::checkSetting(const Setting &setting,
                                               const RenderedText &rendered) const
 {
-    if (setting.target == TemplateTarget::Url && hasUnresolvedCredentials(rendered)
-        && isInUse(setting.spec, m_type, m_configured))
-        return refusedSetting(setting.spec, u"a variable in its credentials is not set"_s);
     if (isContentTarget(setting.target) || rendered.data.empty())
         return {};
     QString problem;
@@ -322,7 +334,8 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
 
 Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                                                        const TemplateScope &scope,
-                                                       QStringList *warnings) const
+                                                       QStringList *warnings,
+                                                       QStringList *unsetCredentials) const
 {
     const auto isUsed = [&] { return isInUse(setting.spec, m_type, m_configured); };
     PropertyTree root = *m_configured.find(setting.spec.key);
@@ -335,6 +348,15 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                 && isCredentialEntry(root.children[each.children.front()]));
         Result<RenderedText> traced = isCredential ? each.text.traceCredential(scope)
                                                    : each.text.trace(scope);
+        bool lacksCredential = traced && takeUnsetCredentials(*traced, setting.target);
+        if (!traced && isCredential && !protectsData(setting.spec)) {
+            if (Result<RenderedText> literal = each.text.trace(scope)) {
+                traced = std::move(literal);
+                lacksCredential = true;
+            }
+        }
+        if (lacksCredential && unsetCredentials && isUsed())
+            *unsetCredentials += setting.spec.label;
         if (!traced && isUsed())
             return refusedSetting(setting.spec, traced.error().message);
         if (!traced)
@@ -374,8 +396,8 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
     return root;
 }
 
-Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(const TemplateScope &scope,
-                                                                       QStringList &warnings) const
+Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
+    const TemplateScope &scope, QStringList &warnings, QStringList &unsetCredentials) const
 {
     const std::shared_ptr<PropertyTree> properties = m_spareTrees->take(m_configured);
     for (const Setting &setting : m_settings) {
@@ -387,7 +409,7 @@ Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(const Tem
         }
         if (setting.templates.empty())
             continue;
-        Result<PropertyTree> element = renderSetting(setting, scope, &warnings);
+        Result<PropertyTree> element = renderSetting(setting, scope, &warnings, &unsetCredentials);
         if (!element)
             return element.error();
         *properties->find(setting.spec.key) = std::move(*element);
@@ -433,7 +455,8 @@ Result<PropertyTree> OutgoingProperties::parse(const QByteArray &sent) const
 }
 
 Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
-                                                  const TemplateScope &scope) const
+                                                  const TemplateScope &scope,
+                                                  QStringList &unsetCredentials) const
 {
     Result<PropertyTree> properties = parse(sent);
     if (!properties)
@@ -457,7 +480,8 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
             && (stored->text.contains("..") || stored->text.contains('\0'));
         if (!isSuspect && !needsCredentials(*stored, setting.target))
             continue;
-        const Result<PropertyTree> current = renderSetting(setting, scope);
+        const Result<PropertyTree> current = renderSetting(setting, scope, nullptr,
+                                                           &unsetCredentials);
         const auto isUnresolved = [&scope](const Template &each) {
             return !each.text.traceCredential(scope);
         };
@@ -544,7 +568,7 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
     PropertyTree updated = *stored;
     if (usesOtherProtocol(*stored)) { // It has other options, so only the file itself is kept.
         QStringList warnings; // The message got its warnings when it was queued.
-        const auto fresh = render(scope, warnings);
+        const auto fresh = render(scope, warnings, warnings);
         if (!fresh)
             return fresh.error();
         updated = **fresh;

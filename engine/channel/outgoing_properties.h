@@ -23,19 +23,23 @@ public:
                        QByteArrayList literalWords = {});
 
     /// Renders all templates, and adds a sentence to `warnings` for each reference that is left as
-    /// text. Fails with Invalid, naming the setting, if a template fails, a credential stays
-    /// unresolved or message data would become syntax.
+    /// text. If that is in a credential for the peer, adds the setting's label to
+    /// `unsetCredentials` instead. Fails with Invalid, naming the setting, if a template fails, any
+    /// other security setting stays unresolved, or message data would become syntax.
     Result<std::shared_ptr<const PropertyTree>> render(const TemplateScope &scope,
-                                                       QStringList &warnings) const;
+                                                       QStringList &warnings,
+                                                       QStringList &unsetCredentials) const;
     /// Returns the keys of the settings into which attachments may be reinserted.
     const std::vector<QByteArray> &contentKeys() const { return m_contentKeys; }
 
     /// Serializes `properties` with credentials masked and the properties class as root element.
     QByteArray toSent(PropertyTree properties) const;
-    /// Parses Sent content and inserts the current credentials. Fails with Busy if they are unset
-    /// or belong to another server than the one it names, or if the protocol has changed. Fails
-    /// with Invalid if it is malformed, unsafe or for another connector type.
-    Result<PropertyTree> fromSent(const QByteArray &sent, const TemplateScope &scope) const;
+    /// Parses Sent content and inserts the current credentials; see render() for
+    /// `unsetCredentials`. Fails with Busy if they cannot be rendered or belong to another server
+    /// than the one it names, or if the protocol has changed. Fails with Invalid if it is
+    /// malformed, unsafe or for another connector type.
+    Result<PropertyTree> fromSent(const QByteArray &sent, const TemplateScope &scope,
+                                  QStringList &unsetCredentials) const;
 
     /// Sent content whose address was brought up to date.
     struct Readdressed
@@ -72,7 +76,8 @@ private:
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
     Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
-                                       QStringList *warnings = nullptr) const;
+                                       QStringList *warnings = nullptr,
+                                       QStringList *unsetCredentials = nullptr) const;
     RenderedText trace(const Setting &setting, const TemplateScope &scope) const;
     Result<PropertyTree> parse(const QByteArray &sent) const;
     bool isOutdated(const Setting &setting, const PropertyTree &stored,

@@ -58,6 +58,14 @@ bool hasMaskedUsernameToken(const PropertyTree &stored)
     return !stored.attribute(maskedTokenAttribute).isEmpty();
 }
 
+bool isInUsernameToken(const QByteArray &text, const QByteArray &part)
+{
+    if (!text.contains("UsernameToken"))
+        return false;
+    const auto tokens = findUsernameTokens(text, 1);
+    return !tokens.isEmpty() && tokens.first().capturedView().contains(QLatin1String(part));
+}
+
 Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &current)
 {
     const qsizetype count = stored.attribute(maskedTokenAttribute).toInt();

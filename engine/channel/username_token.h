@@ -15,6 +15,8 @@ namespace millrace {
 void maskUsernameToken(PropertyTree &rendered, const QByteArray &configured);
 /// Returns whether maskUsernameToken() has changed the setting.
 bool hasMaskedUsernameToken(const PropertyTree &stored);
+/// Returns whether `part` occurs in the first UsernameToken of `text`.
+bool isInUsernameToken(const QByteArray &text, const QByteArray &part);
 /// Gives `stored` the token of `current`, which is the setting rendered again. Fails with Busy if
 /// that has none.
 Result<void> restoreUsernameToken(PropertyTree &stored, const QByteArray &current);

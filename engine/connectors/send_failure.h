@@ -27,4 +27,13 @@ inline Response withoutRetry(Response response)
     return response;
 }
 
+/// Turns the failure `response` into one that is retried at growing intervals. Use it where a
+/// gateway has probably answered in place of the peer, which may still have the message.
+inline Response withBackoff(Response response)
+{
+    response.status = MessageStatus::Queued;
+    response.retry = SendRetry::WithBackoff;
+    return response;
+}
+
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests destination queues: when messages are queued, the order of sending, and stopping a channel.
 #include "engine/base/literals.h"
+#include "engine/channel/queue/retry_interval.h"
 #include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
@@ -182,6 +183,7 @@ private Q_SLOTS:
     void pendingIsCommittedBeforeTheResponseTransformer();
     void aResponseTransformerMayQueue();
     void doesNotRetryDeletedMessage();
+    void doublesIntervalOnlyForBackoff();
     void retriesAfterStoreFailure();
     void doesNotResendPendingAfterFailure();
     void theHeadBlocksWithoutRotation();
@@ -589,6 +591,20 @@ void TestDestinationQueue::doesNotRetryDeletedMessage()
                                           + std::chrono::milliseconds(pollTimeoutMs)));
     queue.stop();
     QCOMPARE(attempts, (std::vector<MessageId>{1, 2}));
+}
+
+void TestDestinationQueue::doublesIntervalOnlyForBackoff()
+{
+    using std::chrono::minutes;
+    RetryInterval interval(minutes(3));
+    for (const int expected : {6, 12, 15, 15}) {
+        interval.backOff();
+        QCOMPARE(interval.next(), RetryInterval::Duration(minutes(expected)));
+    }
+    QCOMPARE(interval.next(), RetryInterval::Duration(minutes(3)));
+    interval.backOff();
+    interval.reset();
+    QCOMPARE(interval.next(), RetryInterval::Duration(minutes(3)));
 }
 
 void TestDestinationQueue::retriesAfterStoreFailure()

@@ -504,8 +504,10 @@ private Q_SLOTS:
         HttpPeer peer(HttpPeer::always(HttpPeer::reply(statusLine, {"Location: " + location}, {})));
         use(peer.url("/in"));
         const Response response = send("content");
-        QCOMPARE(response.status,
-                 statusLine.startsWith("302") ? MessageStatus::Error : MessageStatus::Queued);
+        const bool isOtherHost = location.contains("127.0.0.2");
+        const bool isFinal = statusLine.startsWith("302") && !isOtherHost;
+        QCOMPARE(response.status, isFinal ? MessageStatus::Error : MessageStatus::Queued);
+        QCOMPARE(response.retry == SendRetry::WithBackoff, isOtherHost);
         QVERIFY(response.statusMessage.contains(u"redirects"));
         QVERIFY(!response.error.contains(u"secret"));
     }

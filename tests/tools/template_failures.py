@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests that a template which fails, or a credential that stays unresolved, is never used as text."""
+"""Tests that a template which fails, or a listener's credential that stays unresolved, is never used as text."""
 import base64, contextlib, http.client, json, pathlib, subprocess, sys
 import xml.etree.ElementTree as ET
 
@@ -68,27 +68,9 @@ def strings_behave_as_in_java(box):
 
 
 @check
-def unresolved_credentials_are_not_sent(box):
-    server = f"127.0.0.1:{reserve_port()}"
-    login = {"host": f"http://{server}/", "useAuthentication": True, "username": "u", "password": "p"}
-    header = ET.fromstring("<headers><entry><string>Authorization</string><list><string>Bearer ${t}</string></list></entry></headers>")
-    variants = [{"password": "${pw}"}, {"username": "${maps.get('a.b')}"}, {"headers": header},
-                {"host": f"http://u:${{pw}}@{server}/"}, {"host": f"http://{server}/?api_key=${{key}}"}]
-    rows = [(each, "is not set") for each in variants] + [({"password": "${lab pw}"}, "security setting failed")]
-    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login | each), "1;", reason) for each, reason in rows])
-
-
-@check
-def a_queue_waits_for_its_credential(box):
-    port = reserve_port()
-    login = {"host": f"http://127.0.0.1:{port}/", "content": "x", "useAuthentication": True, "username": "u", "password": "${pw}"}
-    box.serve(box.channel("c", destination=("HTTP Sender", "HttpDispatcher", login | QUEUED), step="$g('pw', 'p');"))
-    box.send("c", b"1")
-    box.serve(box.channel("peer", listener(port)))    # The restart empties the global map.
-    until(lambda: "is not set" in json.dumps(box.engine.messages("c")), "the reason")
-    expect(box.engine.statistics("c")["queued"], 1)
-    box.send("c", b"2")
-    box.wait_for("c", sent=2, queued=0)
+def a_credential_that_cannot_be_parsed_is_not_sent(box):
+    login = {"host": f"http://127.0.0.1:{reserve_port()}/", "useAuthentication": True, "username": "u", "password": "${lab pw}"}
+    expect_errors(box, [(("HTTP Sender", "HttpDispatcher", login), "1;", "security setting failed")])
 
 
 @check

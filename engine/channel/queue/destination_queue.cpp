@@ -6,6 +6,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/queue/retry_interval.h"
 
 #include <QDateTime>
 
@@ -129,6 +130,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
     const int bucket = m_assignment.threads() > 1 ? number : 0;
     std::optional<QueueBuffer::Taken> taken; // Held across attempts unless the queue rotates.
     Last last;
+    RetryInterval interval(std::chrono::milliseconds(m_options.settings.retryIntervalMillis));
     while (!stop.stop_requested()) {
         if (!taken)
             taken = next(bucket, read, stop);
@@ -138,7 +140,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
         const MessageId id = message.messageId;
         const std::optional<std::stop_token> waits = retryTokenToWaitFor(*taken, last);
         if (waits) {
-            waitForRetry(number, id, stop, *waits);
+            waitForRetry(number, id, interval.next(), stop, *waits);
             last.retry.reset();
         }
         if (stop.stop_requested())
@@ -165,6 +167,10 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
         if (hasFailed) {
             last.retry = last.retry.value_or(retry);
             setFailed(number, id);
+            if (message.response && message.response->retry == SendRetry::WithBackoff)
+                interval.backOff();
+        } else {
+            interval.reset();
         }
         if (!outcome || !hasToKeep(*outcome, message))
             taken.reset();
@@ -202,10 +208,9 @@ std::optional<std::stop_token> DestinationQueue::retryTokenToWaitFor(
     return std::nullopt;
 }
 
-void DestinationQueue::waitForRetry(int number, MessageId id, const std::stop_token &stop,
-                                    const std::stop_token &retry)
+void DestinationQueue::waitForRetry(int number, MessageId id, std::chrono::milliseconds interval,
+                                    const std::stop_token &stop, const std::stop_token &retry)
 {
-    const std::chrono::milliseconds interval(m_options.settings.retryIntervalMillis);
     const auto report = [&](Timestamp nextAttempt) {
         const std::lock_guard lock(m_mutex);
         m_threadStates[number] = {id, nextAttempt};

@@ -96,8 +96,8 @@ private:
                                            std::stop_token stop);
     std::optional<std::stop_token> retryTokenToWaitFor(const QueueBuffer::Taken &taken,
                                                        const Last &last);
-    void waitForRetry(int number, MessageId id, const std::stop_token &stop,
-                      const std::stop_token &retry);
+    void waitForRetry(int number, MessageId id, std::chrono::milliseconds interval,
+                      const std::stop_token &stop, const std::stop_token &retry);
     std::stop_token retryToken() const;
     void setFailed(int number, MessageId id);
     void clearFailed(int number, MessageId id);

@@ -2,6 +2,7 @@
 #include "engine/connectors/http/http_sender.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/gateway_response.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/http/http_xml.h"
 #include "engine/connectors/send_failure.h"
@@ -451,8 +452,10 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     }
     // Forms confirm a request with these, and login gateways turn it away with them.
     const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
-    return mayBeAccepted && response.status != MessageStatus::Sent ? withoutRetry(response)
-                                                                   : response;
+    if (!mayBeAccepted || response.status == MessageStatus::Sent)
+        return response;
+    return isGatewayResponse(request->url, *answer) ? withBackoff(response)
+                                                    : withoutRetry(response);
 }
 
 Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessage &message) const

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/attachment_entries.h"
 #include "engine/connectors/base64_text.h"
+#include "engine/connectors/gateway_response.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
@@ -289,7 +290,8 @@ bool mayHaveAccepted(int statusCode)
     return statusCode / 100 == 2 || statusCode == 302 || statusCode == 303;
 }
 
-Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
+Response soapResponse(const QByteArray &url, const HttpResponse &answer,
+                      const PropertyTree &settings)
 {
     const Result<SoapEnvelope> envelope = SoapEnvelope::read({answer.headers, answer.body});
     Response response;
@@ -313,11 +315,12 @@ Response soapResponse(const HttpResponse &answer, const PropertyTree &settings)
         response.message = R"(<?xml version="1.0" encoding="UTF-8" standalone="no"?>)"
             + envelope->root().toXml();
     }
-    const bool isLoginPage = !envelope && answer.statusCode == 200 && hasPasswordField(answer.body);
-    if (response.status == MessageStatus::Queued && mayHaveAccepted(answer.statusCode)
-        && !isLoginPage)
-        return withoutRetry(response);
-    return response;
+    if (response.status != MessageStatus::Queued || !mayHaveAccepted(answer.statusCode))
+        return response;
+    // Servers describe every redirect in HTML, so there it says nothing.
+    const bool isWebPage = answer.statusCode / 100 == 2 && startsLikeHtml(answer.body);
+    return isWebPage || isGatewayResponse(url, answer) ? withBackoff(response)
+                                                       : withoutRetry(response);
 }
 
 } // namespace
@@ -416,7 +419,7 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     }
     m_clients.put(std::move(http));
     const Budget::Suspension suspension; // The message is delivered, even if the channel halts now.
-    return soapResponse(*answer, *message.properties);
+    return soapResponse(client.addressOf(*port), *answer, *message.properties);
 }
 
 Result<WsdlPort> WebServiceSender::findPort(const SoapClient &client, const PropertyTree &settings)
