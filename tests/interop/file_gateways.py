@@ -6,6 +6,7 @@ import http.server, os, sys, threading
 
 import file_servers as files
 from harness import expect, main, until
+from scripted_peers import outcomes
 
 # Their equal size leaves only the headers to tell them apart.
 PAGE, CONTENT = b"<html>Log in</html>", b"<html>Report</html>"
@@ -17,6 +18,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         gateway = self.server.gateway
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         method = "LIST" if "list-type" in self.path or self.headers["Depth"] == "1" else self.command
+        gateway.uploads += method == "PUT"
         status, headers, body = gateway.intercepted.get(method) or gateway.serve(method)
         self.send_response(status)
         for header in ({"Content-Type": "text/html", "Content-Length": len(body)} | headers).items():
@@ -35,7 +37,7 @@ class Gateway(files.FileServer):
     prefix = "/bucket"
 
     def start(self):
-        self.intercepted, self.has_file = {}, True
+        self.intercepted, self.has_file, self.uploads = {}, True, 0
         self.settings |= {"secure": False, "anonymous": True, "username": "anonymous"}
         server = self.box.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", self.port), Handler))
         server.gateway = self
@@ -111,14 +113,24 @@ def a_page_is_no_listing_or_content(box, server):
 def a_plain_200_is_verified(box, server):
     server.start()
     box.serve(server.writer())
-    server.intercepted = {"PUT": (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}')}
+    server.intercepted = dict.fromkeys(["PUT", "PROPFIND"], (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}'))
     box.send("writer", b"a=1")
     files.stays_queued(box, "no visible effect")
     server.intercepted = {}
     box.wait_for("writer", sent=1)
 
 
-files.check_server(WebDav, [a_plain_200_is_verified])
+def an_accepted_upload_is_not_repeated(box, server):
+    server.start()
+    box.serve(server.writer(sendFirst=True, retryCount=1))
+    listed_size = b"a=".ljust(len(CONTENT), b"1")
+    for content, status in (b"a=1", 404), (b"a=1", 501), (b"a=1", None), (listed_size, None):
+        server.intercepted = {"PUT": (200, {}, b""), "PROPFIND": status and (status, {}, b"")}
+        box.send("writer", content)
+    expect((outcomes(box, "writer"), server.uploads), ([("SENT", 1), ("SENT", 1), ("ERROR", 0), ("SENT", 0)], 4))
+
+
+files.check_server(WebDav, [a_plain_200_is_verified, an_accepted_upload_is_not_repeated])
 for kind in WebDav, S3:
     files.check_server(kind, [a_page_is_no_successful_write, a_page_is_no_listing_or_content])
 if __name__ == "__main__":

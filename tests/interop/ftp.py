@@ -7,6 +7,7 @@ import sys
 import file_servers as files
 from harness import expect, main, until
 from certificates import Authority, tls_plugin
+from scripted_peers import outcomes
 
 SERVER = """
 import os, pathlib, sys
@@ -22,6 +23,7 @@ for command in unsupported:
     del handler.proto_cmds[command]
 def refusable(command, original):
     def answer(self, path):
+        pathlib.Path("saw " + command).touch()
         file = pathlib.Path(command)
         if not file.exists():
             return original(self, path)
@@ -34,7 +36,7 @@ def refusable(command, original):
         else:
             self.respond(file.read_text())
     return answer
-for command in "MLSD", "NLST", "LIST":    # A file with the name of the command holds its reply.
+for command in "MLSD", "NLST", "LIST", "RETR":    # A file with the name of the command holds its reply.
     setattr(handler, "ftp_" + command, refusable(command, getattr(handler, "ftp_" + command)))
 def size(self, path, original=handler.ftp_SIZE):    # The file "a.7" is said to have 7 bytes.
     claimed = path.rpartition(".")[2]
@@ -71,6 +73,10 @@ class ActiveFtpWithoutMlsd(Ftp):
     def __init__(self, box):
         super().__init__(box)
         self.settings["passive"] = False
+
+
+class FtpWithoutMdtm(Ftp):
+    unsupported = ("MDTM",)
 
 
 class FtpWithOnlyList(Ftp):
@@ -136,6 +142,33 @@ def finishes_an_interrupted_upload(box, server):
         expect(server.get("out/" + name), b"old" * (name == "append") + name.encode() + b"=123")
 
 
+def warns_of_a_fragment_that_it_cannot_read(box, server):
+    server.start()
+    server.put("out/a", [b"old"])
+    (box.folder / "RETR").write_text("550 Not allowed.")
+    (box.folder / "cut").write_text("5")
+    box.serve(server.writer(outputAppend=True))
+    box.send("writer", b"a=123")
+    until(lambda: not (box.folder / "cut").exists(), "the upload")
+    box.kill()
+    box.serve()
+    box.send("writer", b"a=4")
+    box.wait_for("writer", sent=2)
+    expect((server.get("out/a"), outcomes(box, "writer")), (b"olda=a=123a=4", [("SENT", 1), ("SENT", 0)]))
+    offset = "an unknown offset" if "SIZE" in server.unsupported else "offset 3"
+    assert f"at {offset} of /out/a" in str(box.engine.messages("writer")[0])
+    assert "/out/a" not in (box.data / "serve.log").read_text()
+
+
+def appends_without_listing(box, server):
+    server.start()
+    server.put("out/a", [b"old"])
+    box.serve(server.writer(outputAppend=True))
+    box.send("writer", b"a=1")
+    box.wait_for("writer", sent=1)
+    expect((server.get("out/a"), outcomes(box, "writer"), list(box.folder.glob("saw *"))), (b"olda=1", [("SENT", 0)], []))
+
+
 def a_wrong_size_holds_up_no_other_file(box, server):
     server.start()
     for name in "a.0", "b.1", "c.99", "d":
@@ -163,8 +196,9 @@ def requires_a_valid_certificate(box, server):
 
 files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands,
                          files.reports_a_name_that_the_server_garbles, tells_a_refused_listing_from_an_empty_one,
-                         a_wrong_size_holds_up_no_other_file, finishes_an_interrupted_upload])
-files.check_server(FtpWithOnlyList, [files.reads_and_moves])
+                         a_wrong_size_holds_up_no_other_file, finishes_an_interrupted_upload, warns_of_a_fragment_that_it_cannot_read])
+files.check_server(FtpWithoutMdtm, [appends_without_listing, finishes_an_interrupted_upload])
+files.check_server(FtpWithOnlyList, [files.reads_and_moves, appends_without_listing, warns_of_a_fragment_that_it_cannot_read])
 files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.keeps_spaces_in_names,
                                           files.reports_a_name_that_the_server_garbles])
 files.check_server(Ftps, [files.reads_and_moves, requires_a_valid_certificate])

@@ -424,8 +424,10 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     if (!written) {
         const ErrorCode code = written.error().code;
         const bool isFinal = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
-        return sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued, transport,
-                           u"Error writing file"_s, written.error().message);
+        const Response failure = sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued,
+                                             transport, u"Error writing file"_s,
+                                             written.error().message);
+        return code == ErrorCode::Corrupt ? withoutRetry(failure) : failure;
     }
     Response response;
     response.statusMessage = u"File successfully written: "_s + m_urlPrefix + path;

@@ -2,7 +2,6 @@
 #include "engine/connectors/file/remote_writer.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/connectors/file/remote_location.h"
 
@@ -20,6 +19,7 @@ FileUpload uploadFor(const RemoteFileSystem &files, const OutgoingMessage &messa
     FileUpload file{.content = content,
                     .usesTemporaryFile = message.properties->flag("temporary", false),
                     .durability = message.durability};
+    file.warn = [&message](const QString &warning) { message.message->addWarning(warning); };
     if (message.properties->flag("errorOnExists", false))
         file.mode = UploadMode::Create;
     else if (message.properties->flag("outputAppend", true) && !file.usesTemporaryFile)
@@ -103,6 +103,8 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
         : file.mode == UploadMode::Append ? append(*files, path, file, *message.message)
                                           : files->write(path, file);
     lock.unlock();
+    if (!written && written.error().code == ErrorCode::Corrupt)
+        return written.error();
     if (!written) {
         const bool isFinal = !files->isOutage(written.error())
             && isUnusableRemoteName(*files, location->folder, name);
@@ -142,22 +144,26 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
 Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray &path,
                                       FileUpload file, const ConnectorMessage &message)
 {
-    const Result<FileEntry> existing = files.entryAt(path);
+    const Result<qint64> existing = files.sizeOf(path);
     if (!existing && files.isOutage(existing.error()))
         return existing.error();
-    const qint64 size = existing ? existing->state.size : 0; // A drop folder may hide its files.
+    const qint64 size = existing ? *existing : 0; // A drop folder may hide its files.
     const QByteArray target = claimTarget(files, path);
     const std::optional<WriteClaims::Claim> own = m_claims.find(target, message);
     Result<WriteClaims::Progress> progress = WriteClaims::Progress::Foreign;
-    if (existing && own && size > own->offset)
-        progress = remoteProgress(files, path, existing->state, own, file.content);
+    if (existing && own && size > own->offset) {
+        const Result<FileEntry> entry = files.entryAt(path);
+        if (!entry && files.isOutage(entry.error()))
+            return entry.error();
+        if (entry && entry->state.size == size)
+            progress = remoteProgress(files, path, entry->state, own, file.content);
+    }
     if (!progress)
         return progress.error();
-    const auto reportFragment = [&](qint64 offset) {
-        Log::error("connector.file", u"A part of a message may remain in a remote file"_s,
-                   {{"channel", m_context.channelName()},
-                    {"offset", QString::number(offset)},
-                    Log::confidential("file", QString::fromUtf8(path))});
+    const auto reportFragment = [&](const QString &position) {
+        file.warn(
+            u"An interrupted write may have left a part of a message before this one, %1 of %2."_s
+                .arg(position, QString::fromUtf8(path)));
     };
     if (*progress == WriteClaims::Progress::Partial) {
         FileUpload rest = file;
@@ -167,16 +173,18 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
             return completed;
         m_claims.remove(target);
         // The fragment may have been collected meanwhile, or the server may not really append.
-        const Result<FileEntry> after = files.entryAt(path);
-        if (after && after->state.size == size + rest.content.size())
+        const Result<qint64> after = files.sizeOf(path);
+        if (after && *after == size + rest.content.size())
             return completed;
-        reportFragment(own->offset);
+        reportFragment(u"at offset %1"_s.arg(own->offset));
         return append(files, path, std::move(file), message); // Without a claim, this writes all.
     }
     // A complete copy may be another writer's, so it does not count as this message.
     const auto unfinished = m_claims.remove(target);
     if (unfinished && size > unfinished->offset && size != unfinished->offset + unfinished->size)
-        reportFragment(unfinished->offset);
+        reportFragment(u"at offset %1"_s.arg(unfinished->offset));
+    else if (unfinished && !existing && existing.error().code != ErrorCode::NotFound)
+        reportFragment(u"at an unknown offset"_s);
     m_claims.add(target, message, size, Blob(file.content));
     Result<ValueMap> written = files.write(path, file);
     if (written)

@@ -20,8 +20,8 @@ public:
     /// `context` and `claims` must outlive this object.
     RemoteWriter(const ConnectorContext &context, SharedTls tls, WriteClaims &claims);
 
-    /// Writes `content` where the properties of `message` say. Fails with Invalid if retrying
-    /// cannot help, and otherwise with Io.
+    /// Writes `content` where the properties of `message` say. Fails with Invalid or Corrupt if
+    /// retrying cannot help, and otherwise with Io.
     Result<void> write(const OutgoingMessage &message, const QByteArray &content,
                        const std::stop_token &stop);
 

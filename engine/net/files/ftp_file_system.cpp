@@ -167,6 +167,18 @@ public:
         return FileEntry{.state = {exchange.answer("SIZE").toLongLong(), modifiedAt(*time)}};
     }
 
+    Result<qint64> sizeOf(const QByteArray &path) override
+    {
+        FtpExchange exchange{.commands = {"TYPE I", "*SIZE " + path}};
+        if (const Result<void> done = perform(exchange); !done)
+            return done.error();
+        const int status = exchange.status("SIZE");
+        if (status == 213)
+            return exchange.answer("SIZE").toLongLong();
+        return Error{status == 550 ? ErrorCode::NotFound : ErrorCode::Invalid,
+                     u"the server answered SIZE with %1"_s.arg(status)};
+    }
+
     Result<void> remove(const QByteArray &path) override { return send({"DELE " + path}); }
 
 private:

@@ -176,6 +176,14 @@ Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to
     return moved;
 }
 
+Result<qint64> RemoteFileSystem::sizeOf(const QByteArray &path)
+{
+    const Result<FileEntry> entry = entryAt(path);
+    if (!entry)
+        return entry.error();
+    return entry->state.size;
+}
+
 Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file)
 {
     QByteArray target = path;
@@ -184,7 +192,7 @@ Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file
         file.mode = UploadMode::Replace;
     }
     Result<ValueMap> written = upload(target, file);
-    if (!written && !isOutage(written.error())) {
+    if (!written && !isOutage(written.error()) && written.error().code != ErrorCode::Corrupt) {
         // Another sender may just have created the folder. Without that, an append is repeated
         // only if it cannot have written anything.
         if (createFolders(parentPath(path)) || file.mode != UploadMode::Append

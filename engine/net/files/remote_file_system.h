@@ -21,6 +21,8 @@ struct FileUpload
     UploadMode mode = UploadMode::Replace;
     bool usesTemporaryFile = false; ///< Writes `<path>.tmp` and renames it. Never appends.
     Durability durability = Durability::Durable; ///< Honored if the protocol can request a sync.
+    /// Receives a warning if the server has accepted the file, but that cannot be verified.
+    std::function<void(const QString &)> warn = [](const QString &) {};
 };
 
 /// A part of a file, in bytes.
@@ -59,10 +61,14 @@ public:
 
     /// Reads a part of a file. Fails like read().
     Result<QByteArray> readRange(const QByteArray &path, const FileState &state, FileRange range);
+    /// Returns the size of a file in bytes, without listing its folder. Fails like entryAt(), or
+    /// with Invalid if the server has no way to tell.
+    virtual Result<qint64> sizeOf(const QByteArray &path);
     /// Returns whether the protocol has UploadMode::Append.
     virtual bool canAppend() const { return true; }
     /// Writes a file, creating missing folders, and returns variables for the connector map. Not
-    /// every protocol enforces Create, so the caller must check that there is no such file.
+    /// every protocol enforces Create, so the caller must check that there is no such file. Fails
+    /// with Corrupt if the server has accepted the file but shows another; do not repeat that.
     Result<ValueMap> write(const QByteArray &path, FileUpload file);
     /// Fails with Invalid if the protocol cannot express `path`.
     virtual Result<void> checkPath(const QByteArray &) const { return {}; }

@@ -79,10 +79,19 @@ private:
         if (!response)
             return response.error();
         const bool namesVersion = response->body.isEmpty() && hasHeader(response->headers, "ETag");
-        if (!confirmsChange(*response) && !namesVersion) {
-            const Result<FileEntry> entry = entryAt(path);
-            if (!entry || entry->state.size != file.content.size())
+        if (confirmsChange(*response) || namesVersion)
+            return ValueMap();
+        const Result<FileEntry> entry = entryAt(path);
+        if (entry && entry->state.size != file.content.size())
+            return Error{ErrorCode::Corrupt,
+                         u"the server accepted the file, but shows another size for it"_s};
+        if (!entry) {
+            // Only a gateway answers PROPFIND with neither properties nor an error.
+            if (const int status = m_client.initialResponse().statusCode;
+                status >= 200 && status < 400)
                 return unconfirmedChange(request);
+            file.warn(
+                u"The server accepted the file, but it cannot be found there. It may have been collected already."_s);
         }
         return ValueMap();
     }
