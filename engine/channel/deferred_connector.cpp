@@ -114,7 +114,8 @@ protected:
         for (const PropertySpec &spec : m_type.properties) {
             if (!m_keys.contains(spec.key))
                 continue;
-            if (const Result<void> done = resolveSetting(spec, resolved, m_original, maps); !done)
+            const Result<void> done = resolveSetting(spec, resolved, m_original, maps);
+            if (!done && isInUse(spec, m_type, this->properties()))
                 return done.error();
         }
         // A stopped connector may remember work, such as a file that it could not delete.

@@ -46,6 +46,17 @@ def are_reported_at_import_and_refused_at_deployment(box):
 
 
 @check
+def are_ignored_in_a_setting_that_is_not_in_use(box):
+    def reader(action):
+        return box.channel(action, ("File Reader", "FileReceiver", {
+            "host": box.folder / "in", "errorReadingAction": action, "errorMoveToDirectory": "C:/error"}))
+
+    assert "is a Windows path" in run(box, "import", reader("MOVE"))
+    assert "Windows" not in run(box, "import", reader("NONE"))
+    box.serve(reader("NONE"))
+
+
+@check
 def are_refused_at_use(box):
     os.chdir(box.folder)
     box.serve(writer(box, "${folder}", step="$c('folder', 'C:/out'); eval(String(msg));"))
