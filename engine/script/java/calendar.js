@@ -415,6 +415,20 @@ const dateForms = [
     [/^\d{4}\/\d\d?\/\d\d?$/, 'yyyy/M/d'],
     [/^[A-Z][a-z]+ \d\d?, \d{4}$/, 'MMM d, yyyy'],
 ];
+const monthWords =
+    ' january february march april may june july august september october november december';
+const dateWords = monthWords + ' monday tuesday wednesday thursday friday saturday sunday' +
+    ' am pm gmt utc est edt cst cdt mst mdt pst pdt';
+// Returns whether `text` breaks one of the rules in the documentation of Date.parse().
+const isNoDate = (text) => {
+    if (text.includes('(')) // A comment can contain anything.
+        return !/\d\D+\d/.test(text);
+    const words = text.toLowerCase().match(/[a-z]+/g) ?? [];
+    const hasMonth = /\d\//.test(text) || words.some((word) => monthWords.includes(' ' + word));
+    return !hasMonth || !/\d\D+\d/.test(text) || /[^\0- a-z\d,\/:+-]/i.test(text)
+        || words.some((word) => word.length < 2 || !dateWords.includes(' ' + word))
+        || /^\d+\/\d+$/.test(text);
+};
 class DateType {
     static isInstance = (value) => JavaDate.is(value);
     static construct = (first, ...rest) => {
@@ -428,6 +442,8 @@ class DateType {
             return new JavaDate(Math.floor(first.getTime() / 1000) * 1000);
         if (typeof first !== 'string')
             return new JavaDate(first);
+        if (isNoDate(first))
+            fail('java.lang.IllegalArgumentException', null);
         const form = dateForms.find(([shape]) => shape.test(first));
         const [time] = form
             ? native.scanLocalDate(native.localZone(), 1, 1, false, 'en_US', form[1], first)

@@ -566,10 +566,11 @@ class Writer {
             : String(value);
         if (offset === undefined)
             return this.putText(text);
-        // Java's writers disagree about the exception, and whether there is one.
-        return offset < 0 || length < 0 || offset + length > text.length
-            ? refuse('the range is outside the text')
-            : this.putText(text.substr(offset, length));
+        if (offset >= 0 && length >= 0 && offset + length <= text.length)
+            return this.putText(text.substr(offset, length));
+        // Java's writers disagree about whether a range without characters is an error.
+        return length > 0 ? java.fail('java.lang.IndexOutOfBoundsException', null)
+                          : refuse('the range is outside the text');
     }
     append(value, start = 0, end = javaText(value).length) {
         this.write(javaText(value), start, end - start);

@@ -37,11 +37,11 @@ class DateTimeZone {
     static forID(id) {
         if (/^(UTC|[+-]00(:?00)?)$/.test(id))
             return DateTimeZone.UTC;
-        if (/^[+-]/.test(id))
+        if (/^[+-]([01]\d|2[0-3])[\d:.,]*$/.test(id))
             return /^[+-](0\d|1[0-7])(:?[0-5]\d)?$/.test(id)
                 ? new DateTimeZone(ZoneOffset.of(id))
                 : refuse('the offset has an unusual form');
-        if (!native.zoneExists(id))
+        if (/^[+-]/.test(id) || !native.zoneExists(id))
             invalid("The datetime zone id '" + id + "' is not recognised");
         // Joda replaces an alias with the ID that it stands for.
         return /^(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|Etc)\//.test(id)
@@ -70,7 +70,11 @@ const localOf = (year, month, day, hour = 0, minute = 0, second = 0, milli = 0) 
 // Parsed text is a local time and, if the text has one, an offset.
 const isoText =
     /^(\d{4})(?:-(\d\d?)(?:-(\d\d?))?)?(?:T(\d\d?)(?::(\d\d?)(?::(\d\d?)(?:[.,](\d+))?)?)?(Z|[+-]\d\d(?::?\d\d)?)?)?$/;
+// Joda also reads week dates, ordinal dates, long years and times alone, but nothing beyond this.
+const anyIsoText = /^(?=.)([+-]?\d{1,9}(-W?\d{1,3}(-\d\d?)?)?)?(T[\d:.,]*(Z|[+-][\d:.,]+)?)?$/i;
 const readIso = (text) => {
+    if (!anyIsoText.test(text))
+        invalid('Invalid format: "' + text + '"');
     const [, year, month = 1, day = 1, hour = 0, minute = 0, second = 0, fraction = '', offset] =
         isoText.exec(text) || refuse('the text is not an ISO 8601 calendar date');
     return {
@@ -138,7 +142,7 @@ class DateTime {
 }
 class LocalDate {
     static construct = (first = Date.now(), ...rest) => {
-        if (typeof first === 'string' && first.includes('T'))
+        if (typeof first === 'string' && first.includes('T') && anyIsoText.test(first))
             refuse('the text has a time');
         const time = rest.length > 0    ? localOf(first, ...rest)
             : typeof first === 'string' ? readIso(first).local

@@ -73,7 +73,7 @@ const parseReal = (text) => {
     if (text === null || text === undefined)
         fail('java.lang.NullPointerException', null);
     const digits = String(text).replace(/^[\0- ]+|[\0- ]+$/g, '');
-    if (/^[+-]?0x.*p/i.test(digits))
+    if (/^[+-]?0x([\da-f]+\.?|[\da-f]*\.[\da-f]+)p[+-]?\d+[df]?$/i.test(digits))
         unsupported('java.lang.Double.parseDouble', [text]);
     if (digits === '')
         numberFormat('empty String');

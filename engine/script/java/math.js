@@ -53,12 +53,15 @@ const fromBytes = (bytes) => {
         value = value << 8n | BigInt(byte & 0xff);
     return value;
 };
+// Java reads the digits of all writing systems.
+const asciiDigits = (text, radix) => String(text).replace(/[^\0-\x7f]/g, (c) => {
+    const digit = Number(java.use('java.lang.Character').digit(c, radix));
+    return digit < 0 ? '?' : digit.toString(radix);
+});
 const fromDigits = (text, radix) => {
     if (radix < 2 || radix > 36)
         fail('java.lang.NumberFormatException', 'Radix out of range');
-    if (/[^\0-\x7f]/.test(text))
-        unsupported('new java.math.BigInteger', [text]);
-    const digits = String(text).toLowerCase().replace(/^[+-]/, '');
+    const digits = asciiDigits(text, radix).toLowerCase().replace(/^[+-]/, '');
     const base = BigInt(radix);
     let value = 0n;
     if (digits === '')
@@ -211,9 +214,7 @@ const exactDouble = (number) => {
                          : [value * 5n ** BigInt(-exponent), -exponent];
 };
 const parsed = (text) => {
-    if (/[^\0-\x7f]/.test(text))
-        unsupported('new java.math.BigDecimal', [text]);
-    const found = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/.exec(text);
+    const found = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/.exec(asciiDigits(text, 10));
     if (!found || (found[2] === '' && !found[3]))
         fail(
             'java.lang.NumberFormatException',

@@ -288,6 +288,8 @@ class HttpURLConnection {
             fail('java.net.ProtocolException', 'Invalid HTTP method: ' + method);
         this.#request.method = String(method);
     }
+    // Clean-up code often calls close(), which Java lacks too. That error can be caught.
+    get close() { return undefined; }
     getRequestMethod() { return this.#request.method; }
     #named(name) {
         return this.#headers.findLast(([key]) => key.toLowerCase() === String(name).toLowerCase());

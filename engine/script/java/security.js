@@ -26,7 +26,7 @@ class Collected {
         if (offset === undefined)
             return this.#pieces.write(first);
         return offset < 0 || length < 0 || offset + length > first.length
-            ? refuse('the range is outside the array')
+            ? java.fail('java.lang.IllegalArgumentException', 'Bad arguments')
             : this.#pieces.write(first, offset, length);
     }
     reset() { this.#pieces.reset(); }
