@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/spi/file_warning.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/error_text.h"
 
@@ -83,7 +84,7 @@ void reportWarnings(const CompiledChannel &parts, const ConnectorMessage &messag
                      {{"channel", parts.config.name},
                       {"message", QString::number(message.messageId)},
                       {"connector", message.connectorName},
-                      {"warning", warning}});
+                      {"warning", withoutFileName(warning)}});
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
+#include "engine/channel/spi/file_warning.h"
 #include "engine/connectors/file/remote_location.h"
 
 #include <QHash>
@@ -161,9 +162,9 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
     if (!progress)
         return progress.error();
     const auto reportFragment = [&](const QString &position) {
-        file.warn(
-            u"An interrupted write may have left a part of a message before this one, %1 of %2."_s
-                .arg(position, QString::fromUtf8(path)));
+        file.warn(u"An interrupted write may have left a fragment before this message, %1."_s.arg(
+                      position)
+                  + warningFileLabel + QString::fromUtf8(path));
     };
     if (*progress == WriteClaims::Progress::Partial) {
         FileUpload rest = file;
