@@ -94,6 +94,37 @@ def built_ins_change_no_data(box):
 
 
 @check
+def narratives_keep_their_words(box):
+    cells = ["\n <content>no</content>\n <content>allergy</content>\n", "<content>1</content><content>5</content>",
+             "a<content> <sup>b</sup> </content>c", "<content>d</content><!-- e -->\n<content>f</content>", "<![CDATA[g]]>\n<sub>h</sub>"]
+    document = "<section><text><table><tr>\n%s</tr></table></text></section>" % "".join(f"<td>{cell}</td>\n" for cell in cells)
+
+    def channel(name, kind, step, properties=""):
+        writer = {"host": box.folder, "outputPattern": name, "template": "${message.encodedData}"}
+        tree = ET.parse(file := box.channel(name, destination=("File Writer", "FileDispatcher", writer), step=step))
+        transformer = tree.find(SOURCE + "transformer")
+        for side in "inbound", "outbound":
+            transformer.find(side + "DataType").text = kind
+            transformer.remove(transformer.find(side + "Properties"))
+            transformer.append(ET.fromstring(f'<{side}Properties class="com.mirth.connect.plugins.datatypes.{kind.lower()}.'
+                                             f'{kind}DataTypeProperties">{properties}</{side}Properties>'))
+        if not step:
+            transformer.find("elements").clear()
+        tree.find(SOURCE + "properties//processBatch").text = str(bool(properties)).lower()
+        tree.write(file)
+        return file
+    batch = "<batchProperties><splitType>Level</splitType><level>0</level></batchProperties>"
+    box.serve(channel("xml", "XML", "1;"), channel("v3", "HL7V3", "msg = msg.copy();"), channel("batch", "XML", "", batch),
+              channel("plain", "HL7V3", ""))
+    words = {}
+    for name in "xml", "v3", "batch", "plain":
+        box.send(name, document.encode())
+        words[name] = [" ".join("".join(cell.itertext()).split()) for cell in ET.parse(box.folder / name).iter("td")]
+    expect(words, dict.fromkeys(words, ["no allergy", "15", "a b c", "d f", "g h"]))
+    expect((box.folder / "plain").read_text(), document)
+
+
+@check
 def previews_reach_no_secret(box):
     message, outside = box.files(["m", "TOKEN=hunter2"])
     run(box, "import", box.channel("a"))

@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/xml/xml_batch_reader.h"
+#include "engine/xml/narrative.h"
 #include "engine/xml/xpath_query.h"
 
 #include <deque>
@@ -73,10 +74,26 @@ private:
         return node->type == XML_TEXT_NODE && xmlIsBlankNode(node);
     }
 
+    static bool isInline(const xmlNode *node)
+    {
+        const auto nameOf = [](const xmlNode *named) {
+            return std::string_view(reinterpret_cast<const char *>(named->name));
+        };
+        if (node->type != XML_ELEMENT_NODE || !isInlineNarrative(nameOf(node)))
+            return false;
+        for (node = node->parent; node && node->type == XML_ELEMENT_NODE; node = node->parent) {
+            if (isNarrativeBlock(nameOf(node)))
+                return true;
+        }
+        return false;
+    }
+
     static bool indentsChildren(const xmlNode *element)
     {
         bool hasMarkup = false;
         for (const xmlNode *child = element->children; child; child = child->next) {
+            if (isInline(child)) // Indentation would split a word or a number.
+                return false;
             if (child->type != XML_TEXT_NODE && child->type != XML_CDATA_SECTION_NODE)
                 hasMarkup = true;
             else if (!isBlank(child))

@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/script/e4x/xml_list.h"
 #include "engine/text/byte_order_mark.h"
+#include "engine/xml/narrative.h"
 #include "engine/xml/original_value.h"
 #include "engine/xml/xml_escaping.h"
 
@@ -38,11 +39,15 @@ private:
         XmlSymbolRef originalValue = {}; // Applied after the content has been added.
         bool hasText = false;
         bool isIndented = false; // White space precedes its first child.
+        bool isNarrative = false;
+        bool isInline = false; // Only in a narrative.
+        bool hasInlineChild = false;
     };
 
     bool process(Token token);
     bool addText();
     void dropWhiteSpace(std::string_view text);
+    void keepLeadingSpace();
     void addCData();
     bool addInstruction();
     bool openElement();
@@ -168,23 +173,40 @@ bool TreeBuilder::addText()
 }
 
 // OIE turns `<b>no</b> <i>table</i>` into one word. White space between two elements is taken to
-// separate words if text precedes it in the parent, or if it is one space and not indentation.
+// separate words if text precedes it in the parent, or if it is one space and not indentation. In a
+// narrative, the names of the elements tell.
 void TreeBuilder::dropWhiteSpace(std::string_view text)
 {
     if (m_open.empty() || m_settings.rules != XmlLayoutRules::Oie)
         return;
     OpenElement &open = m_open.back();
     XmlNode *previous = open.node->lastChild();
-    if (!previous)
+    if (!previous) {
         open.isIndented = true;
-    else if ((open.hasText || (text == " " && !open.isIndented))
-             && !m_text.substr(size_t(m_tokenizer.end())).starts_with("</"))
+        keepLeadingSpace();
+        return;
+    }
+    const bool isLast = m_text.substr(size_t(m_tokenizer.end())).starts_with("</");
+    const bool followsWords = open.hasText || open.hasInlineChild
+        || (text == " " && !open.isIndented);
+    if (open.isInline || (followsWords && !isLast))
         previous->setFollowedBySpace();
+}
+
+// White space at the start of an inline element reads the same in front of it.
+void TreeBuilder::keepLeadingSpace()
+{
+    for (auto open = m_open.rbegin(); open != m_open.rend() && open->isInline; ++open) {
+        if (XmlNode *previous = open->node->previous())
+            return previous->setFollowedBySpace();
+    }
 }
 
 void TreeBuilder::addCData()
 {
     decode(content(), XmlContent::CData);
+    if (!m_open.empty() && m_open.back().isNarrative)
+        m_open.back().hasText = true;
     add(m_pool.newNode(XmlKind::CData, {},
                        std::string(trimsText() ? trimmedXml(m_decoded) : m_decoded)));
 }
@@ -292,7 +314,13 @@ bool TreeBuilder::openElement()
     add(element);
     for (size_t i = outerScopeSize; i < m_scope.size(); ++i)
         element->declare(m_scope[i]);
+    const bool isInNarrative = !m_open.empty() && m_open.back().isNarrative;
+    const bool isInline = isInNarrative && isInlineNarrative(raw.local);
+    if (isInline)
+        m_open.back().hasInlineChild = true;
     m_open.push_back({element, raw.qualified, outerScopeSize, std::move(outerDefaultUri)});
+    m_open.back().isNarrative = isInNarrative || isNarrativeBlock(raw.local);
+    m_open.back().isInline = isInline;
     return !hasAttributes || addAttributes(*element);
 }
 

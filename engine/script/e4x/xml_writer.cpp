@@ -311,6 +311,8 @@ void Writer::write(const XmlNode &top)
             closeElement();
         } else {
             writeLeaf(*node);
+            if (node->isFollowedBySpace() && !m_open.empty())
+                m_out.push_back(' ');
         }
         while (!m_open.empty() && !node->next()) {
             node = m_open.back().element;
