@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages:
+# packages: default-jre-headless
 """Checks that Windows paths are reported and refused, unless the workspace maps them."""
 import os, sqlite3, subprocess, sys
 
@@ -91,6 +91,24 @@ def work_when_mapped(box):
     until((root / "done/a").exists, "the file to be moved")
     expect([(root / name).read_text() for name in ("out/a", "x/y/z")], ["a", "z"])
     expect(database.execute("SELECT n FROM t").fetchall(), [(1,)])
+
+
+@check
+def are_mapped_or_refused_on_the_jvm(box):
+    os.chdir(box.folder)
+    box.serve()
+    run(box, "settings", "--set", f"pathMappings=C:={box.folder}/c")
+    box.serve(box.channel("jvm", step="new java.util.concurrent.Phaser(); var drive = String(msg)[0] + ':'; eval(String(msg).slice(1));"))
+    scripts = [rb"new java.io.File(drive + '\\', 'a\\b').mkdirs()", rb"new java.io.FileWriter(drive + '\\a\\c', true).close()",
+               rb"java.io.RandomAccessFile(new java.lang.String(drive + '/a/d'), 'rw').close()",
+               rb"java.nio.file.Files.createDirectories(java.nio.file.Paths.get(drive, 'a', 'e'))",
+               rb"java.nio.file.Files.createFile(java.nio.file.FileSystems.getDefault().getPath(drive + '\\a\\f'))"]
+    for script in scripts:
+        box.send("jvm", b"C" + script)
+        box.send("jvm", b"D" + script)
+    expect(["is a Windows path; change" in str(message) for message in box.engine.messages("jvm")], [False, True] * len(scripts))
+    expect(sorted(os.listdir("c/a")), list("bcdef"))
+    expect(list(box.folder.glob("?:*")), [])
 
 
 if __name__ == "__main__":

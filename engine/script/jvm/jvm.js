@@ -125,7 +125,45 @@ const findClass = (name) => {
 };
 const jdk = (name) => findClass('java.' + name);
 
-const callerOf = (name) => function(...args) { return perform('invoke', this, name, ...args); };
+// The JVM would take a Windows path for a relative name. These constructors and methods take a path
+// first, and for those in `joiningMembers` the arguments after it continue that path.
+const joiningMembers = new base.Set([
+    'java.io.File', 'java.nio.file.Paths.get', 'java.nio.file.Path.of',
+    'org.apache.commons.io.FileUtils.getFile'
+]);
+const pathMembers =
+    new base.Set(`java.io.FileInputStream java.io.FileOutputStream java.io.FileReader
+    java.io.FileWriter java.io.PrintStream java.io.PrintWriter java.io.RandomAccessFile
+    java.util.Formatter java.util.jar.JarFile java.util.zip.ZipFile`.split(/\s+/));
+const isText = (value) => typeof value === 'string' || value instanceof String || isXml(value)
+    || (isJava(value) && kindOfJava(value) === 'String');
+// Returns the arguments for the constructor or method `member`, with a Windows path mapped.
+const withLocalPath = (member, args) => {
+    const joins = joiningMembers.has(member);
+    if (!(joins || pathMembers.has(member)))
+        return args;
+    if (member === 'java.io.File' && args[0] === null && args.length === 2)
+        return withLocalPath(member, args.slice(1));
+    if (!isText(args[0]) || native.mappedPath(String(args[0])) === String(args[0]))
+        return args;
+    const path = joins ? args.flat().map(String).join('/') : String(args[0]);
+    const local = native.mappedPath(path);
+    if (local === null) {
+        throw kit.javaExceptionOf(
+            jdk('io.IOException')(path + ' is a Windows path; change it, or map it ' +
+                                  'to a local folder with the workspace setting pathMappings'));
+    }
+    return joins ? [local] : [local, ...args.slice(1)];
+};
+const invoke = (target, name, args) => {
+    const makesPath = name === 'getPath' && args.length > 0
+        && perform('hasInstance', jdk('nio.file.FileSystem'), target);
+    const member = makesPath ? 'java.nio.file.Paths.get'
+                             : classNames.has(target) && classNames.get(target) + '.' + name;
+    return perform('invoke', target, name, ...withLocalPath(member, args));
+};
+
+const callerOf = (name) => function(...args) { return invoke(this, name, args); };
 const methodsOfTypes = new Map();
 const methodsOf = (type) => {
     if (type > 0 && !methodsOfTypes.has(type))
@@ -200,9 +238,12 @@ class JavaObject {
     defineProperty() { return false; }
     preventExtensions() { return false; }
     apply(target, self, args) {
-        return perform('call', this.self, handles.has(self) ? self : null, ...args);
+        return perform('call', this.self, handles.has(self) ? self : null,
+                       ...withLocalPath(classNames.get(this.self), args));
     }
-    construct(target, args) { return perform('construct', this.self, ...args); }
+    construct(target, args) {
+        return perform('construct', this.self, ...withLocalPath(classNames.get(this.self), args));
+    }
 }
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
 const proxyOf = (handle, shape, type) => {
