@@ -98,12 +98,9 @@ private:
 
     Result<void> copyChannel(const ChannelId &id, LocalChannelId local)
     {
-        const auto columns = Schema::metaDataColumns(m_source, local);
-        if (!columns)
-            return columns.error();
         if (const auto created = Schema::createChannelTables(m_target, id); !created)
             return created.error();
-        Result<void> state = Schema::reconcileMetaDataColumns(m_target, local, *columns);
+        Result<void> state = Schema::copyMetaDataColumns(m_source, m_target, local);
         for (const QString &table : Schema::channelTableNames(local)) {
             const qint64 rowsBefore = m_rows;
             if (state)

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/store/search_index.h"
 
+#include <QCryptographicHash>
 #include <QRegularExpression>
 #include <QVariant>
 
@@ -190,6 +191,63 @@ QStringList tablesCreatedBy(const char *sql)
     for (auto matches = creation.globalMatch(text); matches.hasNext();)
         names << matches.next().captured(1);
     return names;
+}
+
+// The names of columns in use are in upper case, so none of them starts with this.
+constexpr QLatin1String retiredPrefix("retired_");
+
+// The name under which a column keeps its values while the channel does not have it. It is a hash
+// because the column's own name may already be as long as the database allows.
+QString retiredName(const MetaDataColumn &column)
+{
+    const QByteArray identity = sqlName(column.type, SqlDialect::sqlite()) + ' '
+        + column.name.toUtf8();
+    const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha256);
+    return retiredPrefix + QString::fromLatin1(hash.first(16).toHex());
+}
+
+bool isRetired(const MetaDataColumn &column)
+{
+    return column.name.startsWith(retiredPrefix);
+}
+
+// Includes the retired columns.
+Result<std::vector<MetaDataColumn>> storedColumns(SqlConnection &connection, LocalChannelId local)
+{
+    Result<QSqlQuery> query = connection.query(
+        connection.dialect().columnsOf.arg(u"d_mcm%1"_s.arg(local)));
+    if (!query)
+        return query.error();
+    std::vector<MetaDataColumn> columns;
+    while (query->next()) {
+        const QString name = query->value(0).toString();
+        if (!isReservedColumnName(name))
+            columns.push_back(
+                {name, columnType(query->value(1).toByteArray(), connection.dialect()), {}});
+    }
+    return columns;
+}
+
+QByteArray addColumnSql(LocalChannelId local, const MetaDataColumn &column,
+                        const SqlDialect &dialect)
+{
+    return "ALTER TABLE d_mcm" + QByteArray::number(local) + " ADD COLUMN " + quoted(column.name)
+        + " " + sqlName(column.type, dialect) + ";";
+}
+
+QByteArray renameColumnSql(LocalChannelId local, const QString &from, const QString &to)
+{
+    return "ALTER TABLE d_mcm" + QByteArray::number(local) + " RENAME COLUMN " + quoted(from)
+        + " TO " + quoted(to) + ";";
+}
+
+Result<void> rebuildSearchIndex(SqlConnection &connection, LocalChannelId local)
+{
+    const Result<bool> isIndexed = SearchIndex::isEnabled(connection, local);
+    if (!isIndexed || !*isIndexed)
+        return isIndexed ? Result<void>() : isIndexed.error();
+    const Result<void> disabled = SearchIndex::disable(connection, local);
+    return disabled ? SearchIndex::enable(connection, local) : disabled;
 }
 
 Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const SqlDialect &dialect)
@@ -476,47 +534,59 @@ Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId 
 {
     if (const Result<void> valid = checkColumnNames(columns, connection.dialect()); !valid)
         return valid;
-    const auto existing = metaDataColumns(connection, local);
+    const auto existing = storedColumns(connection, local);
     if (!existing)
         return existing.error();
     const auto contains = [](const std::vector<MetaDataColumn> &list,
                              const MetaDataColumn &wanted) {
         return std::any_of(list.begin(), list.end(), [&wanted](const MetaDataColumn &column) {
-            return column.name == wanted.name.toUpper() && column.type == wanted.type;
+            return column.name == wanted.name && column.type == wanted.type;
         });
     };
     std::vector<MetaDataColumn> wanted = columns;
     for (MetaDataColumn &column : wanted)
         column.name = column.name.toUpper();
 
-    const QByteArray alter = "ALTER TABLE d_mcm" + QByteArray::number(local);
     QByteArray sql;
     for (const MetaDataColumn &column : *existing) {
-        if (!contains(wanted, column))
-            sql += alter + " DROP COLUMN " + quoted(column.name) + ";";
+        if (!isRetired(column) && !contains(wanted, column))
+            sql += renameColumnSql(local, column.name, retiredName(column));
     }
+    bool restoresValues = false;
     for (const MetaDataColumn &column : wanted) {
-        if (!contains(*existing, column))
-            sql += alter + " ADD COLUMN " + quoted(column.name) + " "
-                + sqlName(column.type, connection.dialect()) + ";";
+        if (contains(*existing, column))
+            continue;
+        if (const QString retired = retiredName(column);
+            contains(*existing, {retired, column.type, {}})) {
+            sql += renameColumnSql(local, retired, column.name);
+            restoresValues = true;
+        } else {
+            sql += addColumnSql(local, column, connection.dialect());
+        }
     }
-    return sql.isEmpty() ? Result<void>() : connection.execute(sql);
+    const Result<void> altered = sql.isEmpty() ? Result<void>() : connection.execute(sql);
+    // Messages that were indexed in the meantime lack the terms of the restored values.
+    return altered && restoresValues ? rebuildSearchIndex(connection, local) : altered;
+}
+
+Result<void> copyMetaDataColumns(SqlConnection &source, SqlConnection &target, LocalChannelId local)
+{
+    const auto columns = storedColumns(source, local);
+    if (!columns)
+        return columns.error();
+    if (const Result<void> valid = checkColumnNames(*columns, target.dialect()); !valid)
+        return valid;
+    QByteArray sql;
+    for (const MetaDataColumn &column : *columns)
+        sql += addColumnSql(local, column, target.dialect());
+    return sql.isEmpty() ? Result<void>() : target.execute(sql);
 }
 
 Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection, LocalChannelId local)
 {
-    Result<QSqlQuery> query = connection.query(
-        connection.dialect().columnsOf.arg(u"d_mcm%1"_s.arg(local)));
-    if (!query)
-        return query.error();
-    std::vector<MetaDataColumn> columns;
-    while (query->next()) {
-        const QString name = query->value(0).toString();
-        if (name != QLatin1String("message_id") && name != QLatin1String("metadata_id")
-            && name != QLatin1String("millrace_encrypted"))
-            columns.push_back(
-                {name, columnType(query->value(1).toByteArray(), connection.dialect()), {}});
-    }
+    Result<std::vector<MetaDataColumn>> columns = storedColumns(connection, local);
+    if (columns)
+        std::erase_if(*columns, isRetired);
     return columns;
 }
 

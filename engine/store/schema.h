@@ -76,11 +76,16 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
 /// Deletes a small part of the detached tables. Returns false if nothing was left.
 Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice);
 
-/// Adds and drops custom metadata columns to match `columns`. Fails with Invalid if a name is
-/// empty, duplicate, reserved or too long.
+/// Makes the custom metadata columns match `columns`. Any other column is retired: it is hidden,
+/// and returns with its values when the same name and type are requested again. Fails with Invalid
+/// if a name is empty, duplicate, reserved or too long.
 Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local,
                                       const std::vector<MetaDataColumn> &columns);
-/// Returns the names and types of the existing custom metadata columns.
+/// Creates the custom metadata columns of `source`, including retired ones, in the new tables of
+/// `target`. Fails with Invalid if a name is too long there.
+Result<void> copyMetaDataColumns(SqlConnection &source, SqlConnection &target,
+                                 LocalChannelId local);
+/// Returns the names and types of the custom metadata columns that are not retired.
 Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection,
                                                     LocalChannelId local);
 

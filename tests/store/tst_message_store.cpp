@@ -403,7 +403,7 @@ void TestMessageStore::metaDataColumnsFollowTheChannel()
     QCOMPARE(load(1).connectorMessages[0].metaData.value(mrn).toText(), u"77"_s);
     QVERIFY(load(1).connectorMessages[0].metaData.contains(u"NEW"_s));
     QVERIFY_OK(m_store->openChannel(
-        channelA, {{mrn, MetaDataColumnType::Number, {}}})); // its type changed: values are gone
+        channelA, {{mrn, MetaDataColumnType::Number, {}}})); // its type changed: values are hidden
     QVERIFY(load(1).connectorMessages[0].metaData.value(mrn).isNull());
     QVERIFY(!load(1).connectorMessages[0].metaData.contains(u"NEW"_s));
     QVERIFY_OK(m_store->openChannel(channelA, {}));

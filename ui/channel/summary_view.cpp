@@ -250,6 +250,13 @@ QWidget *SummaryView::makeLeft()
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
     m_columns->setColumns(m_document.channel().metaDataColumns);
     layout->addWidget(m_columns);
+    auto *columnsNote = new ColorLabel(Token::Text2, left);
+    columnsNote->setText(tr("Stored values belong to a column's name and type. If you change "
+                            "either or remove the column, they are hidden until you restore it."));
+    columnsNote->setWordWrap(true);
+    columnsNote->hide();
+    layout->addWidget(columnsNote);
+    connect(m_columns, &MetaDataColumnsTable::edited, columnsNote, &QWidget::show);
     layout->addSpacing(scaled(8, this));
     addForm(pruningGroups());
     m_pruningWarning = new ColorLabel(Token::Warning, left);
