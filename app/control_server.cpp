@@ -125,6 +125,8 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
                         {u"state"_s, channelStateName(channel.state)},
                         {u"statistics"_s, countersJson(channel.statistics.lifetime)},
                         {u"connectors"_s, connectors}};
+        if (!channel.connectors.empty() && channel.connectors.front().isRetrying)
+            row.insert(u"sourceFailing"_s, true);
         if (!channel.storageProblem.isEmpty())
             row.insert(u"storageProblem"_s, channel.storageProblem);
         if (!channel.waitingFor.empty())

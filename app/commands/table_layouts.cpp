@@ -36,7 +36,8 @@ const std::vector<CommandTables> &commandTables()
             {"NAME", "name"}, {"STATE", "state"}, {"RECEIVED", "statistics.received", Number},
             {"FILTERED", "statistics.filtered", Number}, {"QUEUED", "statistics.queued", Number},
             {"SENT", "statistics.sent", Number}, {"ERRORED", "statistics.error", Number},
-            {"WAITING FOR", "waitingFor"}, {"STORAGE PROBLEM", "storageProblem"}},
+            {"SOURCE FAILING", "sourceFailing"}, {"WAITING FOR", "waitingFor"},
+            {"STORAGE PROBLEM", "storageProblem"}},
             "channels", "connectors"}, {{
             {"UNDELIVERED", "name"}, {"STORE", "store"}, {"WAITING", "waiting", Number},
             {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isDestinationQueue}}},

@@ -59,6 +59,9 @@ void addChannelMetrics(MetricsText &text, const ChannelSnapshot &channel)
     text.add("millrace_channel_storage_problem",
              "Whether the channel waits for disk space or the database.", labels,
              qint64(!channel.storageProblem.isEmpty()));
+    text.add("millrace_channel_source_failing",
+             "Whether the source's last attempt to get input failed.", labels,
+             qint64(!channel.connectors.empty() && channel.connectors.front().isRetrying));
     addMessageCounts(text, "millrace_channel_messages_total", "Lifetime statistics of the channel.",
                      labels, channel.statistics.lifetime);
     // Also if it is 0, so that an alert on its age notices a silent sender after a restart.
@@ -80,7 +83,7 @@ void addConnectorMetrics(MetricsText &text, const MetricLabels &labels,
     text.add("millrace_queue_messages", "Messages in the queue of the connector.", labels,
              connector.statistics.current.queued);
     text.add("millrace_queue_retrying", "Whether the last attempt of a queued message failed.",
-             labels, qint64(connector.isRetrying));
+             labels, qint64(connector.isRetrying && connector.metaDataId != sourceMetaDataId));
 }
 
 void addQueueAges(MetricsText &text, const std::vector<ChannelSnapshot> &channels,

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/spi/retrying_source.h"
 #include "engine/services/channel_repository.h"
 #include "engine/services/connection_log.h"
 #include "engine/services/deployment_registry.h"
@@ -61,6 +62,10 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
         snapshot.storageProblem = channel.parts().storeOutage->problem();
     else if (snapshot.state == ChannelState::Started)
         snapshot.state = source.state = ChannelState::Paused;
+
+    // The connection state cannot tell: a listener also reports the failures of single clients.
+    const auto *retrying = dynamic_cast<const RetryingSource *>(channel.parts().source.get());
+    source.isRetrying = source.state == ChannelState::Started && retrying && retrying->isFailing();
 
     const bool isRunning = snapshot.state == ChannelState::Started
         || snapshot.state == ChannelState::Paused;

@@ -56,6 +56,7 @@ private Q_SLOTS:
     void filterHides();
     void reportsProblem();
     void showsStorageProblemWhileItLasts();
+    void showsFailingSourceOnTheChannelRow();
     void actionsFitTheState();
     void groupsHoldTheirChannels();
     void groupsSumAndKeepTheirColours();
@@ -366,6 +367,24 @@ void tst_Dashboard::showsStorageProblemWhileItLasts()
     changed.front().storageProblem.clear();
     Q_EMIT m_workspace->engine().channels().channelsChanged(changed);
     QVERIFY(!bar->isVisible());
+}
+
+void tst_Dashboard::showsFailingSourceOnTheChannelRow()
+{
+    const ChannelId id = import(u"Reader"_s, freePort());
+    QVERIFY(waitForIdle());
+    std::vector<ChannelSnapshot> changed{*m_channels->find(id)};
+    const auto state = [&] {
+        Q_EMIT m_workspace->engine().channels().channelsChanged(changed);
+        return cell(u"Reader"_s, DashboardModel::State).data().toString();
+    };
+    ConnectorSnapshot &source = changed.front().connectors.front();
+    changed.front().state = source.state = ChannelState::Started;
+    source.isRetrying = true;
+    QCOMPARE(state(), u"Source failing"_s);
+    source.isRetrying = false;
+    source.connection = ConnectionState::Failure; // As after one client's bad frame.
+    QCOMPARE(state(), u"Started"_s);
 }
 
 void tst_Dashboard::actionsFitTheState()

@@ -40,14 +40,18 @@ bool isFailing(const ConnectorSnapshot &connector)
         && (connector.isRetrying || connector.connection == ConnectionState::Failure);
 }
 
-QString destinationTroubleText(const ChannelSnapshot &channel)
+QString connectorTroubleText(const ChannelSnapshot &channel)
 {
     if (channel.state != ChannelState::Started && channel.state != ChannelState::Paused)
         return {};
     QStringList failing;
     QStringList stopped;
     for (const ConnectorSnapshot &connector : channel.connectors) {
-        if (connector.metaDataId == sourceMetaDataId || !connector.enabled)
+        const bool isSource = connector.metaDataId == sourceMetaDataId;
+        // Unlike isFailing(), this disregards the failure of one of a listener's clients.
+        if (isSource && connector.isRetrying)
+            failing << connectorName(connector);
+        if (isSource || !connector.enabled)
             continue;
         if (isFailing(connector))
             failing << u"D%1"_s.arg(connector.metaDataId);

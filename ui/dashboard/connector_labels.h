@@ -20,9 +20,9 @@ QString connectorIcon(const ConnectorSnapshot &connector);
 QString connectionStateText(const ConnectorSnapshot &connector);
 /// Returns whether a running connector's last attempt failed.
 bool isFailing(const ConnectorSnapshot &connector);
-/// Returns text such as "D2 failing" if a running channel has destinations that fail or are
+/// Returns text such as "D2 failing" if a running channel has connectors that fail or are
 /// stopped, and otherwise an empty string.
-QString destinationTroubleText(const ChannelSnapshot &channel);
+QString connectorTroubleText(const ChannelSnapshot &channel);
 /// Returns the connector's type and address.
 QString endpointText(const ConnectorSnapshot &connector, const ChannelList &channels);
 /// Returns the connector's address or target channel, or an empty string if it has none.

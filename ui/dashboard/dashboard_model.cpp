@@ -382,7 +382,7 @@ bool DashboardModel::hasTrouble(const Node &node) const
         return std::ranges::any_of(node.children,
                                    [this](const auto &child) { return hasTrouble(*child); });
     return node.kind == Kind::Connector ? isFailing(*node.connector())
-                                        : !destinationTroubleText(node.snapshot).isEmpty();
+                                        : !connectorTroubleText(node.snapshot).isEmpty();
 }
 
 QVariant DashboardModel::channelState(const Node &node) const
@@ -427,7 +427,7 @@ QVariant DashboardModel::display(const Node &node, int column) const
         if (connector)
             return connectionStateText(*connector);
         if (channel.state == ChannelState::Started && hasTrouble(node))
-            return destinationTroubleText(channel);
+            return connectorTroubleText(channel);
         if (channel.enabled)
             return channelStateLabel(channel.state);
         return channel.state == ChannelState::Undeployed
@@ -497,9 +497,13 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
             return changeText(channel);
         return connector ? connector->transportName : channel.description;
     case State:
-        if (!connector && channel.problem.isEmpty() && hasTrouble(node))
-            return u"%1, %2"_s.arg(channelStateLabel(channel.state),
-                                   destinationTroubleText(channel));
+        if (!connector && channel.problem.isEmpty() && hasTrouble(node)) {
+            QString text = u"%1, %2"_s.arg(channelStateLabel(channel.state),
+                                           connectorTroubleText(channel));
+            if (channel.connectors.front().isRetrying)
+                text += u'\n' + tr("The Log and Connections panes give the reason.");
+            return text;
+        }
         return connector ? QString() : channel.problem;
     case Endpoint:
     case Id:

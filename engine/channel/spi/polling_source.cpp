@@ -38,7 +38,7 @@ private:
 
 PollingSource::PollingSource(ConnectorContext &context, PollSchedule schedule,
                              std::unique_ptr<PollClock> clock)
-    : SourceConnector(context),
+    : RetryingSource(context),
       m_threadName(u"%1 Polling Thread on %2 (%3)"_s.arg(
           context.config().transportName, context.channelName(), context.channelId())),
       m_transportName(context.config().transportName), m_schedule(std::move(schedule)),
@@ -52,6 +52,7 @@ PollingSource::~PollingSource()
 
 Result<void> PollingSource::start()
 {
+    setFailing(false);
     report(ConnectionState::Idle, endpoint());
     m_thread = std::jthread([this](const std::stop_token &stop) {
         const ThreadName name(m_threadName);
@@ -94,7 +95,10 @@ void PollingSource::pollOnce(const std::stop_token &stop)
 {
     const Result<void> polled = poll(stop);
     // Stopped means that the channel is stopping, which is not an error.
-    if (polled || polled.error().code == ErrorCode::Stopped) {
+    const bool hasError = !polled && polled.error().code != ErrorCode::Stopped;
+    m_failedAtInput = hasError ? m_state == ConnectionState::Receiving : hasStuckInput();
+    setFailing(hasError || m_failedAtInput);
+    if (!hasError) {
         m_failure.clear();
         report(ConnectionState::Idle, endpoint());
         return;
@@ -112,6 +116,8 @@ void PollingSource::pollOnce(const std::stop_token &stop)
 
 void PollingSource::receiving()
 {
+    if (!m_failedAtInput) // An outage is over now, although its backlog may take long.
+        setFailing(false);
     report(ConnectionState::Receiving, endpoint());
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/connector.h"
 #include "engine/channel/spi/poll_clock.h"
 #include "engine/channel/spi/poll_schedule.h"
+#include "engine/channel/spi/retrying_source.h"
 
 #include <memory>
 #include <thread>
@@ -15,7 +15,7 @@ namespace millrace {
 ///
 /// A subclass must call stop() in its destructor, so that poll() is not running while it is
 /// destroyed.
-class PollingSource : public SourceConnector
+class PollingSource : public RetryingSource
 {
 public:
     /// Uses the system clock if `clock` is null.
@@ -36,6 +36,8 @@ protected:
     virtual Result<void> poll(const std::stop_token &stop) = 0;
     /// Called on the polling thread after the last poll, to close kept connections.
     virtual void pollingEnded() {}
+    /// Returns whether the poll that has just succeeded left input behind because of a failure.
+    virtual bool hasStuckInput() const { return false; }
 
     /// Reports the Receiving connection state. Call from poll() when it has found something.
     void receiving();
@@ -52,6 +54,7 @@ private:
     ConnectionState m_state = ConnectionState::Disconnected; ///< Last reported.
     QString m_text;
     QString m_failure; ///< The error of the last poll, if it failed.
+    bool m_failedAtInput = false; ///< The last poll reached its input, but failed nevertheless.
     std::jthread m_thread;
 };
 

@@ -176,6 +176,7 @@ Result<RowSource::Rows> DatabaseReader::selectWithRetries(const std::stop_token 
             return rows;
         Log::warning("connector.database", u"The query failed and will be retried"_s,
                      {{"channel", context().channelName()}, Log::reason(rows.error())});
+        setFailing(true);
         if (!sleepUnlessStopped(interval, stop))
             return rows;
     }

@@ -495,6 +495,7 @@ Result<void> FileReader::poll(const std::stop_token &stop)
     // A mere stop must not come between a message and its move, or the file would be read again.
     m_files->setStopToken(context().haltToken());
     m_missing.clear();
+    m_stuck.clear();
     if (const Result<void> processed = processAll(*files, stop); !processed)
         return processed;
     m_files->setStopToken(stop);
@@ -797,8 +798,10 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     else
         done = how.action == FileAction::Delete ? m_files->remove(path)
                                                 : move(file, how, sourceMap);
-    if (done)
+    if (done) {
+        m_stuck.erase(path);
         return;
+    }
     failed(file,
            u"it could not be moved or deleted; this will be retried: "_s + done.error().message);
     m_leftovers[path] = {file.state, &how, sourceMap};
@@ -855,6 +858,7 @@ void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)
 
 void FileReader::failed(const FoundFile &file, const QString &why)
 {
+    m_stuck.insert(file.path());
     const LogField cause{"cause", systemReasonIn(why)}; // Unlike `why`, it names no file.
     Log::error(logger, u"A file failed"_s,
                {{"channel", context().channelName()},

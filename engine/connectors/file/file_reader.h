@@ -62,6 +62,7 @@ public:
 
 protected:
     Result<void> poll(const std::stop_token &stop) override;
+    bool hasStuckInput() const override { return !m_stuck.empty() || !m_unreachable.empty(); }
 
 private:
     static std::vector<PropertySpec> propertySpecs();
@@ -110,6 +111,7 @@ private:
     std::map<QByteArray, Leftover> m_leftovers; ///< By path. Polling thread only.
     std::set<QByteArray> m_missing; ///< The paths that the current poll listed but did not find.
     std::set<QByteArray> m_unreachable; ///< The missing paths that have been reported.
+    std::set<QByteArray> m_stuck; ///< The paths that failed in the current poll and remain.
 };
 
 } // namespace millrace

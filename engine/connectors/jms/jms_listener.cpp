@@ -98,7 +98,7 @@ ConnectorType JmsListener::descriptor(const amqp::ConnectLocally &connectLocally
 }
 
 JmsListener::JmsListener(ConnectorContext &context, Settings settings)
-    : SourceConnector(context), m_settings(std::move(settings))
+    : RetryingSource(context), m_settings(std::move(settings))
 {}
 
 Result<void> JmsListener::start()
@@ -108,6 +108,7 @@ Result<void> JmsListener::start()
     if (!options)
         return options.error();
     m_options = *options;
+    setFailing(false);
     m_lastError.clear();
     // The embedded broker answers at once, so a started channel can already have its subscription.
     if (m_options.url.isEmpty()) {
@@ -171,6 +172,7 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
     };
     if (const Result<void> subscribed = m_client ? Result<void>() : subscribe(stop); !subscribed)
         return failed(subscribed.error());
+    setFailing(false);
     const Result<amqp::Received> received = m_client->receive(m_receiver, stop);
     if (!received)
         return failed(received.error());
@@ -239,6 +241,7 @@ void JmsListener::report(const Error &error, const QString &summary)
 {
     if (error.code == ErrorCode::Stopped)
         return;
+    setFailing(true);
     context().connectionChanged(ConnectionState::Failure, summary);
     if (std::exchange(m_lastError, error.message) == error.message)
         return;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector_type.h"
+#include "engine/channel/spi/retrying_source.h"
 #include "engine/connectors/jms/jms_provider.h"
 
 #include <thread>
@@ -10,7 +11,7 @@ namespace millrace {
 
 /// The JMS Listener source. Receives one message at a time over AMQP, and acknowledges it once the
 /// channel has stored it. A message that the channel does not take is tried again.
-class JmsListener : public SourceConnector
+class JmsListener : public RetryingSource
 {
 public:
     /// Returns the descriptor to register this connector with.

@@ -289,7 +289,7 @@ public:
 };
 
 TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset)
-    : SourceConnector(context), m_settings(std::move(settings)), m_charset(std::move(charset))
+    : RetryingSource(context), m_settings(std::move(settings)), m_charset(std::move(charset))
 {}
 
 TcpListener::~TcpListener()
@@ -315,6 +315,7 @@ Result<void> TcpListener::start()
     const std::lock_guard lock(m_lifecycle);
     m_stop.reset();
     m_abort.reset();
+    setFailing(false);
     const bool isClient = m_settings.mode == TcpListenerSettings::Mode::Client;
     const Result<SharedTls> tls = loadTls(context(), isClient ? TlsRole::Client : TlsRole::Server);
     if (!tls)
@@ -418,10 +419,12 @@ void TcpListener::keepConnected()
             {{m_settings.remoteHost, m_settings.remotePort}, {m_settings.host, m_settings.port}},
             m_tls, TcpTraffic::TwoWay, m_settings.receiveTimeout, m_stop);
         if (socket) {
+            setFailing(false);
             ++m_connections;
             serve(std::move(socket).value());
             --m_connections;
         } else if (socket.error().code != ErrorCode::Stopped) {
+            setFailing(true);
             failed(endpoint(), u"could not connect: "_s + socket.error().message);
         }
         m_stop.waitFor(m_settings.reconnectInterval);

@@ -3,6 +3,7 @@
 
 #include "engine/base/worker_pool.h"
 #include "engine/channel/spi/connector_type.h"
+#include "engine/channel/spi/retrying_source.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/net/socket.h"
 #include "engine/text/charset.h"
@@ -51,7 +52,7 @@ struct TcpListenerSettings
 /// start() fails if the port or a certificate cannot be opened. An oversized frame or a message
 /// that cannot be stored is reported and closes the connection without a reply. halt() may be
 /// called from any thread, even while stop() is waiting.
-class TcpListener : public SourceConnector
+class TcpListener : public RetryingSource
 {
 public:
     /// Returns the descriptor to register this connector with.

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector.h"
+
+#include <atomic>
+
+namespace millrace {
+
+/// Base class of sources that fetch their input, and stay started and try again if they cannot.
+/// Such a failure has no message that could show it, so the channel's status reports it.
+class RetryingSource : public SourceConnector
+{
+public:
+    using SourceConnector::SourceConnector;
+
+    /// Returns whether the last attempt to get input failed. Thread-safe.
+    bool isFailing() const { return m_isFailing; }
+
+protected:
+    /// Records the outcome of an attempt. Thread-safe.
+    void setFailing(bool isFailing) { m_isFailing = isFailing; }
+
+private:
+    std::atomic<bool> m_isFailing = false;
+};
+
+} // namespace millrace
