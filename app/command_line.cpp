@@ -384,6 +384,7 @@ void CommandParser::addMessageCommands()
     add("delete-messages", "Delete stored messages")
         .selection()
         .destinations()
+        .flag("--dry-run", "Only count the undelivered messages that would be deleted")
         .flag("--restart", "With --all: stop and restart a running channel")
         .flag("--clear-statistics", "With --all: reset the statistics too");
     add("export-messages", "Export messages to a file, or content to a folder", {" PATH", 1, 1})

@@ -210,7 +210,8 @@ std::map<QString, RequestMembers> membersByCommand()
          {"changes.archiveFolder", text},
          {"changes.eventDays", days}});
     add("reprocess", withSelection({{"overwrite", flag}}));
-    add("delete-messages", withSelection({{"restart", flag}, {"clearStatistics", flag}}));
+    add("delete-messages",
+        withSelection({{"restart", flag}, {"clearStatistics", flag}, {"dryRun", flag}}));
     add("import-messages",
         {channel, {"files", nonEmptyListOf(text), required}, {"password", text}});
     add("clear-statistics",

@@ -12,6 +12,7 @@
 #include "app/monitor_json.h"
 #include "app/publisher_requests.h"
 #include "app/workspace_actions.h"
+#include "engine/api/message_deletion.h"
 #include "engine/base/actor.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
@@ -88,6 +89,14 @@ QJsonObject jobJson(const JobOutcome &outcome)
             {u"failed"_s, outcome.failed},
             {u"failures"_s, failures},
             {u"endedBecause"_s, outcome.abortReason}};
+}
+
+QJsonObject dryRunJson(const DeleteRequest &request, const ConnectorCounts &counts)
+{
+    QJsonArray rows;
+    for (const auto &[connector, count] : counts)
+        rows.append(QJsonObject{{u"metaDataId"_s, connector}, {u"count"_s, count}});
+    return {{u"undelivered"_s, rows}, {u"exact"_s, !deletionDependsOnContent(request)}};
 }
 
 QJsonObject pruneJson(const PruneReport &report)
@@ -358,6 +367,23 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id,
             files << file.toString();
         const QString password = request.value(QLatin1String("password")).toString();
         reply.afterJob(m_services.messages.importMessages(id, files, password), jobJson);
+    } else if (command == QLatin1String("delete-messages")
+               && request.value(QLatin1String("dryRun")).toBool()) {
+        const DeleteRequest deletion{messages, destinations};
+        const bool keepsRunning = !request.value(QLatin1String("all")).toBool()
+            && std::ranges::any_of(m_services.channels.snapshots(),
+                                   [&id](const ChannelSnapshot &channel) {
+                                       return channel.id == id
+                                           && (channel.state == ChannelState::Started
+                                               || channel.state == ChannelState::Paused);
+                                   });
+        countUndeliveredDeletions(m_services.messages, deletion,
+                                  keepsRunning ? UnprocessedMessages::Kept
+                                               : UnprocessedMessages::Deleted,
+                                  this, [reply, deletion](const Result<ConnectorCounts> &counts) {
+                                      reply(counts ? successResponse(dryRunJson(deletion, *counts))
+                                                   : errorResponse(counts.error()));
+                                  });
     } else if (command == QLatin1String("delete-messages")
                && request.value(QLatin1String("all")).toBool()) {
         const bool restarts = request.value(QLatin1String("restart")).toBool();

@@ -64,6 +64,29 @@ ExitCode requestJob(const CommandLine &line, QJsonObject request)
     return allDone ? ExitCode::Done : ExitCode::Failed;
 }
 
+// Ignores errors: those that also concern the deletion are reported with it.
+void warnOfUndelivered(const CommandLine &line, QJsonObject request)
+{
+    request.insert(u"command"_s, line.command);
+    request.insert(u"channel"_s, line.value(u"--channel"_s));
+    request.insert(u"dryRun"_s, true);
+    const auto asked = sendControlRequest(line.dataDir, request);
+    if (!asked || !*asked)
+        return;
+    const QJsonObject answer = (**asked).toObject();
+    QStringList counts;
+    for (const QJsonValue row : answer["undelivered"_L1].toArray()) {
+        const MetaDataId id = row["metaDataId"_L1].toInt();
+        counts << u"%1 of %2"_s.arg(row["count"_L1].toInteger())
+                      .arg(id == sourceMetaDataId ? u"the source"_s : u"destination %1"_s.arg(id));
+    }
+    if (!counts.isEmpty()) {
+        printError(u"warning: this deletes undelivered messages: %1%2"_s.arg(
+                       answer["exact"_L1].toBool() ? QString() : u"up to "_s, counts.join(u", "_s)),
+                   LogLevel::Warning);
+    }
+}
+
 } // namespace
 
 ExitCode reprocess(const CommandLine &line)
@@ -117,6 +140,10 @@ ExitCode deleteMessages(const CommandLine &line)
                         {u"messages"_s, selectionToJson(*selection)}};
     if (!destinations->empty())
         request.insert(u"destinations"_s, toJson(*destinations));
+    if (line.has(u"--dry-run"_s))
+        request.insert(u"dryRun"_s, true);
+    else if (!all) // Counting a long queue would take far longer than deleting everything.
+        warnOfUndelivered(line, request);
     return requestJob(line, request);
 }
 

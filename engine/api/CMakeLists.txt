@@ -10,6 +10,7 @@ millrace_add_module(millrace_api AUTOMOC
         engine_services.h
         folder_service.h
         history_service.h
+        message_deletion.cpp
         message_service.h
         monitor_service.h
         storage_service.h

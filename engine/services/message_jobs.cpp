@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/message_jobs.h"
 
+#include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/queue/queue_addresses.h"
@@ -18,6 +19,7 @@ namespace {
 // Limits how long a deletion occupies the channel's task thread.
 constexpr size_t deletedPerTask = 50'000;
 constexpr int idsPerPage = 10'000;
+constexpr size_t summariesPerPage = 1000;
 
 bool runs(const Channel *channel)
 {
@@ -38,6 +40,72 @@ bool hasEndedInError(MessageReader &reader, const ReprocessRequest &request, Mes
     }
     const Result<std::vector<MessageId>> found = reader.findIds(query);
     return found && !found->empty();
+}
+
+// Message IDs by the connectors whose messages are deleted. The source stands for all of them.
+using DeletionPlan = std::map<std::vector<MetaDataId>, std::vector<MessageId>>;
+
+// Adds the parts of the messages `ids`, which are ascending, that match the request's query.
+Result<void> planMatches(MessageReader &reader, const DeleteRequest &request,
+                         std::span<const MessageId> ids, DeletionPlan &plan)
+{
+    MessageQuery byId;
+    byId.channelId = request.messages.query.channelId;
+    byId.ids.assign(ids.begin(), ids.end());
+    byId.limit = int(ids.size());
+    const Result<MessagePage> page = reader.find(byId);
+    if (!page)
+        return page.error();
+    std::map<MetaDataId, std::vector<MessageId>> candidates;
+    for (const MessageSummary &message : page->messages) {
+        for (const MetaDataId connector : deletionCandidates(request, message))
+            candidates[connector].push_back(message.messageId);
+    }
+
+    std::map<MessageId, std::vector<MetaDataId>> matches;
+    for (auto &[connector, messages] : candidates) {
+        std::erase_if(messages, [&matches](MessageId id) {
+            return matches.contains(id) && matches.at(id).front() == sourceMetaDataId;
+        });
+        if (!messages.empty() && deletionDependsOnContent(request)) {
+            MessageQuery query = request.messages.query;
+            query.ids = messages;
+            query.since = ids.front();
+            query.before = ids.back() + 1;
+            query.limit = byId.limit;
+            // What the source received also counts for its destinations.
+            query.connectors = {connector};
+            if (deletionExtent(request) == DeletionExtent::Matches)
+                query.connectors.push_back(sourceMetaDataId);
+            const Result<std::vector<MessageId>> found = reader.findIds(query);
+            if (!found)
+                return found.error();
+            messages = *found;
+        }
+        for (const MessageId id : messages)
+            matches[id].push_back(connector);
+    }
+    for (const auto &[id, connectors] : matches)
+        plan[connectors].push_back(id);
+    return {};
+}
+
+Result<DeletionPlan> planDeletion(MessageReader &reader, const DeleteRequest &request,
+                                  std::span<const MessageId> ids)
+{
+    DeletionPlan plan;
+    if (deletionExtent(request) == DeletionExtent::Messages) {
+        plan[{sourceMetaDataId}].assign(ids.begin(), ids.end());
+    } else if (request.connectors) {
+        plan[*request.connectors].assign(ids.begin(), ids.end());
+    } else {
+        for (size_t start = 0; start < ids.size(); start += summariesPerPage) {
+            const auto page = ids.subspan(start, std::min(summariesPerPage, ids.size() - start));
+            if (const Result<void> planned = planMatches(reader, request, page, plan); !planned)
+                return planned.error();
+        }
+    }
+    return plan;
 }
 
 } // namespace
@@ -153,15 +221,6 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
     if (!ids)
         return ids.error();
 
-    MessageRemoval removal;
-    removal.channelId = channelId;
-    const bool whole = !request.connectors
-        || std::find(request.connectors->begin(), request.connectors->end(), sourceMetaDataId)
-            != request.connectors->end();
-    if (!whole) {
-        removal.part = MessageRemoval::Part::ConnectorMessages;
-        removal.connectors = *request.connectors;
-    }
     const auto permit = m_deletions.acquire(control.stop);
     if (!permit)
         return Error{ErrorCode::Stopped, JobControl::reason()};
@@ -170,19 +229,29 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
     for (size_t start = 0;
          start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size()));
          start += deletedPerTask) {
-        const auto first = ids->begin() + qsizetype(start);
-        removal.ids.assign(first, first + qsizetype(std::min(deletedPerTask, ids->size() - start)));
+        const Result<DeletionPlan> plan = planDeletion(
+            *reader, request,
+            std::span(*ids).subspan(start, std::min(deletedPerTask, ids->size() - start)));
+        if (!plan)
+            return plan.error();
         const Result<void> removed = m_deployer.runJob(
             channelId, u"RemoveMessages"_s, [&](Channel *channel) -> Result<void> {
-                removal.spare = runs(channel) ? MessageRemoval::Spare::Unprocessed
-                                              : MessageRemoval::Spare::Nothing;
-                const Result<RemovalCounts> done = m_store.removeMessages(removal);
-                if (channel)
-                    channel->invalidateQueues();
-                if (!done)
-                    return done.error();
-                counts.messages += done->messages;
-                counts.contents += done->contents;
+                for (const auto &[connectors, messages] : *plan) {
+                    MessageRemoval removal{channelId, messages};
+                    if (connectors != std::vector{sourceMetaDataId}) {
+                        removal.part = MessageRemoval::Part::ConnectorMessages;
+                        removal.connectors = connectors;
+                    }
+                    removal.spare = runs(channel) ? MessageRemoval::Spare::Unprocessed
+                                                  : MessageRemoval::Spare::Nothing;
+                    const Result<RemovalCounts> done = m_store.removeMessages(removal);
+                    if (channel)
+                        channel->invalidateQueues();
+                    if (!done)
+                        return done.error();
+                    counts.messages += done->messages;
+                    counts.contents += done->contents;
+                }
                 return {};
             });
         if (!removed)

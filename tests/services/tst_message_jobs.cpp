@@ -396,7 +396,7 @@ void TestMessageJobs::deletesProcessedMessages()
     QCOMPARE(ids(), (std::vector<MessageId>{1, 3}));
     QCOMPARE(snapshot().statistics.current.received, 4);
     QCOMPARE(send("five"), 5); // no id twice
-    DeleteRequest rest{matching({MessageStatus::Sent})};
+    DeleteRequest rest{matching({MessageStatus::Sent}), std::vector{sourceMetaDataId}};
     rest.messages.query.since = 2;
     QCOMPARE(*m_engine->messages().deleteMessages(rest).result(), 2);
     QCOMPARE(ids(), (std::vector<MessageId>{1}));

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
+#include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/browser_fixture.h"
@@ -99,6 +100,7 @@ private Q_SLOTS:
     void exportsOneContentByteForByte();
     void deletesSelection();
     void deletesAllThatMatch();
+    void deletesOneQueueAndSaysSo();
     void resendsTheRawContent();
     void filtersByCells();
     void filtersByFields();
@@ -533,11 +535,42 @@ void tst_MessageActions::deletesAllThatMatch()
              qPrintable(find<QRadioButton>("which1")->text()));
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"1 message deleted."_s);
+    QCOMPARE(barText().trimmed(),
+             u"1 message deleted, entirely or for the matching destinations."_s);
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 4);
     QVERIFY(!model()->indexOf(3).isValid());
+}
+
+void tst_MessageActions::deletesOneQueueAndSaysSo()
+{
+    const RelayChannel lab{.name = "Lab", .targets = {"Archive", "Billing"}, .queues = true};
+    m_channel = u"Lab"_s;
+    QVERIFY(m_engine->channels().saveChannel(lab.config()).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 3);
+    open();
+    QVERIFY(waitForIdle());
+    type(u"status:Q connector:\"To Billing\""_s);
+    QVERIFY(waitForIdle());
+    m_browser->table()->setFocus();
+    press(Qt::Key_Delete, Qt::ControlModifier);
+    click("which1");
+    QVERIFY(waitForIdle());
+    const QLabel *undelivered = find<QLabel>("jobUndelivered");
+    QCOMPARE(undelivered->text(), u"This deletes undelivered messages: 3 for D2 To Billing."_s);
+    click("entireMessages");
+    QVERIFY(waitForIdle());
+    QVERIFY(undelivered->text().endsWith(u": 3 for D1 To Archive, 3 for D2 To Billing."_s));
+    click("entireMessages");
+    click("jobStart");
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"3 messages deleted for the matching destinations."_s);
+    QCOMPARE(model()->rowCount(), 0);
+    type(u"status:Q"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 3);
 }
 
 void tst_MessageActions::resendsTheRawContent()

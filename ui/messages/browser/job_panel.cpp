@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/job_panel.h"
 
+#include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/stage_content.h"
@@ -79,7 +80,8 @@ QWidget *inRow(QWidget *first, QWidget *second)
 
 } // namespace
 
-JobPanel::JobPanel(QWidget *parent) : QFrame(parent)
+JobPanel::JobPanel(MessageService &messageService, QWidget *parent)
+    : QFrame(parent), m_messageService(messageService)
 {
     setObjectName(u"jobPanel"_s);
     auto *layout = new QVBoxLayout(this);
@@ -89,14 +91,15 @@ JobPanel::JobPanel(QWidget *parent) : QFrame(parent)
 
 void JobPanel::clear()
 {
+    m_counting.reset();
     delete m_body;
     m_body = nullptr;
     m_which = m_how = nullptr;
     m_destinations.clear();
-    m_clearCounters = m_includeCredentials = m_deploysFirst = nullptr;
+    m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = nullptr;
     m_content = m_archive = nullptr;
     m_fileName = m_path = m_password = nullptr;
-    m_meaning = nullptr;
+    m_meaning = m_undelivered = nullptr;
     m_start = nullptr;
 }
 
@@ -139,6 +142,8 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     case Job::Import: addImport(); break;
     }
     m_rows->addWidget(m_meaning, m_rows->rowCount(), 1);
+    if (m_undelivered)
+        addRow({}, m_undelivered);
     addButtons();
     describe();
     show();
@@ -256,6 +261,16 @@ void JobPanel::addDelete()
     m_clearCounters->setObjectName(u"clearCounters"_s);
     m_clearCounters->setAccessibleName(m_clearCounters->text());
     addRow({}, m_clearCounters);
+    m_entireMessages = new QCheckBox(
+        tr("Delete entire messages, even if only a destination matches"));
+    m_entireMessages->setObjectName(u"entireMessages"_s);
+    m_entireMessages->setAccessibleName(m_entireMessages->text());
+    connect(m_entireMessages, &QCheckBox::toggled, this, &JobPanel::describe);
+    addRow({}, m_entireMessages);
+    m_undelivered = new ColorLabel(Token::Text2);
+    m_undelivered->setObjectName(u"jobUndelivered"_s);
+    m_undelivered->setWordWrap(true);
+    m_undelivered->setTextFormat(Qt::PlainText);
 }
 
 void JobPanel::addPath(const QString &label)
@@ -469,21 +484,80 @@ QString JobPanel::describeReprocess()
     return text;
 }
 
+bool JobPanel::deletesAll() const
+{
+    return !worksOnSelection() && m_scope.filter.isEmpty();
+}
+
+DeleteRequest JobPanel::deleteRequest() const
+{
+    DeleteRequest request{selection()};
+    if (m_entireMessages->isChecked())
+        request.connectors = std::vector{sourceMetaDataId};
+    return request;
+}
+
 QString JobPanel::describeDelete()
 {
-    const bool isAll = !worksOnSelection() && m_scope.filter.isEmpty();
     m_start->setText(tr("Delete %1").arg(messagesText()));
-    m_clearCounters->setVisible(isAll);
-    if (isAll)
+    m_clearCounters->setVisible(deletesAll());
+    m_entireMessages->setVisible(deletionExtent({selection()}) != DeletionExtent::Messages);
+    countUndelivered();
+    if (deletesAll())
         return m_scope.isRunning
             ? tr("All stored messages of the channel are permanently deleted. The channel is "
                  "stopped and restarted.")
             : tr("All stored messages of the channel are permanently deleted.");
-    return m_scope.isRunning
-        ? tr("The messages are permanently deleted with their content, attachments and metadata. "
-             "Statistics and unfinished messages are kept.")
-        : tr("The messages are permanently deleted with their content, attachments and metadata. "
-             "Statistics are kept.");
+    QString text;
+    switch (deletionExtent(deleteRequest())) {
+    case DeletionExtent::Messages:
+        text = tr("The messages are permanently deleted for all destinations, with their content, "
+                  "attachments and metadata.");
+        break;
+    case DeletionExtent::Destinations:
+        text = tr("The messages are permanently deleted for the destinations that match. Other "
+                  "connectors keep their copies.");
+        break;
+    case DeletionExtent::Matches:
+        text = tr("The messages are permanently deleted for the destinations that match, or "
+                  "entirely if their source matches.");
+        break;
+    }
+    return text + u' '
+        + (m_scope.isRunning
+               ? tr("Statistics are kept, and so are messages that the source has not finished.")
+               : tr("Statistics are kept."));
+}
+
+void JobPanel::countUndelivered()
+{
+    const DeleteRequest request = deleteRequest();
+    const auto showCounts = [this, request](const Result<ConnectorCounts> &counts) {
+        if (counts && counts->empty())
+            return m_undelivered->setText(tr("None of them is waiting for delivery."));
+        m_undelivered->setColorToken(Token::Error);
+        if (!counts)
+            return m_undelivered->setText(
+                tr("Undelivered messages could not be counted: %1").arg(counts.error().message));
+        const QString pattern = deletionDependsOnContent(request) ? tr("up to %1 for %2")
+                                                                  : tr("%1 for %2");
+        QStringList parts;
+        for (const auto &[id, count] : *counts) {
+            const ConnectorConfig *connector = m_channel.connector(id);
+            parts << pattern.arg(
+                grouped(count),
+                connectorLabel(id, connector ? connector->name : QString()).trimmed());
+        }
+        m_undelivered->setText(
+            tr("This deletes undelivered messages: %1.").arg(parts.join(u", "_s)));
+    };
+    m_undelivered->setColorToken(Token::Text2);
+    m_undelivered->setText(tr("Counting undelivered messages…"));
+    m_counting = std::make_unique<QObject>();
+    countUndeliveredDeletions(m_messageService, request,
+                              m_scope.isRunning && !deletesAll() ? UnprocessedMessages::Kept
+                                                                 : UnprocessedMessages::Deleted,
+                              m_counting.get(), showCounts);
 }
 
 ExportRequest::Archive JobPanel::archive() const
@@ -591,14 +665,15 @@ void JobPanel::start()
         return;
     }
     case Job::Delete: {
-        const bool isAll = !worksOnSelection() && m_scope.filter.isEmpty();
+        const bool isAll = deletesAll();
+        const DeleteRequest request = deleteRequest();
         const bool clears = m_clearCounters->isChecked();
         dismiss();
         if (isAll)
             Q_EMIT deleteAllRequested(
                 {m_channel.id, DeleteAllRequest::WhenRunning::StopAndRestart, clears});
         else
-            Q_EMIT deleteRequested({messages});
+            Q_EMIT deleteRequested(request);
         return;
     }
     case Job::Export: {
@@ -630,6 +705,7 @@ void JobPanel::dismiss()
 {
     if (isHidden())
         return;
+    m_counting.reset();
     hide();
     Q_EMIT dismissed();
 }

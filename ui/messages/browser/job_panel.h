@@ -6,6 +6,8 @@
 
 #include <QFrame>
 
+#include <memory>
+
 class QButtonGroup;
 class QCheckBox;
 class QComboBox;
@@ -13,6 +15,10 @@ class QGridLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
+
+namespace millrace {
+class MessageService;
+}
 
 namespace millrace::ui {
 
@@ -33,8 +39,8 @@ struct JobScope
 /// An inline form in which the user sets up and confirms a job that reprocesses, deletes, exports
 /// or imports messages.
 ///
-/// The panel runs nothing: it emits a request and closes. MessageActions runs the job and reports
-/// its errors. The start button is disabled while the form is incomplete. UI thread only.
+/// The panel changes nothing: it emits a request and closes. MessageActions runs the job and
+/// reports its errors. The start button is disabled while the form is incomplete. UI thread only.
 class JobPanel : public QFrame
 {
     Q_OBJECT
@@ -43,7 +49,8 @@ public:
     /// The kind of job that the form sets up.
     enum class Job { Reprocess, Delete, Export, Import };
 
-    explicit JobPanel(QWidget *parent = nullptr);
+    /// `messageService` is used to count what a deletion affects, and must outlive this object.
+    explicit JobPanel(MessageService &messageService, QWidget *parent = nullptr);
 
     /// Rebuilds the form for `job` and shows it.
     void open(Job job, const JobScope &scope, const ChannelConfig &channel);
@@ -87,6 +94,9 @@ private:
     void describe();
     QString describeReprocess();
     QString describeDelete();
+    bool deletesAll() const;
+    DeleteRequest deleteRequest() const;
+    void countUndelivered();
     ExportRequest::Archive archive() const;
     bool exportsToFolder() const;
     void suggestExportPath();
@@ -100,6 +110,8 @@ private:
     std::vector<MetaDataId> chosenDestinations() const;
     QString destinationsText() const;
 
+    MessageService &m_messageService;
+    std::unique_ptr<QObject> m_counting; ///< Destroying it ends countUndelivered().
     Job m_job = Job::Reprocess;
     JobScope m_scope;
     ChannelConfig m_channel;
@@ -110,6 +122,7 @@ private:
     QButtonGroup *m_how = nullptr;
     std::vector<std::pair<MetaDataId, QCheckBox *>> m_destinations;
     QCheckBox *m_clearCounters = nullptr;
+    QCheckBox *m_entireMessages = nullptr;
     QCheckBox *m_includeCredentials = nullptr;
     QCheckBox *m_deploysFirst = nullptr;
     QComboBox *m_content = nullptr;
@@ -118,6 +131,7 @@ private:
     QLineEdit *m_fileName = nullptr;
     QLineEdit *m_path = nullptr;
     ColorLabel *m_meaning = nullptr;
+    ColorLabel *m_undelivered = nullptr;
     QPushButton *m_start = nullptr;
 };
 

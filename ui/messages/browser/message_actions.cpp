@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/message_actions.h"
 
+#include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/review/deploy_review.h"
@@ -33,7 +34,8 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
                                const ChannelId &channel, std::function<JobScope()> scope,
                                QWidget *browser)
     : QObject(browser), m_deploymentService(deploymentService), m_messageService(messageService),
-      m_scope(std::move(scope)), m_browser(browser), m_panel(new JobPanel), m_bar(new MessageBar)
+      m_scope(std::move(scope)), m_browser(browser), m_panel(new JobPanel(messageService)),
+      m_bar(new MessageBar)
 {
     m_channel.id = channel;
     m_bar->setObjectName(u"jobBar"_s);
@@ -276,9 +278,19 @@ void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &n
 
 void MessageActions::deleteMessages(const DeleteRequest &request)
 {
+    QString text;
+    switch (deletionExtent(request)) {
+    case DeletionExtent::Messages: text = tr("%1 deleted."); break;
+    case DeletionExtent::Destinations:
+        text = tr("%1 deleted for the matching destinations.");
+        break;
+    case DeletionExtent::Matches:
+        text = tr("%1 deleted, entirely or for the matching destinations.");
+        break;
+    }
     run<qint64>(tr("Deleting…"), m_messageService.deleteMessages(request),
-                [this](const qint64 &count) {
-                    m_bar->show(MessageBar::Kind::Good, tr("%1 deleted.").arg(counted(count)));
+                [this, text](const qint64 &count) {
+                    m_bar->show(MessageBar::Kind::Good, text.arg(counted(count)));
                 });
 }
 

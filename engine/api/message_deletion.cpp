@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/api/message_deletion.h"
+
+#include "engine/api/message_service.h"
+#include "engine/base/actor.h"
+#include "engine/base/when_ready.h"
+
+#include <memory>
+
+namespace millrace {
+
+namespace {
+
+template<typename T>
+bool isAmong(T value, const std::vector<T> &values)
+{
+    return std::ranges::find(values, value) != values.end();
+}
+
+bool connectorMatches(const MessageQuery &query, const ConnectorSummary &connector)
+{
+    const qint64 attempts = connector.sendAttempts;
+    return (query.connectors.empty() || isAmong(connector.metaDataId, query.connectors))
+        && (query.statuses.empty() || isAmong(connector.status, query.statuses))
+        && (!query.hasError.value_or(false) || connector.errorCode != 0)
+        && attempts >= query.attempts.from.value_or(attempts)
+        && attempts <= query.attempts.to.value_or(attempts);
+}
+
+bool awaitsDelivery(const ConnectorSummary &connector)
+{
+    using enum MessageStatus;
+    return connector.status == Received || connector.status == Queued || connector.status == Pending
+        || (connector.status == Transformed && connector.metaDataId != sourceMetaDataId);
+}
+
+// Pages through the undelivered messages, which have indexes and are usually far fewer than the
+// selected ones: first the queued, then the unprocessed.
+class UndeliveredCounter : public std::enable_shared_from_this<UndeliveredCounter>
+{
+public:
+    UndeliveredCounter(MessageService &service, DeleteRequest request,
+                       UnprocessedMessages unprocessed, QObject *context,
+                       std::function<void(const Result<ConnectorCounts> &)> done)
+        : m_service(service), m_request(std::move(request)), m_unprocessed(unprocessed),
+          m_context(context), m_done(std::move(done))
+    {}
+
+    void start()
+    {
+        const auto &[query, ids] = m_request.messages;
+        if (ids && ids->empty())
+            return m_done(m_counts);
+        m_undelivered.channelId = query.channelId;
+        m_undelivered.ids = ids.value_or(query.ids);
+        m_undelivered.statuses = {MessageStatus::Queued, MessageStatus::Pending};
+        m_undelivered.isProcessed = true;
+        m_undelivered.limit = 2000;
+        find(m_undelivered, &UndeliveredCounter::select);
+    }
+
+private:
+    void find(const MessageQuery &query, void (UndeliveredCounter::*next)(const MessagePage &))
+    {
+        const ActorScope scope(m_actor);
+        const auto self = shared_from_this();
+        whenReady(
+            m_context, m_service.findMessages(query),
+            [self, next](const Result<MessagePage> &page) {
+                if (page)
+                    std::invoke(next, *self, *page);
+                else
+                    self->m_done(page.error());
+            },
+            [self] { self->m_done(Error{ErrorCode::Stopped, u"The search was canceled"_s}); });
+    }
+
+    void select(const MessagePage &undelivered)
+    {
+        m_undelivered.before.reset();
+        if (undelivered.more)
+            m_undelivered.before = undelivered.messages.back().messageId;
+        if (m_request.messages.ids || undelivered.messages.empty())
+            return count(undelivered);
+        MessageQuery query = m_request.messages.query;
+        query.before.reset();
+        query.limit = m_undelivered.limit;
+        query.ids.clear();
+        for (const MessageSummary &message : undelivered.messages)
+            query.ids.push_back(message.messageId);
+        find(query, &UndeliveredCounter::count);
+    }
+
+    void count(const MessagePage &selected)
+    {
+        for (const MessageSummary &message : selected.messages) {
+            const std::vector<MetaDataId> deleted = deletionCandidates(m_request, message);
+            for (const ConnectorSummary &connector : message.connectors) {
+                if (awaitsDelivery(connector)
+                    && (isAmong(sourceMetaDataId, deleted)
+                        || isAmong(connector.metaDataId, deleted)))
+                    ++m_counts[connector.metaDataId];
+            }
+        }
+        if (!m_undelivered.before) {
+            if (m_unprocessed == UnprocessedMessages::Kept || m_undelivered.isProcessed == false)
+                return m_done(m_counts);
+            m_undelivered.statuses.clear();
+            m_undelivered.isProcessed = false;
+        }
+        find(m_undelivered, &UndeliveredCounter::select);
+    }
+
+    MessageService &m_service;
+    const DeleteRequest m_request;
+    const UnprocessedMessages m_unprocessed;
+    QObject *const m_context;
+    const std::function<void(const Result<ConnectorCounts> &)> m_done;
+    const Actor m_actor = Actor::current();
+    MessageQuery m_undelivered; // Finds the next page.
+    ConnectorCounts m_counts;
+};
+
+} // namespace
+
+DeletionExtent deletionExtent(const DeleteRequest &request)
+{
+    using enum DeletionExtent;
+    if (request.connectors)
+        return isAmong(sourceMetaDataId, *request.connectors) ? Messages : Destinations;
+    const MessageQuery &query = request.messages.query;
+    if (request.messages.ids || query.connectors == std::vector{sourceMetaDataId})
+        return Messages;
+    if (!query.connectors.empty() && !isAmong(sourceMetaDataId, query.connectors))
+        return Destinations;
+    const bool concernsConnectors = !query.statuses.empty() || !query.attempts.isEmpty()
+        || query.hasError.value_or(false) || deletionDependsOnContent(request);
+    return concernsConnectors ? Matches : Messages;
+}
+
+std::vector<MetaDataId> deletionCandidates(const DeleteRequest &request,
+                                           const MessageSummary &message)
+{
+    std::vector<MetaDataId> candidates;
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (request.connectors
+                ? isAmong(connector.metaDataId, *request.connectors)
+                : request.messages.ids || connectorMatches(request.messages.query, connector))
+            candidates.push_back(connector.metaDataId);
+    }
+    return candidates;
+}
+
+bool deletionDependsOnContent(const DeleteRequest &request)
+{
+    const MessageQuery &query = request.messages.query;
+    return !request.connectors && !request.messages.ids && query.connectors.size() != 1
+        && (!query.contents.empty() || !query.columns.empty() || query.hasWarning.value_or(false));
+}
+
+void countUndeliveredDeletions(MessageService &service, const DeleteRequest &request,
+                               UnprocessedMessages unprocessed, QObject *context,
+                               std::function<void(const Result<ConnectorCounts> &)> done)
+{
+    std::make_shared<UndeliveredCounter>(service, request, unprocessed, context, std::move(done))
+        ->start();
+}
+
+} // namespace millrace
