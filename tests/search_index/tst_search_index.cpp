@@ -181,6 +181,15 @@ private Q_SLOTS:
         QCOMPARE(found(negated).size(), std::size(rows) - 1);
     }
 
+    void findsTheValuesOfARestoredColumn()
+    {
+        add(1, "raw", {{u"MRN"_s, u"4711"_s}});
+        need(m_store->openChannel(channelA, {}));
+        index();
+        need(m_store->openChannel(channelA, columns));
+        QCOMPARE(found(withColumn(u"MRN"_s, u"4711"_s)), Ids{1});
+    }
+
     void followsRandomChanges()
     {
         std::mt19937 random(20261226);

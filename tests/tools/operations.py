@@ -7,10 +7,12 @@
 The metrics are also checked with `promtool`, if that is on the PATH.
 """
 import argparse, contextlib, fcntl, http.client, json, os, pathlib, pty, re, shutil, socket, struct
-import subprocess, tempfile, termios, tty
+import sqlite3, subprocess, tempfile, termios, tty
+import xml.etree.ElementTree as xml
 from unittest import mock
 
 from rig import NOT_DEPLOYED, Millrace, Mllp, accepted, adt, load_channel, reserve_port, until
+from stored_data import Workspace
 
 NAME = "load_development_8"
 CONTROLS = "\x1b]0;title\x07\u009b2J\u202e"
@@ -179,6 +181,75 @@ def serves_metrics(binary, folder):
         assert b"--metrics" in run(binary, folder, "serve", "--metrics=" + wrong, code=2).stderr
 
 
+def shows_failing_sources(binary, folder):
+    peer_port, broker_port, http_port = reserve_port(), reserve_port(), reserve_port()
+    polling = {"pollConnectorProperties/pollingFrequency": "200", "pollConnectorProperties/pollOnStart": "true"}
+    reading = polling | {"checkFileAge": "false"}
+    sources = {
+        "missing": ("File Reader", "File", reading | {"host": f"{folder}/missing"}),
+        "stuck": ("File Reader", "File", reading | {
+            "host": f"{folder}/in", "afterProcessingAction": "MOVE", "moveToDirectory": f"{folder}/blocked/done"}),
+        "database": ("Database Reader", "Database", polling | {
+            "driver": "org.sqlite.JDBC", "url": f"jdbc:sqlite:{folder}/orders.db", "select": "SELECT id FROM orders",
+            "retryCount": "100000", "retryInterval": "200"}),
+        "script": ("JavaScript Reader", "JavaScript", polling | {
+            "script": f"if (!new java.io.File('{folder}/missing').exists()) throw 'down';"}),
+        "client": ("TCP Listener", "Tcp", {
+            "serverMode": "false", "remoteAddress": "127.0.0.1", "remotePort": str(peer_port), "reconnectInterval": "200",
+            "listenerConnectorProperties/host": "127.0.0.1", "listenerConnectorProperties/port": "0"}),
+        "jms": ("JMS Listener", "Jms", {
+            "useJndi": "true", "jndiProviderUrl": f"amqp://127.0.0.1:{broker_port}", "destinationName": "dynamicQueues/orders",
+            "jndiInitialContextFactory": "org.apache.qpid.jms.jndi.JmsInitialContextFactory",
+            "jndiConnectionFactoryName": "ConnectionFactory", "reconnectIntervalMillis": "200"}),
+        "idle": ("File Reader", "File", reading | {"host": f"{folder}/empty"}),
+        "listener": ("HTTP Listener", "Http", {
+            "listenerConnectorProperties/host": "127.0.0.1", "listenerConnectorProperties/port": str(http_port)})}
+    for name in "in", "empty":
+        (folder / name).mkdir()
+    (folder / "in" / "a.hl7").write_bytes(adt(b"1"))
+    (folder / "blocked").touch()
+    options = []
+    for name, (transport, prefix, settings) in sources.items():
+        channel = xml.parse(load_channel("development", folder, 0)[0])
+        channel.find("id").text = channel.find("name").text = name
+        Workspace.configure(channel.find("sourceConnector"), transport, prefix + "ReceiverProperties", settings)
+        channel.write(folder / f"{name}.xml")
+        options += "--deploy", folder / f"{name}.xml"
+
+    with serving(binary, folder, "--metrics", "0", *options) as engine:
+        metrics_port = int(re.search(r":(\d+)/metrics", engine.stdout.readline())[1])
+        assert engine.stdout.readline() == "ready\n", (folder / "stderr").read_text()
+
+        def expect_failing(names):
+            until(lambda: names == {row["name"] for row in json.loads(run(binary, folder, "status").stdout)["channels"]
+                                    if row.get("sourceFailing")}, f"{names} to be failing")
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", metrics_port, timeout=60)) as client:
+                client.request("GET", "/metrics")
+                samples = parse_metrics(client.getresponse().read().decode())
+            for metric, expected in ("millrace_channel_source_failing", names), ("millrace_queue_retrying", set()):
+                assert {labels["channel"] for name, labels, value in samples if name == metric and value} == expected
+            assert ("SOURCE FAILING" in on_terminal(binary, folder, "status")) == bool(names)
+
+        with socket.create_connection(("127.0.0.1", http_port), timeout=60) as stranger:
+            stranger.sendall(b"nonsense\r\n\r\n")
+            stranger.recv(1)
+        failing = set(sources) - {"idle", "listener"}
+        expect_failing(failing)
+        run(binary, folder, "pause", "--channel", "missing")
+        expect_failing(failing - {"missing"})
+        run(binary, folder, "start", "--channel", "missing")
+        expect_failing(failing)
+
+        (folder / "missing").mkdir()
+        (folder / "blocked").unlink()
+        with contextlib.closing(sqlite3.connect(folder / "orders.db", timeout=60)) as database:
+            database.execute("CREATE TABLE orders (id INT)")
+        run(binary, folder, "broker", "settings", f"port={broker_port}")
+        run(binary, folder, "broker", "online")
+        with socket.create_server(("127.0.0.1", peer_port)):
+            expect_failing(set())
+
+
 def logs_json(binary, folder):
     port = reserve_port()
     channel = write_channel(
@@ -298,7 +369,8 @@ def shows_progress(binary, folder):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--millrace", required=True)
-    tests = {test.__name__: test for test in (notifies_systemd, serves_metrics, logs_json, gives_the_journal_priorities, prints_tables, shows_progress)}
+    tests = {test.__name__: test for test in (notifies_systemd, serves_metrics, shows_failing_sources, logs_json,
+                                              gives_the_journal_priorities, prints_tables, shows_progress)}
     parser.add_argument("--only", choices=tests)
     arguments = parser.parse_args()
     for name in [arguments.only] if arguments.only else tests:
