@@ -8514,6 +8514,10 @@
         <source>Description</source>
         <translation>Beschreibung</translation>
     </message>
+    <message>
+        <source>The Log and Connections panes give the reason.</source>
+        <translation>Die Bereiche „Log“ und „Verbindungen“ nennen den Grund.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardPage</name>
@@ -10639,14 +10643,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Alles, was von den Nachrichten des Kanals gespeichert ist, wird endgültig gelöscht.</translation>
     </message>
     <message>
-        <source>The messages are permanently deleted with their content, attachments and metadata. Statistics and unfinished messages are kept.</source>
-        <translation>Sie werden endgültig gelöscht, mit Inhalten, Anhängen und Spalten; Zähler bleiben. Was noch in Arbeit ist, bleibt.</translation>
-    </message>
-    <message>
-        <source>The messages are permanently deleted with their content, attachments and metadata. Statistics are kept.</source>
-        <translation>Sie werden endgültig gelöscht, mit Inhalten, Anhängen und Spalten; Zähler bleiben.</translation>
-    </message>
-    <message>
         <source>Export %1</source>
         <translation>%1 exportieren</translation>
     </message>
@@ -10776,6 +10772,54 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Give an absolute path on %1.</source>
         <translation>Geben Sie einen absoluten Pfad auf %1 an.</translation>
+    </message>
+    <message>
+        <source>Delete entire messages, even if only a destination matches</source>
+        <translation>Ganze Nachrichten löschen, auch wenn nur ein Ziel passt</translation>
+    </message>
+    <message>
+        <source>The messages are permanently deleted for all destinations, with their content, attachments and metadata.</source>
+        <translation>Die Nachrichten werden für alle Ziele endgültig gelöscht, mit Inhalten, Anhängen und Metadaten.</translation>
+    </message>
+    <message>
+        <source>The messages are permanently deleted for the destinations that match. Other connectors keep their copies.</source>
+        <translation>Die Nachrichten werden für die passenden Ziele endgültig gelöscht. Andere Konnektoren behalten ihre Kopien.</translation>
+    </message>
+    <message>
+        <source>The messages are permanently deleted for the destinations that match, or entirely if their source matches.</source>
+        <translation>Die Nachrichten werden für die passenden Ziele endgültig gelöscht, oder ganz, wenn ihre Quelle passt.</translation>
+    </message>
+    <message>
+        <source>Statistics are kept, and so are messages that the source has not finished.</source>
+        <translation>Zähler bleiben, ebenso Nachrichten, die die Quelle noch nicht abgeschlossen hat.</translation>
+    </message>
+    <message>
+        <source>Statistics are kept.</source>
+        <translation>Zähler bleiben.</translation>
+    </message>
+    <message>
+        <source>None of them is waiting for delivery.</source>
+        <translation>Keine davon wartet auf Zustellung.</translation>
+    </message>
+    <message>
+        <source>Undelivered messages could not be counted: %1</source>
+        <translation>Nicht zugestellte Nachrichten konnten nicht gezählt werden: %1</translation>
+    </message>
+    <message>
+        <source>up to %1 for %2</source>
+        <translation>bis zu %1 für %2</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <translation>%1 für %2</translation>
+    </message>
+    <message>
+        <source>This deletes undelivered messages: %1.</source>
+        <translation>Dabei werden nicht zugestellte Nachrichten gelöscht: %1.</translation>
+    </message>
+    <message>
+        <source>Counting undelivered messages…</source>
+        <translation>Nicht zugestellte Nachrichten werden gezählt…</translation>
     </message>
 </context>
 <context>
@@ -11951,6 +11995,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 ended with an error.</source>
         <translation>Mit Fehler beendet: %1.</translation>
+    </message>
+    <message>
+        <source>%1 deleted for the matching destinations.</source>
+        <translation>%1 für die passenden Ziele gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 deleted, entirely or for the matching destinations.</source>
+        <translation>%1 gelöscht, ganz oder für die passenden Ziele.</translation>
     </message>
 </context>
 <context>
@@ -16788,6 +16840,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1, last modified %2</source>
         <translation>%1, geändert am %2</translation>
+    </message>
+    <message>
+        <source>Stored values belong to a column&apos;s name and type. If you change either or remove the column, they are hidden until you restore it.</source>
+        <translation>Gespeicherte Werte gehören zu Name und Typ einer Spalte. Wird eines davon geändert oder die Spalte entfernt, bleiben sie verborgen, bis die Spalte wiederhergestellt ist.</translation>
     </message>
 </context>
 <context>
