@@ -113,6 +113,8 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
         failSource(m_source.damage);
     resumeChains(destinationSet());
+    if (auto settled = m_pending.waitForAll(); !settled)
+        return settled;
     runChains();
     finish();
     if (m_finished && !m_source.response && m_source.damage.isEmpty())
@@ -124,9 +126,6 @@ Result<void> MessageProcessor::finishPending(const Message &processed)
 {
     takeStored(processed);
     resumeChains({}); // The chains have ended, so no further destination is started.
-    if (m_runs.empty())
-        return Error{ErrorCode::NotFound,
-                     u"the destination of its pending response no longer exists"_s};
     runChains();
     m_finished = std::all_of(m_runs.begin(), m_runs.end(),
                              [](const ChainRun &run) { return run.complete; });
@@ -451,42 +450,68 @@ void MessageProcessor::takeStored(const Message &stored)
     }
 }
 
-// Resumes each chain at its RECEIVED or PENDING destination, followed by the enabled ones that have
-// no row yet.
-void MessageProcessor::resumeChains(const std::vector<MetaDataId> &enabled)
+// Resumes each chain at its RECEIVED or PENDING destination. The channel may have been edited
+// since, so the chains are taken from the message: `set` is in their order, and each begins with a
+// destination that has a row.
+void MessageProcessor::resumeChains(const std::vector<MetaDataId> &set)
 {
-    std::vector<ConnectorMessage> stored = std::move(m_ended);
-    m_ended.clear();
+    std::vector<ConnectorMessage> stored = std::exchange(m_ended, {});
     std::set<MetaDataId> begun;
     for (const ConnectorMessage &message : stored)
         begun.insert(message.metaDataId);
-    const auto chainFrom = [&](const ConnectorMessage &message) {
-        ChainRun run;
-        for (const Chain &chain : m_parts.chains) {
-            for (Destination *destination : chain.destinations) {
-                const MetaDataId md = destination->position().metaDataId;
-                const bool follows = !run.destinations.empty()
-                    && std::find(enabled.begin(), enabled.end(), md) != enabled.end()
-                    && begun.insert(md).second;
-                if (md == message.metaDataId || follows)
-                    run.destinations.push_back(destination);
-            }
-            if (!run.destinations.empty())
-                break;
-        }
-        return run;
-    };
     for (ConnectorMessage &message : stored) {
-        const bool isOpen = message.status == MessageStatus::Received
-            || message.status == MessageStatus::Pending;
-        ChainRun run = isOpen ? chainFrom(message) : ChainRun{};
-        if (run.destinations.empty()) { // Finished, or its destination no longer exists.
+        if (message.status != MessageStatus::Received && message.status != MessageStatus::Pending) {
             m_ended.push_back(std::move(message));
             continue;
         }
-        run.messages.push_back(std::move(message));
-        m_runs.push_back(std::move(run));
+        ChainRun run;
+        const auto addIfEnabled = [&](MetaDataId id) {
+            for (const auto &destination : m_parts.destinations) {
+                if (destination->position().metaDataId == id)
+                    run.destinations.push_back(destination.get());
+            }
+        };
+        addIfEnabled(message.metaDataId);
+        const bool isGone = run.destinations.empty();
+        if (auto next = std::ranges::find(set, message.metaDataId); next != set.end()) {
+            while (++next != set.end() && !begun.contains(*next))
+                addIfEnabled(*next);
+        }
+        if (isGone)
+            skipGoneDestination(std::move(message), run);
+        else
+            run.messages.push_back(std::move(message));
+        if (!run.messages.empty())
+            m_runs.push_back(std::move(run));
     }
+}
+
+// Fails `message` and begins `rest` in one transaction, so that a crash cannot end the chain here.
+void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &rest)
+{
+    const MessageStatus previous = std::exchange(message.status, MessageStatus::Error);
+    const QString reason =
+        u"The message was interrupted, and its destination has since been disabled or removed. "_s
+        + (previous == MessageStatus::Pending
+               ? u"It was sent, but its response was not processed."_s
+               : u"Check whether it arrived before you send it again."_s);
+    message.setError(ErrorKind::Processing, reason);
+    message.responseMap.insert(u"d%1"_s.arg(message.metaDataId),
+                               Response{MessageStatus::Error, {}, reason, reason});
+    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Destination);
+    batch.storeErrors(message, ErrorKind::Processing);
+    batch.updateStatus(message, previous);
+    if (!rest.destinations.empty()) {
+        ConnectorMessage &next = rest.messages.emplace_back(
+            nextConnectorMessage(message, m_source, *rest.destinations.front()));
+        next.damage = message.damage;
+        batch.insertConnectorMessage(next);
+        batch.storeMaps(next);
+    }
+    m_pending.submit(std::move(batch), m_processing.durability);
+    logFailure(m_parts, message, reason);
+    publishError(m_parts, message, ErrorEventType::DestinationConnector, reason);
+    m_ended.push_back(std::move(message));
 }
 
 // Runs the last chain on this thread and the others on the pool, then waits for all of them.

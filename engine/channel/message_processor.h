@@ -73,7 +73,8 @@ private:
     void processSource(const QStringList &knownWarnings);
     void storeNewWarnings(WriteBatch &batch, const QStringList &known) const;
     void takeStored(const Message &stored);
-    void resumeChains(const std::vector<MetaDataId> &enabled);
+    void resumeChains(const std::vector<MetaDataId> &set);
+    void skipGoneDestination(ConnectorMessage message, ChainRun &rest);
     void runChains();
     void finish();
     void reply();

@@ -220,7 +220,8 @@ private Q_SLOTS:
     void modesWithoutRecoveryReportUnfinishedMessages_data();
     void modesWithoutRecoveryReportUnfinishedMessages();
     void rawModeLeavesUntouchedMessagesToTheSourceQueue();
-    void destinationsThatAreGoneAreLeftAlone();
+    void aDestinationThatIsGoneFailsAlone();
+    void aChainThatWasSplitIsFinished();
 };
 
 void TestRecovery::olderMessagesComeFirst()
@@ -728,21 +729,49 @@ void TestRecovery::rawModeLeavesUntouchedMessagesToTheSourceQueue()
     QCOMPARE(h.load(begun).connectorMessages.back().status, MessageStatus::Error);
 }
 
-void TestRecovery::destinationsThatAreGoneAreLeftAlone()
+void TestRecovery::aDestinationThatIsGoneFailsAlone()
+{
+    for (const bool isRemoved : {false, true}) {
+        Arrivals one, two;
+        PipelineHarness h;
+        h.addDestination(u"one"_s, one.send());
+        h.addDestination(u"two"_s, two.send());
+        CrashSite crash(h);
+        const MessageId pending = crash.processed(
+            "w", {{1, MessageStatus::Pending}, {2, MessageStatus::Sent}});
+        const MessageId stuck = crash.unfinished("x", {{1, MessageStatus::Received}});
+        crash.unfinished("its chain had ended", {{1, MessageStatus::Error}});
+        crash.received("y");
+        if (isRemoved)
+            h.config.destinations.erase(h.config.destinations.begin());
+        else
+            h.config.destinations[0].enabled = false;
+        QVERIFY(h.deploy());
+        for (const MessageId id : {pending, stuck}) {
+            const Message message = h.load(id);
+            QVERIFY(message.processed);
+            QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Error);
+            QVERIFY(
+                h.connectorMessage(message, 1)->processingError.contains(u"disabled or removed"_s));
+            QCOMPARE(h.connectorMessage(message, 2)->status, MessageStatus::Sent);
+        }
+        QCOMPARE(h.store().statistics(h.config.id).channel.lifetime.error, qint64(3));
+        QCOMPARE(one.list(), QByteArrayList());
+        QCOMPARE(two.list(), (QByteArrayList{"x", "y"}));
+    }
+}
+
+void TestRecovery::aChainThatWasSplitIsFinished()
 {
     Arrivals one, two;
     PipelineHarness h;
     h.addDestination(u"one"_s, one.send());
     h.addDestination(u"two"_s, two.send());
-    CrashSite crash(h);
-    const MessageId id = crash.unfinished("x", {{1, MessageStatus::Received}});
-    h.config.destinations[0].enabled = false;
+    CrashSite(h).unfinished("x", {{1, MessageStatus::Received}});
+    h.config.destinations[1].waitForPrevious = false;
     QVERIFY(h.deploy());
-    const Message message = h.load(id);
-    QVERIFY(message.processed);
-    QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Received);
-    QCOMPARE(one.list(), QByteArrayList());
-    QCOMPARE(two.list(), QByteArrayList());
+    QCOMPARE(one.list(), QByteArrayList{"x"});
+    QCOMPARE(two.list(), QByteArrayList{"x"});
 }
 
 MILLRACE_TEST(TestRecovery)
