@@ -31,6 +31,23 @@ def stops_without_loss_or_duplicates(box, db):
     expect(len(rows(box, "consuming")), 60)
 
 
+def reports_rows_that_a_halt_drops(box, db):
+    def logged(text):
+        return [line for line in (box.data / "serve.log").read_text().splitlines() if text in line]
+
+    db.fill(50)
+    db.sql("CREATE TABLE consumed AS SELECT id, done FROM t")
+    stuck = "if (connectorMessage.getMessageId() == 5) java.lang.Thread.sleep(600000);"
+    box.serve(box.channel("each", db.reader(UNREAD + " /* ; UPDATE t */", **MARK_EACH), step=stuck),
+              box.channel("consuming", db.reader("-- Claim\nupdate consumed SET done = 1 WHERE done = 0 RETURNING id"), step=stuck))
+    for name in "each", "consuming":
+        box.wait_for(name, received=5)
+        box.engine.cli("halt", "--data-dir", str(box.data), "--channel", name)
+    box.engine.stop()
+    expect({"consuming" in line for line in logged("it changes rows")}, {True})
+    expect(["consuming" in line and "rows=45" in line for line in logged("read but not stored")], [True])
+
+
 def reads_a_list_of_maps(box, db):
     script = "return Lists.list(Maps.map('A b', new java.lang.String('x').getBytes())).append({c: null});"
     box.serve(box.channel("c", db.reader(script, useScript=True, aggregateResults=True, **ONE_POLL)))
@@ -63,7 +80,7 @@ def runs_the_example(box, db):
     expect(db.sql("SELECT id || family || given || born FROM patient"), ["0000100001TESTFAMILYGIVEN19700101"])
 
 
-register(Sqlite, runs_the_example,
+register(Sqlite, runs_the_example, reports_rows_that_a_halt_drops,
          marks_nothing_after_a_failed_query, stops_without_loss_or_duplicates, reads_a_list_of_maps, guards_urls)
 
 if __name__ == "__main__":

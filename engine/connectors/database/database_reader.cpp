@@ -8,6 +8,8 @@
 #include "engine/connectors/database/row_formatter.h"
 #include "engine/connectors/shared_properties.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
 
 namespace {
@@ -90,14 +92,47 @@ std::vector<PropertySpec> databaseReaderSpecs()
     };
 }
 
+// Looks for a statement or subquery that begins with such a keyword, unlike SELECT ... FOR UPDATE.
+bool changesRows(const QByteArray &sql)
+{
+    static const QRegularExpression quotedOrComment(
+        uR"('[^']*'|"[^"]*"|--[^\n]*|(?s:/\*.*?\*/))"_s);
+    static const QRegularExpression change(uR"((?:^|[;()])\s*(?:UPDATE|DELETE|MERGE)\s)"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    return QString::fromUtf8(sql).replace(quotedOrComment, u" "_s).contains(change);
+}
+
 std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &properties)
 {
-    if (properties.flag("useScript", false) || properties.number("updateMode", 1) != 3
-        || properties.value("update").contains("${"))
-        return {};
-    return {{ProblemSeverity::Warning, "update",
+    std::vector<SettingProblem> problems;
+    if (properties.flag("useScript", false))
+        return problems;
+    if (changesRows(properties.value("select"))) {
+        problems.push_back(
+            {ProblemSeverity::Warning, "select",
+             u"it changes rows, so a halt or a crash can lose those that are not stored yet. "
+             "Mark each row with the post-process SQL instead."_s});
+    }
+    if (properties.number("updateMode", 1) == 3 && !properties.value("update").contains("${")) {
+        problems.push_back(
+            {ProblemSeverity::Warning, "update",
              u"it does not refer to the row, as in WHERE id = ${id}, so it can mark rows "
-             "that have not been read."_s}};
+             "that have not been read."_s});
+    }
+    return problems;
+}
+
+// Reports the rest of `rows`, and `taken` more. A script or procedure can consume rows too, so this
+// does not depend on changesRows().
+void logDroppedRows(const ConnectorContext &context, const RowSource::Rows &rows, qint64 taken)
+{
+    qint64 count = taken;
+    for (auto next = rows.next(); next && *next; next = rows.next())
+        ++count;
+    Log::warning(
+        "connector.database",
+        u"Rows were read but not stored. They are lost unless the query returns them again"_s,
+        {{"channel", context.channelName()}, {"rows", QString::number(count)}});
 }
 
 // Such a failure must not keep the other rows from being read.
@@ -188,6 +223,7 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
     static constexpr char declaration[] =
         "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"no\"?>\n";
     RowFormatter formatter(m_charset);
+    const bool consumesRows = changesRows(properties().value("select"));
     Result<void> firstFailure;
     for (;;) {
         const Result<std::optional<ValueObject>> next = rows.next();
@@ -197,20 +233,27 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
             break;
         const ValueObject &row = **next;
         // Otherwise the next poll could skip or repeat rows, so the result is finished.
-        const bool canResume = m_updateMode == UpdateMode::Each && m_source->identifies(row);
+        const bool canResume = m_updateMode == UpdateMode::Each && !consumesRows
+            && m_source->identifies(row);
         if (canResume && stop.stop_requested())
             break;
         const Result<QByteArray> xml = formatter.format(row);
-        if (!xml)
+        if (!xml) {
+            if (consumesRows) // Otherwise every poll would report the same rows.
+                logDroppedRows(context(), rows, 1);
             return xml.error();
+        }
         Result<ConnectorMessage> message = dispatchXml(declaration + *xml, dispatch);
         Result<void> done;
         if (!message)
             done = message.error();
         else if (m_updateMode == UpdateMode::Each)
             done = update({&row}, &*message);
-        if (!done && !concernsOneRow(done.error()) && (canResume || !message))
+        if (!done && !concernsOneRow(done.error()) && (canResume || !message)) {
+            if (!canResume)
+                logDroppedRows(context(), rows, 1);
             return done;
+        }
         if (firstFailure.ok())
             firstFailure = done;
     }
@@ -223,6 +266,7 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
     RowFormatter formatter(m_charset);
     std::vector<ValueObject> all;
     QByteArray elements;
+    qint64 count = 0;
     for (;;) {
         Result<std::optional<ValueObject>> next = rows.next();
         if (!next)
@@ -233,6 +277,7 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
         if (!xml)
             return xml.error();
         elements += *xml;
+        ++count;
         if (elements.size() > context().limits().maxFrameBytes) {
             return Error{
                 ErrorCode::Exhausted,
@@ -249,8 +294,11 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
     }
     elements.prepend("<results>\n").append("</results>\n");
     Result<ConnectorMessage> message = dispatchXml(std::move(elements), dispatch);
-    if (!message)
+    if (!message) {
+        if (message.error().code == ErrorCode::Stopped)
+            logDroppedRows(context(), rows, count);
         return message.error();
+    }
     if (m_updateMode == UpdateMode::Once)
         return update({.all = &all}, &*message);
     Result<void> firstFailure;
