@@ -100,11 +100,27 @@ Result<BatchPosition> skipAccepted(const CompiledChannel &parts, BatchSplitter &
     return place;
 }
 
+constexpr qint64 maxHeldBytes = 128 << 20;
+
+// Estimates the memory that a message takes until it is processed.
+qint64 heldBytesOf(const RawMessage &message)
+{
+    return message.content.size() + 4096;
+}
+
+// A source queue answers early by itself. Without Raw content, a halt would lose what was answered.
+bool repliesEarly(const CompiledChannel &parts, const StreamOptions &options)
+{
+    return options.earlyReply.send && parts.sourceSettings.firstResponse
+        && parts.sourceSettings.respondAfterProcessing && parts.storage.rawDurable;
+}
+
 } // namespace
 
 Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
-                                const std::stop_token &halted, const DispatchOne &dispatch)
+                                const std::stop_token &halted, const DispatchOne &dispatch,
+                                const DispatchRest &dispatchRest)
 {
     if (envelope.form == ContentForm::Binary)
         return Error{ErrorCode::Invalid,
@@ -126,32 +142,27 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         return first.error();
     BatchPosition &place = envelope.batch.emplace(*first);
     answer.messageId = place.firstId.value_or(0);
-    // A peer takes the only reply as a receipt for the whole batch, so that waits for the end.
+    // A peer takes the only reply as a receipt for the whole batch, so all must be stored first.
     std::optional<DispatchResult> reply;
     const auto fail = [&reply](const Error &error) {
         if (reply && reply->response)
             reply->notDelivered();
         return error;
     };
-    auto content = splitter.next();
-    while (content && *content) {
-        auto following = splitter.next();
-        // A failed batch is incomplete, so the message before the failure is not marked as last.
-        place.isLast = following && !*following;
-        envelope.content = std::move(**content);
-        place.bytes += envelope.content.size();
-        auto result = dispatch(envelope);
+    const auto process = [&](RawMessage message) -> Result<void> {
+        const bool isLast = message.batch->isLast;
+        auto result = dispatch(std::move(message));
         if (!result)
-            return fail(result.error());
+            return result.error();
         if (options.onErrorResponse && result->response
             && result->response->status == MessageStatus::Error)
             options.onErrorResponse();
 
-        const bool answers = parts.sourceSettings.firstResponse ? !place.firstId : place.isLast;
+        const bool answers = parts.sourceSettings.firstResponse ? !place.firstId : isLast;
         if (!place.firstId)
             place.firstId = result->messageId;
         if (answers && options.reply) {
-            if (!place.isLast)
+            if (!isLast)
                 result->permit.release(); // The next message needs it.
             reply.emplace(std::move(*result));
         } else {
@@ -160,13 +171,38 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
             if (answers)
                 answer = answerOf(parts, *result);
         }
+        return {};
+    };
+    std::deque<RawMessage> held;
+    qint64 heldBytes = 0;
+    auto content = splitter.next();
+    while (content && *content) {
+        auto following = splitter.next();
+        // A failed batch is incomplete, so the message before the failure is not marked as last.
+        place.isLast = following && !*following;
+        envelope.content = std::move(**content);
+        place.bytes += envelope.content.size();
+        heldBytes += heldBytesOf(held.emplace_back(envelope));
+        const bool isReplyWaiting = reply ? reply->response.has_value() : answer.messageId != 0;
+        const bool holdsBack = following && isReplyWaiting && repliesEarly(parts, options);
+        for (; heldBytes > (holdsBack ? maxHeldBytes : 0); held.pop_front()) {
+            heldBytes -= heldBytesOf(held.front());
+            if (const Result<void> done = process(std::move(held.front())); !done)
+                return fail(done.error());
+        }
         ++place.sequenceId;
         content = std::move(following);
     }
     if (!content)
         return fail(content.error());
-    if (reply)
+    if (!held.empty()) {
+        const Result<void> stored = dispatchRest(
+            std::move(held), [&] { options.earlyReply.send(reply ? *reply : answer); });
+        if (!stored)
+            return fail(stored.error());
+    } else if (reply) {
         options.reply(*reply);
+    }
     return answer;
 }
 

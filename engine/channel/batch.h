@@ -3,15 +3,21 @@
 
 #include "engine/channel/compiled_channel.h"
 
+#include <deque>
 #include <functional>
 
 namespace millrace {
 
 /// Processes one message of a batch under its own permit.
 using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
+/// Stores the remaining messages of a batch, calls `whenStored`, and then processes them. Fails,
+/// without that call, if not all were stored.
+using DispatchRest =
+    std::function<Result<void>(std::deque<RawMessage>, const std::function<void()> &whenStored)>;
 
 /// Splits `payload` and dispatches the messages one at a time on the calling thread. Reads one
-/// message ahead to determine `batchComplete`, so at most two are in memory.
+/// message ahead to determine `batchComplete`, so at most two are in memory. For an EarlyReply,
+/// up to 128 MB are held back instead and passed to `dispatchRest`.
 ///
 /// Returns the result of the message whose response answers the batch (the first or the last). The
 /// result is empty if it was passed to `options.reply` or the payload held no message. The first
@@ -24,7 +30,8 @@ using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
 /// longer splits as it did; the next call then starts over.
 Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
-                                const std::stop_token &halted, const DispatchOne &dispatch);
+                                const std::stop_token &halted, const DispatchOne &dispatch,
+                                const DispatchRest &dispatchRest);
 
 /// Returns the result for a repeat of the message `inputId`, or one whose message ID is 0 if that
 /// message is new. Fails with Io.

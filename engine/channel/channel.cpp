@@ -82,6 +82,28 @@ void awaitDeliveries(const CompiledChannel &parts, DeliveryCommits deliveries)
     }
 }
 
+void applyWarningPolicy(const CompiledChannel &parts, RawMessage &raw)
+{
+    if (parts.warningPolicy == WarningPolicy::Fail && raw.error.isEmpty()) {
+        if (const auto allowed = checkWarnings(inputWarnings(raw), WarningPolicy::Fail); !allowed)
+            raw.error = allowed.error().message;
+    }
+}
+
+void logNotStored(const MessageProcessor &processor, const CompiledChannel &parts,
+                  const Error &error)
+{
+    Log::error("channel", u"A message could not be stored completely"_s,
+               {{"channel", parts.config.name},
+                {"message", QString::number(processor.source().messageId)},
+                Log::reason(error)});
+}
+
+QString dispatchThreadName(const CompiledChannel &parts)
+{
+    return u"Channel Dispatch Thread on %1 < %2"_s.arg(parts.threadSuffix, ThreadName::current());
+}
+
 } // namespace
 
 // Keeps stop() waiting for a dispatch while it exists.
@@ -671,13 +693,106 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
     const auto visit = enterBatch(admission);
     if (!visit)
         return visit.error();
-    return runBatch(m_parts, std::move(envelope), payload, options, haltToken(),
-                    [this](RawMessage message) -> Result<DispatchResult> {
-                        // A large file could fill the disk, and it resumes later anyway.
-                        if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
-                            return Error{ErrorCode::Stopped, sourceHold()};
-                        return dispatch(std::move(message), Admission::NextOfBatch);
-                    });
+    return runBatch(
+        m_parts, std::move(envelope), payload, options, haltToken(),
+        [this](RawMessage message) -> Result<DispatchResult> {
+            // A large file could fill the disk, and it resumes later anyway.
+            if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
+                return Error{ErrorCode::Stopped, sourceHold()};
+            return dispatch(std::move(message), Admission::NextOfBatch);
+        },
+        [&](std::deque<RawMessage> rest, const std::function<void()> &whenStored) {
+            return dispatchRest(std::move(rest), options.earlyReply.precedence, whenStored);
+        });
+}
+
+// What a halt or a crash leaves of the messages is RECEIVED, so recovery finds it.
+Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
+                                   std::chrono::milliseconds precedence,
+                                   const std::function<void()> &whenStored)
+{
+    using Clock = std::chrono::steady_clock;
+    const ThreadName name(dispatchThreadName(m_parts));
+    const std::stop_token halted = haltToken();
+    FairSemaphore &permits = *m_permits; // Not replaced while the batch is active.
+    auto permit = waitForPermit(permits, nullptr, halted);
+    if (!permit)
+        return permit.error();
+    std::list<MessageProcessor> rest;
+    const Result<void> stored = storeAll(std::move(messages), rest);
+    if (stored)
+        whenStored();
+
+    // The sender may already be sending more on a new connection, so the permit is kept.
+    for (auto uncontended = Clock::now(); !rest.empty() && !halted.stop_requested();
+         rest.pop_front()) {
+        if (permits.waiterCount() == 0) {
+            uncontended = Clock::now();
+        } else if (Clock::now() - uncontended >= precedence) {
+            Log::warning("channel",
+                         u"Newer messages overtake a batch, so that their senders do not time out. "
+                         "Turn on the source queue to keep their order"_s,
+                         {{"channel", m_parts.config.name},
+                          {"message", QString::number(rest.front().source().messageId)}});
+            break;
+        }
+        processStored(rest.front());
+    }
+    permit->release();
+    for (; !rest.empty(); rest.pop_front()) {
+        const auto turn = waitForPermit(permits, nullptr, halted);
+        if (!turn)
+            break;
+        // The user may have reprocessed it in place meanwhile.
+        const auto current = m_parts.store->openReader()->load(m_parts.config.id,
+                                                               rest.front().source().messageId);
+        if (!current || !current->processed)
+            processStored(rest.front());
+    }
+    return stored;
+}
+
+// The messages share commits. After a failure, `stored` has those that were stored nevertheless.
+Result<void> Channel::storeAll(std::deque<RawMessage> messages, std::list<MessageProcessor> &stored)
+{
+    Result<void> outcome;
+    for (; outcome && !messages.empty(); messages.pop_front()) {
+        outcome = unlessOutOfMemory([&] {
+            RawMessage &raw = messages.front();
+            raw.duringOutage = DuringOutage::Wait; // A refusal could leave a gap in the batch.
+            applyWarningPolicy(m_parts, raw);
+            std::list<MessageProcessor> next;
+            const Result<void> received =
+                next.emplace_back(m_parts, *m_pool, haltToken()).receive(std::move(raw));
+            if (received)
+                stored.splice(stored.end(), next);
+            return received;
+        });
+    }
+    for (auto processor = stored.begin(); processor != stored.end();) {
+        if (const Result<void> committed = processor->waitUntilStored()) {
+            ++processor;
+        } else {
+            outcome = committed;
+            processor = stored.erase(processor);
+        }
+    }
+    return outcome;
+}
+
+void Channel::processStored(MessageProcessor &processor)
+{
+    m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
+    if (const auto done = unlessOutOfMemory([&] { return processor.runReceived(); }); !done) {
+        logNotStored(processor, m_parts, done.error());
+        return;
+    }
+    waitForDeliveryCommits();
+    if (!processor.response())
+        return;
+    PendingCommits commits = processor.storeDelivery({});
+    const std::lock_guard lock(m_mutex);
+    m_deliveryCommits.emplace_back(processor.source().messageId, std::move(commits));
 }
 
 // The store of a preview commits on the calling thread.
@@ -697,8 +812,7 @@ Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, RawMes
 
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
 {
-    const ThreadName name(
-        u"Channel Dispatch Thread on %1 < %2"_s.arg(m_parts.threadSuffix, ThreadName::current()));
+    const ThreadName name(dispatchThreadName(m_parts));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
     auto permit = admit(raw, admission);
     if (!permit)
@@ -717,10 +831,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
         return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
-    if (m_parts.warningPolicy == WarningPolicy::Fail && raw.error.isEmpty()) {
-        if (const auto allowed = checkWarnings(inputWarnings(raw), WarningPolicy::Fail); !allowed)
-            raw.error = allowed.error().message;
-    }
+    applyWarningPolicy(m_parts, raw);
     auto path = std::make_shared<MessageProcessor>(m_parts, *m_pool, haltToken());
     const auto enqueue = [this](ConnectorMessage received) {
         m_sourceQueue->add(std::move(received));
@@ -738,10 +849,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
                                                     : path->run(std::move(raw));
     });
     if (!stored) {
-        Log::error("channel", u"A message could not be stored completely"_s,
-                   {{"channel", m_parts.config.name},
-                    {"message", QString::number(path->source().messageId)},
-                    Log::reason(stored.error())});
+        logNotStored(*path, m_parts, stored.error());
         permit->release(); // Must precede ~ActiveDispatch.
         lock.lock();
         std::ranges::move(earlierDeliveries, std::back_inserter(m_deliveryCommits));

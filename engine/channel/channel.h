@@ -13,6 +13,8 @@
 
 #include <atomic>
 #include <condition_variable>
+#include <deque>
+#include <list>
 #include <memory>
 #include <mutex>
 #include <stop_token>
@@ -139,6 +141,10 @@ private:
     Error notOpen() const;
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
                                          const StreamOptions &options, Admission admission);
+    Result<void> dispatchRest(std::deque<RawMessage> messages, std::chrono::milliseconds precedence,
+                              const std::function<void()> &whenStored);
+    Result<void> storeAll(std::deque<RawMessage> messages, std::list<MessageProcessor> &stored);
+    void processStored(MessageProcessor &processor);
     Result<void> runWithoutQueueThreads(MessageProcessor &processor, RawMessage raw);
     void waitUntilEmpty();
     void waitForDeliveryCommits();

@@ -69,9 +69,20 @@ MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &poo
 
 Result<void> MessageProcessor::run(RawMessage raw)
 {
+    const Result<void> received = receive(std::move(raw));
+    return received ? runReceived() : received;
+}
+
+Result<void> MessageProcessor::receive(RawMessage raw)
+{
     if (auto created = create(std::move(raw)); !created)
         return created;
     storeReceived();
+    return {};
+}
+
+Result<void> MessageProcessor::runReceived()
+{
     if (auto processed = processToTheEnd(); !processed)
         return processed;
     if (m_finished)

@@ -38,6 +38,12 @@ public:
     /// Processes a new message completely. After an error it must not be acknowledged. A halt
     /// leaves it unprocessed and without a response.
     Result<void> run(RawMessage raw);
+    /// The first half of run(): submits the new message to the store without waiting.
+    Result<void> receive(RawMessage raw);
+    /// Blocks until the message passed to receive() is stored.
+    Result<void> waitUntilStored() { return m_pending.waitForAll(); }
+    /// The second half of run().
+    Result<void> runReceived();
     /// Called by the store's writer, in commit order, once a message is stored.
     using WhenStored = std::function<void(ConnectorMessage source)>;
     /// Stores a new message for the source queue and selects its response. A queue thread continues

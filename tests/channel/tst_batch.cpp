@@ -188,6 +188,62 @@ private Q_SLOTS:
         }
     }
 
+    void anEarlyReplyFollowsTheStoring()
+    {
+        BatchChannel b;
+        b.set("firstResponse", "true");
+        QVERIFY(b.h.deploy());
+        int replies = 0;
+        const auto send = [&](const DispatchResult &result) {
+            ++replies;
+            QCOMPARE(result.response->message, QByteArray("reply 1"));
+            QCOMPARE(b.got().size(), 1);
+            QCOMPARE(place(b.h.load(3)), u"1 3 true"_s);
+        };
+        QVERIFY(b.dispatch(three, {.reply = send, .earlyReply = {send}}));
+        QCOMPARE(replies, 1);
+        QCOMPARE(b.h.load(3).connectorMessages.front().response->message, QByteArray("reply 3"));
+
+        FailingSource broken("MSH|^~\\&|4\rMSH|^~\\&|5\rMSH|^~\\&|6\rMSH|^~\\&|7\rPID|cut",
+                             u"gone"_s);
+        QVERIFY(!b.h.channel().dispatchStream({}, broken, {.reply = send, .earlyReply = {send}}));
+        QCOMPARE(replies, 1);
+        QCOMPARE(b.got().size(), 6);
+    }
+
+    void theLastResponseAndUnstoredBatchesWait()
+    {
+        for (const StorageMode mode :
+             {StorageMode::Production, StorageMode::Metadata, StorageMode::Disabled}) {
+            BatchChannel b;
+            b.h.config.storageMode = mode;
+            b.set("firstResponse", mode == StorageMode::Production ? "false" : "true");
+            QVERIFY(b.h.deploy());
+            QList<qsizetype> arrivedAtReply;
+            const auto send = [&](const DispatchResult &) { arrivedAtReply << b.got().size(); };
+            QVERIFY(b.dispatch(three, {.reply = send, .earlyReply = {send}}));
+            QCOMPARE(arrivedAtReply, QList<qsizetype>{3});
+        }
+    }
+
+    void anAnsweredBatchHasPrecedenceForALimitedTime()
+    {
+        for (const int hours : {1, 0}) {
+            BatchChannel b;
+            b.set("firstResponse", "true");
+            QVERIFY(b.h.deploy());
+            std::jthread other;
+            const auto send = [&](const DispatchResult &) {
+                other = std::jthread([&] { QVERIFY(b.h.dispatch("MSH|^~\\&|x\r")); });
+                QTRY_COMPARE_WITH_TIMEOUT(b.h.channel().waitingCount(), 1, pollTimeoutMs);
+            };
+            QVERIFY(b.dispatch(three, {.earlyReply = {send, std::chrono::hours(hours)}}));
+            other.join();
+            QCOMPARE(b.got().join().replace("MSH|^~\\&|", ""),
+                     QByteArray(hours ? "1\r2\r3\rx\r" : "1\rx\r2\r3\r"));
+        }
+    }
+
     void aPayloadWithoutMessagesMakesNone()
     {
         BatchChannel b;

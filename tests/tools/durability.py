@@ -14,7 +14,8 @@ from unittest import mock
 from on_postgres import programs
 from rig import HERE, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port, until
 
-CLASSES = {"File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP Sender": "TcpDispatcher",
+CLASSES = {"TCP Listener": "TcpReceiver", "HTTP Listener": "HttpReceiver", "Web Service Listener": "WebServiceReceiver",
+           "File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP Sender": "TcpDispatcher",
            "Channel Reader": "VmReceiver", "Channel Writer": "VmDispatcher", "JavaScript Writer": "JavaScriptDispatcher"}
 
 
@@ -250,6 +251,53 @@ def batch_resumes(site, mode, count=20, is_replaced=False):
     expect(site.delivered, every[:cut + 1] + every[0 if is_replaced else cut:])
 
 
+def answered_batch_is_finished(site, listener, ending, mode="production", count=6):
+    every, stalled, released = controls(count), threading.Event(), threading.Event()
+    site.channel(mode, [site.sender(queued=False)], (listener + " Listener", dict(
+        host="127.0.0.1", port=site.port, processBatch=True, firstResponse=True, responseVariable="Auto-generate (Destinations completed)")))
+    site.on_delivery[every[1]] = lambda: (stalled.set(), released.wait())
+    site.start()
+    site.callback(released.set)
+    content, path = b"".join(map(adt, every)), "/"
+    if listener == "Web Service":
+        path = "/services/Mirth"
+        content = (b'<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>'
+                   b'<m:acceptMessage xmlns:m="http://ws.connectors.connect.mirth.com/"><arg0><![CDATA[%s]]></arg0>'
+                   b'</m:acceptMessage></s:Body></s:Envelope>' % content)
+    if listener == "TCP":
+        connection = site.enter_context(contextlib.closing(Mllp(site.port)))
+        reply = connection.send(content)
+    else:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", site.port, timeout=60)) as client:
+            client.request("POST", path, content, {"Content-Type": "text/xml"})
+            reply = client.getresponse().read()
+    assert b"MSA|AA|" + every[0] in reply and stalled.wait(60), reply
+    if ending == "next frame":
+        connection.socket.sendall(b"\x0b" + adt(b"next") + b"\x1c\r")
+        released.set()
+        assert accepted(connection.reply(), b"next")
+        return expect(site.delivered, every + [b"next"])
+    if ending == "stop":
+        stopping = threading.Thread(target=site.cli, args=("stop", "--channel", "main"))
+        stopping.start()
+        until(lambda: site.status()["state"] == "STOPPING", "the stop to begin")
+        released.set()
+        stopping.join()
+        return expect(site.delivered, every)
+    if ending == "halt":
+        site.cli("halt", "--channel", "main")
+        site.cli("start", "--channel", "main")
+    else:
+        site.engine.process.kill()
+        site.engine.process.wait()
+        site.start()
+    if mode == "raw":
+        until(lambda: site.status()["statistics"]["error"] == count - 1, "the rest to be shown as interrupted")
+    else:
+        site.wait_for_sent(count)
+        expect(site.delivered, every[:2] + every[1:])
+
+
 def queue_keeps_malformed_text(site):
     site.channel("production", [site.writer("plain", queueEnabled=True, charsetEncoding="UTF-8")], ("Channel Reader", {}))
     channel = xml.parse(site.files[0])
@@ -419,6 +467,9 @@ SUITES = {
         (full_disk_does_not_block, "halt"), (full_disk_does_not_block, "stop"), (deleting_uses_the_reserve,),
         (batch_resumes, "production", 500), (batch_resumes, "raw"), (batch_resumes, "disabled"),
         (batch_resumes, "metadata", 20, True), (kept_batch_is_read_again,), (queue_keeps_malformed_text,),
+        (answered_batch_is_finished, "TCP", "next frame", "production", 200), (answered_batch_is_finished, "TCP", "halt", "raw"),
+        *((answered_batch_is_finished, "TCP", ending) for ending in ("kill", "halt", "stop")),
+        (answered_batch_is_finished, "HTTP", "stop"), (answered_batch_is_finished, "Web Service", "halt"),
         (idle_engine_reports_outage, "unwritable")],
     "postgres": [(lost_commits_deliver_once, True), (lost_commits_deliver_once, False), (batch_resumes, "production"),
                  *((idle_engine_reports_outage, outage) for outage in ("read-only", "unprivileged", "frozen"))],

@@ -14,6 +14,24 @@ ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig
                           && StorageSettings::forMode(channel.storageMode).storeAttachments)
 {}
 
+std::optional<Result<DispatchResult>> ConnectorContext::dispatchOrReply(RawMessage payload,
+                                                                        const EarlyReply &early)
+{
+    if (splitting() == Splitting::Off)
+        return dispatch(std::move(payload));
+    bool hasReplied = false;
+    StreamOptions options{.earlyReply = early};
+    options.earlyReply.send = [&](const DispatchResult &result) {
+        hasReplied = true;
+        early.send(result);
+    };
+    MemorySource batch(std::exchange(payload.content, {}));
+    Result<DispatchResult> result = dispatchStream(std::move(payload), batch, options);
+    if (hasReplied)
+        return std::nullopt;
+    return result;
+}
+
 Value ConnectorContext::variable(const ConnectorMessage &message, const QString &name) const
 {
     for (const ValueMap *map :

@@ -95,6 +95,10 @@ public:
     /// of `envelope` is Binary.
     virtual Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                                   const StreamOptions &options) = 0;
+    /// Like dispatch(), for a sender that is waiting. Returns nothing if a batch has already been
+    /// answered through `early`.
+    std::optional<Result<DispatchResult>> dispatchOrReply(RawMessage payload,
+                                                          const EarlyReply &early);
     /// Discards the progress stored for StreamOptions::inputId. A failure is logged.
     virtual void forgetInput(const QString &inputId) = 0;
     /// Produces messages that cannot be fetched a second time.

@@ -5,6 +5,7 @@
 #include "engine/datatype/batch_splitter.h"
 #include "engine/model/message.h"
 
+#include <chrono>
 #include <functional>
 #include <optional>
 
@@ -39,19 +40,32 @@ struct Delivery
     QStringList warnings = {}; ///< Added to those of the message.
 };
 
+/// Lets a batch with Batch Response First be answered once it is stored and its first message is
+/// processed. The dispatch then processes the others, and succeeds even if it is halted.
+struct EarlyReply
+{
+    /// Called at most once, on the dispatching thread, in place of any other reply. If it is set,
+    /// messages are held back until the payload ends.
+    std::function<void(const DispatchResult &)> send = {};
+    /// How long the answered batch may keep a newer message waiting, to preserve their order. It
+    /// should be shorter than the usual timeout of a sender, which would otherwise send again.
+    std::chrono::milliseconds precedence = std::chrono::seconds(20);
+};
+
 /// Options for a payload that is read while it is being processed.
 struct StreamOptions
 {
     BatchOrigin origin = BatchOrigin::Payload;
     qint64 maxMessageBytes = 0; ///< A longer message fails the batch; 0 means no limit.
     /// Called on the dispatching thread with the message that answers the batch, once the whole
-    /// batch is stored. If it is null, the dispatch returns that message's result instead.
+    /// batch is dispatched. If it is null, the dispatch returns that message's result instead.
     std::function<void(const DispatchResult &)> reply = {};
     /// If set, messages that an earlier dispatch of the same input accepted are skipped, until
     /// ConnectorContext::forgetInput(). At most 64 characters; must change with the content.
     QString inputId = {};
     /// Called on the dispatching thread for each message whose response has the status ERROR.
     std::function<void()> onErrorResponse = {};
+    EarlyReply earlyReply = {};
 };
 
 } // namespace millrace

@@ -285,13 +285,17 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
     if (!message)
         return exchange.refuse(message.error());
     message->sourceMap = std::move(sourceMap);
-    Result<DispatchResult> result = context().dispatch(std::move(*message));
+    const auto answer = [&](const DispatchResult &result) { deliver(exchange, result); };
+    auto unanswered = context().dispatchOrReply(std::move(*message), {answer});
+    if (!unanswered)
+        return;
+    Result<DispatchResult> &result = *unanswered;
     if (!result)
         return exchange.refuse(notAccepted(result.error()));
     if (context().splitting() != Splitting::Off && result->messageId == 0 && !body->isEmpty())
         return exchange.refuse({400, {ErrorCode::Invalid, u"the batch contains no message"_s}});
     result->permit.release(); // A client that reads slowly must not hold up the others.
-    deliver(exchange, *result);
+    answer(*result);
 }
 
 void HttpListener::deliver(HttpExchange &exchange, const DispatchResult &result)

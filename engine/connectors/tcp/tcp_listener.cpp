@@ -25,6 +25,8 @@ constexpr char logger[] = "connector.tcp";
 constexpr Socket::Timeout replyStall{30000};
 constexpr Socket::Timeout frameStall{30000};
 constexpr Socket::Timeout acceptPause{100};
+// By default, a TCP Sender waits five seconds for a response.
+constexpr std::chrono::seconds batchPrecedence{3};
 
 } // namespace
 
@@ -590,15 +592,21 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
                                                           : m_charset.toUtf8(content);
     if (connection.reader.endsWithConnection() && connection.socket.wasCutOff())
         message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
-    const Result<DispatchResult> result = context().dispatch(std::move(message));
-    if (!result) {
-        // Close without replying, so that the peer cannot assume that the message was accepted.
-        failed(connection.peer.text(),
-               u"the message was rejected (%1); connection closed"_s.arg(result.error().message),
-               result.error().code);
-        return Next::Close;
+    Next next = Next::Read;
+    const auto answer = [&](const DispatchResult &result) { next = deliver(connection, result); };
+    if (const auto unanswered = context().dispatchOrReply(std::move(message),
+                                                          {answer, batchPrecedence})) {
+        const Result<DispatchResult> &result = *unanswered;
+        if (!result) {
+            // Close without replying, so that the peer cannot assume that the message was accepted.
+            failed(
+                connection.peer.text(),
+                u"the message was rejected (%1); connection closed"_s.arg(result.error().message),
+                result.error().code);
+            return Next::Close;
+        }
+        answer(*result);
     }
-    const Next next = deliver(connection, *result);
     return m_settings.keepConnectionOpen ? next : Next::Close;
 }
 
@@ -614,6 +622,9 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     options.origin = BatchOrigin::Connection;
     options.maxMessageBytes = m_settings.maxFrameBytes;
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
+    // A frame without end bytes may never end, so its messages cannot be held back.
+    if (!connection.reader.endsWithConnection())
+        options.earlyReply = {options.reply, batchPrecedence};
     const Result<DispatchResult> result = context().dispatchStream(envelope(connection), text,
                                                                    options);
     if (!result) {

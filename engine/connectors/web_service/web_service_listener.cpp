@@ -137,7 +137,15 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
 
     RawMessage message;
     message.content = std::move(*content);
-    Result<DispatchResult> result = context().dispatch(std::move(message));
+    const auto answer = [&](const DispatchResult &result) {
+        const Result<void> sent = exchange.respond(
+            utf8Reply(200, mediaType, default_service::reply(m_version, result.response)));
+        result.delivered(sent ? QString() : sent.error().message);
+    };
+    auto unanswered = context().dispatchOrReply(std::move(message), {answer});
+    if (!unanswered)
+        return;
+    Result<DispatchResult> &result = *unanswered;
     // These are not faults, because senders treat a fault as final and would not retry.
     if (!result) {
         exchange.refuse(notAccepted(result.error()));
@@ -145,9 +153,7 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
         exchange.refuse({400, {ErrorCode::Invalid, u"the batch contains no message"_s}});
     } else {
         result->permit.release(); // A client that reads slowly must not hold up the others.
-        const Result<void> sent = exchange.respond(
-            utf8Reply(200, mediaType, default_service::reply(m_version, result->response)));
-        result->delivered(sent ? QString() : sent.error().message);
+        answer(*result);
     }
 }
 
