@@ -2,8 +2,8 @@
 """Compares the records with the model and with each other. Each check yields (Rule, text) for a violation."""
 import collections, os
 
-from .model import Rule, has_token
-from .scenario import DURABLE, RECOVERING, REDIRECTS, TAKEN, UNREADABLE, Answer, Mode, Queue, Transport
+from .model import Rule
+from .scenario import DURABLE, RECOVERING, TAKEN, UNREADABLE, Answer, Mode, Queue, Transport
 
 Copies = collections.namedtuple("Copies", "least most")     # how often a message may arrive somewhere
 
@@ -30,6 +30,8 @@ class Audit:
 
     def check(self, entry):
         for message_id, codes in self.told.items():
+            if len(codes) > 1 and not self.model.may_time_out.get(message_id, True):
+                yield Rule.EARLY_REPLY, f"{message_id}: the sender timed out and sent it again"
             is_owed = "AA" in codes or not self.model.faults[message_id]
             rereads = entry.source is Transport.FILE and self.model.meets_kill(message_id)
             copies = Copies(int(is_owed), len(codes) + rereads)
@@ -111,12 +113,13 @@ class Audit:
 
     def _warnings(self, destination, number, outcome, sent):
         for row in sent:
-            if outcome.is_doubtful and not row.warnings(number):
+            warnings = row.warnings(number)
+            if outcome.is_doubtful and not warnings:
                 yield Rule.WARNING, f"{destination.name} ({destination.transport.name}, {destination.template.name}, {destination.charset}) has none"
             is_ordinary = not (outcome.is_doubtful or row.id in destination.answers
                                or self.model.faults[row.id] or self.model.has_invalid_bytes(row.id))
-            if is_ordinary and row.warnings(number):
-                yield Rule.WARNING, f"{destination.name} warns without cause: {row.warnings(number)}"
+            if is_ordinary and warnings:
+                yield Rule.WARNING, f"{destination.name} warns without cause: {warnings}"
 
     def _peer(self, destination, message_id, outcome, copies):
         requests = [each for each in self.requests[destination.name] if each.id == message_id]
@@ -126,10 +129,10 @@ class Audit:
         if requests and not copies.most:
             yield rule or Rule.CONTENT, f"{peer} should not have got it"
         elif altered := [each.content for each in requests if not outcome.allows(each.content)]:
-            yield Rule.TOKEN if has_token(outcome.content) else Rule.CONTENT, f"{peer} got {difference(altered[0], outcome.content)}"
+            yield Rule.CONTENT, f"{peer} got {difference(altered[0], outcome.content)}"
         elif copies.least and outcome.is_taken and not any(answer in TAKEN for answer in answers):
             yield rule or Rule.LOSS, f"{peer} never took it; it answered {history}"
-        elif sum(answer in TAKEN + REDIRECTS for answer in answers) > copies.most:
+        elif sum(answer in (*TAKEN, Answer.FOUND) for answer in answers) > copies.most:
             yield Rule.UNREADABLE if set(answers) & set(UNREADABLE) else Rule.REPEAT, f"{peer} got it again; it answered {history}"
 
 
@@ -137,7 +140,7 @@ def expected_counters(model, channel, number, rows):
     """Returns what the statistics of a connector must contain once all queues are empty."""
     if channel.mode is not Mode.DISABLED:
         statuses = [row.statuses[number] for row in rows if number in row.statuses]
-    elif number == 0 or any(model.faults.values()) or any(map(model.has_invalid_bytes, model.messages)):
+    elif number == 0 or model.may_time_out or any(model.faults.values()) or any(map(model.has_invalid_bytes, model.messages)):
         return {"queued": 0}
     else:
         outcomes = model.outcomes[channel.destinations[number - 1].name].values()
@@ -173,8 +176,8 @@ def check_backlog(workspace, model, round_):
     """During a blockage, exactly the messages for the blocked destination wait."""
     outcomes = [outcome for each in round_.messages if (outcome := model.outcomes[round_.blocked].get(each.id))]
     certain = sum(each.content is not None and len(each.statuses) == 1 for each in outcomes)
-    # A queue may render a template only when it is the message's turn, and a stop can return the last marker to the broker.
-    possible = sum(each.content is not None or each.rule is Rule.TEMPLATE for each in outcomes) + (round_.blocked not in workspace.peers)
+    # A queue may render a template or reattach only when it is the message's turn, and a stop can return the last marker to the broker.
+    possible = sum(each.content is not None or each.rule in (Rule.TEMPLATE, Rule.TOKEN) for each in outcomes) + (round_.blocked not in workspace.peers)
     yield from check_undelivered(workspace, "waiting", Copies(certain, possible))
 
 

@@ -6,8 +6,8 @@ import xml.etree.ElementTree as ET
 from lifecycle import use_connector
 
 from . import TESTS
-from .peers import END_OF_RECORD
-from .scenario import FileStyle, Queue, Template, Transport
+from .peers import CREDENTIAL, END_OF_RECORD
+from .scenario import Channel, Destination, FileStyle, Mode, Queue, Template, Transport
 
 TEMPLATES = {
     Template.PLAIN: "${message.encodedData}",
@@ -22,6 +22,7 @@ ATTACHMENT_HANDLER = r"""<handler><type>Regex</type><properties>
     <entry><string>regex.mimetype0</string><string>text/plain</string></entry></properties></handler>"""
 PRUNE_AT_ONCE = """<exportData><metadata><enabled>true</enabled><pruningSettings>
     <pruneMetaDataDays>0</pruneMetaDataDays></pruningSettings></metadata></exportData>"""
+AUTHORIZATION = "<entry><string>Authorization</string><list><string>Bearer ${lateCredential}</string></list></entry>"
 LONG_TIMEOUT_MS = 600_000   # A busy machine must not look like a silent peer.
 
 
@@ -93,7 +94,10 @@ def configure_destination(connector, number, destination, peer):
     set_transport(connector, *destination_transport(destination, peer))
     assign(connector, metaDataId=number, name=destination.name, waitForPrevious=not destination.starts_chain,
            queueEnabled=destination.queue is not Queue.NEVER, sendFirst=destination.queue is Queue.ON_FAILURE,
-           retryCount=destination.retries, retryIntervalMillis=100, regenerateTemplate=destination.regenerates)
+           retryCount=destination.retries, retryIntervalMillis=100, regenerateTemplate=destination.regenerates,
+           reattachAttachments=destination.reattaches)
+    if destination.needs_credential:
+        connector.find("properties/headers").append(ET.fromstring(AUTHORIZATION))
     if destination.filters:
         add_script(connector, "filter", f"return !({is_one_of(destination.filters)});")
     if destination.throws_on:
@@ -114,11 +118,20 @@ def channel_xml(channel, sender, peers):
         root.find("properties/attachmentProperties")[:] = list(ET.fromstring(ATTACHMENT_HANDLER))
     source, connectors = root.find("sourceConnector"), root.find("destinationConnectors")
     set_transport(source, *source_transport(channel, sender))
-    assign(source, respondAfterProcessing=not channel.has_source_queue, processBatch=channel.splits_batches)
+    assign(source, respondAfterProcessing=not channel.has_source_queue, processBatch=channel.splits_batches,
+           firstResponse=channel.answers_with_first)
     connectors[:] = [copy.deepcopy(connectors[0]) for _ in channel.destinations]
     for number, (connector, destination) in enumerate(zip(connectors, channel.destinations), 1):
         configure_destination(connector, number, destination, peers.get(destination.name))
     return ET.tostring(root).replace(b"\r", b"&#13;")
+
+
+def login_xml(sender):
+    """Returns the file of the channel "login", which sets the credential whenever it gets a message."""
+    nowhere = Destination("none", Transport.CHANNEL, target=Channel("none", Transport.CHANNEL, Mode.DISABLED))
+    root = ET.fromstring(channel_xml(Channel("login", Transport.CHANNEL, Mode.DISABLED, destinations=[nowhere]), sender, {}))
+    add_script(root.find("sourceConnector"), "filter", f"globalMap.put('lateCredential', '{CREDENTIAL}'); return false;")
+    return ET.tostring(root)
 
 
 def as4_json(destinations, peers):

@@ -2,6 +2,8 @@
 """Starts and ends the fault of a round."""
 import threading
 
+from .model import is_answered_early
+from .peers import Hold
 from .scenario import Fault
 
 
@@ -12,6 +14,9 @@ class Injector:
         self.workspace, self.round = workspace, round_
         self.has_struck = threading.Event()
         self._lock, self._requests = threading.RLock(), 0
+
+    def offer(self, batch):
+        self.workspace.sender.offer(batch)
 
     def on_inputs_sent(self, count):
         if count == self.round.after_inputs:
@@ -69,6 +74,7 @@ class Blockage(Injector):
     """A peer refuses everything, or the channel that consumes from the broker is stopped."""
 
     def begin(self):
+        self.workspace.log_in()     # No other queue may wait.
         if peer := self.workspace.peers.get(self.round.blocked):
             peer.is_down = True
         else:
@@ -81,5 +87,17 @@ class Blockage(Injector):
             self.workspace.run("start", "--channel", self.round.blocked)
 
 
+class Stall(Injector):
+    """A peer does not answer the last message of each input until the sender has a reply or has sent it again."""
+
+    def offer(self, batch):
+        hold = self.workspace.peers[self.round.blocked].holds[batch[-1].id] = Hold(threading.Event(), threading.Event())
+        is_early = is_answered_early(self.workspace.scenario.entry, batch)
+        try:
+            self.workspace.sender.offer_impatiently(batch, hold, self.workspace.options.patience if is_early else 0.05)
+        finally:
+            hold.ended.set()
+
+
 INJECTORS = {Fault.NONE: Injector, Fault.KILL: Kill, Fault.FULL_DISK: FullDisk,
-             Fault.DATABASE_OUTAGE: DatabaseOutage, Fault.BLOCKAGE: Blockage}
+             Fault.DATABASE_OUTAGE: DatabaseOutage, Fault.BLOCKAGE: Blockage, Fault.STALL: Stall}

@@ -2,19 +2,18 @@
 """Turns a seed into a Scenario."""
 import itertools, random
 
-from .scenario import (BROKERED, DURABLE, INVALID_BYTE, OUTAGES, RECOVERING, REDIRECTS, TAKEN, TEMPORARY, UNREADABLE, Answer, Channel,
-                       Destination, Fault, FileStyle, Message, Mode, Queue, Round, Scenario, Template, Transport)
+from .scenario import (BROKERED, DURABLE, GATEWAYS, INVALID_BYTE, OUTAGES, RECOVERING, TAKEN, TEMPORARY, UNKNOWN_ID, UNREADABLE,
+                       Answer, Channel, Destination, Fault, FileStyle, Message, Mode, Queue, Round, Scenario, Template, Transport)
 
-UUID = b"0f8fad5b-d9cb-469f-a165-70867728950e"
 AWKWARD_TEXT = [
-    b"${DICOMMESSAGE}", b"${ATTACH:x}", b"${ATTACH:%s}" % UUID, b"${ATTACH:c:1:%s}" % UUID, b"${ATTACH:",
+    b"${DICOMMESSAGE}", b"${ATTACH:x}", b"${ATTACH:%s}" % UNKNOWN_ID, b"${ATTACH:c:1:%s}" % UNKNOWN_ID, b"${ATTACH:",
     b"${message.rawData}", b"$!{x} pa$word $1", b"#if(true)a#end ## b", b"<a b='c'>\"]]>", b"\\F\\ %41 %s", b"a\t  b",
     "5 μg ≥3".encode(), "Müller".encode(), "\U0001f9ea".encode(), "\ufeff".encode(), "\ue000\u200b".encode(), b"caf%s au lait" % INVALID_BYTE,
 ]
 # For each kind of peer, the answers that ask for another attempt and those that decide.
 ANSWERS = {
     Transport.TCP: ([Answer.HANG_UP], [Answer.ACCEPT, Answer.REJECT]),
-    Transport.HTTP: (TEMPORARY, TAKEN + REDIRECTS),
+    Transport.HTTP: (TEMPORARY + GATEWAYS, [*TAKEN, Answer.FOUND]),
     Transport.AS4: (TEMPORARY, [Answer.ACCEPT, Answer.ACCEPT, Answer.REJECT]),
 }
 TO_PEERS = [Transport.TCP, Transport.HTTP, Transport.HTTP, Transport.FILE, Transport.AS4]
@@ -35,6 +34,7 @@ class Generator:
         rounds = [self.round(5 if batches else 1) for _ in range(self.random.randint(2, 3))]
         entry = self.channel("c", self.random.choice([Transport.TCP, Transport.TCP, Transport.HTTP, Transport.FILE]))
         entry.splits_batches = batches
+        entry.answers_with_first = self.chance(0.7)
         entry.reports_destinations = entry.source is not Transport.FILE and not (batches or entry.has_source_queue) and self.chance(0.5)
         scenario = Scenario(entry, rounds, on_postgres=self.chance(0.15), prunes=self.chance(0.15))
         for each in rounds:
@@ -70,8 +70,12 @@ class Generator:
         self.channel_count += 1
         mode = self.random.choice([*Mode, *DURABLE, Mode.PRODUCTION])
         channel = Channel(name, source, mode, has_source_queue=mode in DURABLE and self.chance(0.3),
-                          extracts_attachments=mode is not Mode.DISABLED and self.chance(0.3))
+                          extracts_attachments=mode is not Mode.DISABLED and self.chance(0.4))
         channel.destinations = [self.destination(f"{name}{index + 1}", mode) for index in range(self.random.randint(1, 3))]
+        # In Metadata mode, a kill can lose the attachment that a token names.
+        if mode in DURABLE or not channel.extracts_attachments:
+            for each in channel.destinations:
+                each.reattaches = self.chance(0.5 if channel.extracts_attachments else 0.85)
         return channel
 
     def destination(self, name, mode):
@@ -85,7 +89,8 @@ class Generator:
         if made.queue is Queue.NEVER:
             made.retries = self.random.choice([0, 0, 2])
         else:
-            made.regenerates = self.chance(0.3)
+            made.regenerates = self.chance(0.4)
+            made.needs_credential = transport is Transport.HTTP and self.chance(0.6)
         if transport in TO_CHANNELS:
             made.target = self.channel(name, transport)
         elif transport is not Transport.AS4 and self.chance(0.3):
@@ -112,10 +117,15 @@ class Generator:
     def add_fault(self, round_, scenario):
         blockable = [each.name for each in scenario.destinations.values()
                      if each.transport in (*BROKERED, Transport.AS4) or each.transport in ANSWERS and each.queue is not Queue.NEVER]
+        stallable = [each.name for each in scenario.entry.destinations if scenario.entry.source is not Transport.FILE
+                     and each.transport in (Transport.TCP, Transport.HTTP) and each.queue is Queue.NEVER]
         outages = [Fault.DATABASE_OUTAGE] * 2 if scenario.on_postgres else [Fault.FULL_DISK]
-        round_.fault = self.random.choice([Fault.NONE] * 3 + [Fault.KILL] * 2 + outages + [Fault.BLOCKAGE] * bool(blockable))
+        round_.fault = self.random.choice([Fault.NONE] * 3 + [Fault.KILL] * 2 + outages + [Fault.BLOCKAGE] * bool(blockable)
+                                          + [Fault.STALL] * 3 * bool(stallable))
         if round_.fault is Fault.BLOCKAGE:
             round_.blocked = self.random.choice(blockable)
+        elif round_.fault is Fault.STALL:
+            round_.blocked = self.random.choice(stallable)
         elif round_.fault is not Fault.NONE:
             # An input follows the start of an outage, so that the engine has something to store.
             round_.after_inputs = self.random.randrange(len(round_.inputs)) + (round_.fault not in OUTAGES)

@@ -4,20 +4,24 @@ import re
 from dataclasses import dataclass
 from enum import Enum
 
-from .scenario import BROKERED, INVALID_BYTE, OUTAGES, REDIRECTS, TAKEN, TEMPORARY, UNREADABLE, Answer, Fault, Queue, Template, Transport
+from .scenario import (BROKERED, DURABLE, GATEWAYS, INVALID_BYTE, OUTAGES, TAKEN, TEMPORARY, UNKNOWN_ID, UNREADABLE, Answer, Fault,
+                       Mode, Queue, Template, Transport)
 
 
 class Rule(Enum):
     """The promises, by which findings are grouped."""
     TEMPLATE = "A template that fails is an ERROR and sends nothing"
-    TOKEN = "Text from a peer never acts as a token"
-    REDIRECT = "A redirect that did not take the content is an ERROR and is not retried"
+    TOKEN = "A missing attachment is an ERROR and sends nothing"
+    REDIRECT = "A 302 within a host is an ERROR and is not retried"
+    GATEWAY = "A login page or a 302 to another host is a failed attempt"
+    CREDENTIAL = "A queue waits for a credential that is not set yet"
     UNREADABLE = "An unreadable response does not undo an accepted request"
     WARNING = "A doubtful delivery has a warning, and an ordinary one has none"
     AS4_RETRY = "AS4 retries a partner that is not available"
     BROKER_LIMIT = "No default limit of the broker costs a message"
     INTERRUPTED = "A message is finished, or else shown as interrupted"
     BATCH = "An acknowledged batch is stored completely"
+    EARLY_REPLY = "A reply waits only for the messages that it reports on"
     HEALTH = "The health check says whether the engine can store"
     UNDELIVERED = "Undelivered work shows in the status and the metrics"
     ARCHIVE = "A pruned message is in the archive"
@@ -41,7 +45,8 @@ class Outcome:
     rule: Rule | None = None        # the special rule that this case exercises
 
     def allows(self, content):
-        """Malformed UTF-8 may pass through unchanged, or become U+FFFD."""
+        """Malformed UTF-8 may pass through unchanged, or become U+FFFD. The model does not know the IDs in a token."""
+        content = re.sub(rb"(\|DOC\|\|\$\{ATTACH:\w+):\d+:[0-9a-f-]{36}}", rb"\1:*}", content)
         return content in (self.content, self.content.replace("\ufffd".encode(), INVALID_BYTE))
 
 
@@ -54,22 +59,33 @@ def render(template, text):
     return text
 
 
-def has_token(content):
-    return b"${ATTACH:" in content or b"${DICOMMESSAGE}" in content
+def names_missing_attachment(channel, text):
+    """A channel that stores no attachments cannot have lost one of its own."""
+    owners = re.findall(r"\$\{ATTACH:(?:(\w+):\d+:)?" + UNKNOWN_ID.decode(), text)
+    return any(channel.mode is not Mode.DISABLED or owner not in ("", channel.name) for owner in owners)
+
+
+def leaves_token(destination, text):
+    return "${DICOMMESSAGE}" in text or destination.reattaches and bool(re.search(r"\$\{ATTACH:[\w:-]+}", text))
+
+
+def is_answered_early(entry, batch):
+    """Returns whether the reply to an input does not depend on the delivery of its last message."""
+    return entry.has_source_queue or entry.answers_with_first and entry.mode in DURABLE and len(batch) > 1
 
 
 def special_rule(destination, answers, content):
-    if answers[-1] in REDIRECTS:
+    if answers[-1] is Answer.FOUND:
         return Rule.REDIRECT
-    if has_token(content):
-        return Rule.TOKEN
+    if any(answer in GATEWAYS for answer in answers):
+        return Rule.GATEWAY
     if any(answer in UNREADABLE for answer in answers):
         return Rule.UNREADABLE
     if destination.transport is Transport.AS4 and answers[0] in TEMPORARY:
         return Rule.AS4_RETRY
     if destination.transport in BROKERED and len(content) > 1 << 20:
         return Rule.BROKER_LIMIT
-    return None
+    return Rule.CREDENTIAL if destination.needs_credential else None
 
 
 class Model:
@@ -77,6 +93,7 @@ class Model:
         self.messages = {}      # by ID
         self.faults = {}        # by message ID: the kills and outages that can meet it on its way
         self.outcomes = {name: {} for name in scenario.destinations}    # by ID, of the messages that get there
+        self.may_time_out = {}  # by ID, of the messages whose sender is impatient
         previous = []
         for round_ in scenario.rounds:
             for message in *round_.messages, round_.marker:
@@ -85,6 +102,8 @@ class Model:
                 # The last marker has arrived, but that may not be recorded yet.
                 for message in previous + round_.messages:
                     self.faults[message.id].add(round_.fault)
+            if round_.fault is Fault.STALL:
+                self.may_time_out |= {each.id: not is_answered_early(scenario.entry, batch) for batch in round_.inputs for each in batch}
             previous = [round_.marker]
         for message in self.messages.values():
             self._process(scenario.entry, message.id, message.encode().decode(errors="replace"))
@@ -106,25 +125,31 @@ class Model:
         return stores if self.meets_outage(message_id) else 0
 
     def _process(self, channel, message_id, text):
-        chain_has_ended, rule = False, Rule.TOKEN if has_token(text.encode()) else None
+        if channel.extracts_attachments:
+            text = re.sub(r"(?<=\|DOC\|\|)\w+", "${ATTACH:%s:*}" % channel.name, text)
+        chain_has_ended = False
         for destination in channel.destinations:
             if chain_has_ended and not destination.starts_chain:
                 continue
             chain_has_ended = False
             if message_id in destination.filters:
-                outcome = Outcome({"FILTERED"}, rule=rule)
+                outcome = Outcome({"FILTERED"})
             elif message_id in destination.throws_on:
-                outcome, chain_has_ended = Outcome({"ERROR"}, rule=rule), True
+                outcome, chain_has_ended = Outcome({"ERROR"}), True
             else:
-                outcome = self._send(destination, message_id, text)
+                outcome = self._send(channel, destination, message_id, text)
             self.outcomes[destination.name][message_id] = outcome
             if destination.target and outcome.is_taken:
                 self._process(destination.target, message_id, outcome.content.decode())
 
-    def _send(self, destination, message_id, text):
+    def _send(self, channel, destination, message_id, text):
         text = render(destination.template, re.sub(r"\rPID\|[^\r]*", "", text) if destination.deletes_pid else text)
         if text is None:
             return Outcome({"ERROR"}, rule=Rule.TEMPLATE)
+        if destination.reattaches:
+            if names_missing_attachment(channel, text):
+                return Outcome({"ERROR"}, rule=Rule.TOKEN)
+            text = re.sub(r"\$\{ATTACH:\w+:\*}", self.messages[message_id].document, text)
         content, answers = text.encode(destination.charset, "replace"), destination.answers_to(message_id)
         is_taken = answers[-1] in TAKEN
         # The AS4 Sender only hands over. What fails after that is undelivered work.
@@ -136,5 +161,6 @@ class Model:
             statuses.add("ERROR")   # AMQP text must be valid.
         if Answer.CORRUPT_GZIP in answers or Answer.CUT_BODY in answers:
             statuses.add("ERROR")   # The promise is only that the request is not repeated.
-        is_doubtful = destination.template is Template.UNSET_VARIABLE or content.decode(destination.charset) != text
+        is_doubtful = (destination.template is Template.UNSET_VARIABLE or content.decode(destination.charset) != text
+                       or leaves_token(destination, text))
         return Outcome(statuses, content, is_taken, is_doubtful, special_rule(destination, answers, content))

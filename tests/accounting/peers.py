@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The systems around the engine: senders, and receivers that record every byte."""
-import collections, contextlib, http.client, http.server, re, socketserver, threading
+import collections, contextlib, http.client, http.server, re, select, socket, socketserver, threading
 
 from rig import Mllp, until
 
 from .scenario import Answer, Transport, id_in
 
 Request = collections.namedtuple("Request", "id content answer")
+Hold = collections.namedtuple("Hold", "begun ended")    # the events around an answer that a peer delays
+CREDENTIAL = "s3same"
 END_OF_RECORD = "<END>"     # follows each message in an output file
 HTML = {"Content-Type": "text/html"}
 PAGES = {"/login": b'<html><form><input type="password" name="p"></form></html>', "/result": b"<html>Thanks</html>"}
@@ -18,6 +20,7 @@ HTTP_RESPONSES = {
     Answer.SEE_RESULT: (303, {"Location": "/result"}, b""),
     Answer.SEE_LOGIN: (303, {"Location": "/login"}, b""),
     Answer.FOUND: (302, {"Location": "/login"}, b""),
+    Answer.FOUND_ELSEWHERE: (302, {"Location": "http://127.0.0.2:1/maintenance"}, b""),
     Answer.REJECT: (400, {}, b""),
     Answer.TIMEOUT: (408, {}, b""),
     Answer.THROTTLE: (429, {"Retry-After": 1}, b""),
@@ -55,6 +58,9 @@ class HttpHandler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(length)
         if len(body) < length:
             return
+        if self.server.destination.needs_credential and self.headers["Authorization"] != "Bearer " + CREDENTIAL:
+            self.server.has_refused_credential = True
+            return self.respond(401, {}, b"")
         answer = self.receive(body)
         if answer is not Answer.HANG_UP:
             self.respond(*HTTP_RESPONSES[answer])
@@ -94,6 +100,7 @@ class NetworkPeer(socketserver.ThreadingTCPServer):
         self.port = self.server_address[1]
         self.url = f"http://127.0.0.1:{self.port}/in"
         self.requests, self.taken_ebms_ids, self.is_down = [], set(), False
+        self.holds, self.has_refused_credential = {}, False
         threading.Thread(target=self.serve_forever, args=(0.1,), daemon=True).start()
 
     def __exit__(self, *_):
@@ -109,6 +116,9 @@ class NetworkPeer(socketserver.ThreadingTCPServer):
         request = Request(message_id, content, answers[min(attempts, len(answers) - 1)])
         self.requests.append(request)
         self.before_answer()
+        if hold := self.holds.pop(message_id, None):
+            hold.begun.set()
+            hold.ended.wait()
         return request
 
 
@@ -125,12 +135,16 @@ class FolderPeer:
         return [Request(id_in(record), record, Answer.ACCEPT) for record in records if record]
 
 
-def http_request(port, method, path, body=None):
+def http_request(port, method, path):
     """Returns the status and the body of the response."""
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=120)) as client:
-        client.request(method, path, body, {"Content-Type": "text/plain; charset=UTF-8"})
+        client.request(method, path)
         response = client.getresponse()
         return response.status, response.read()
+
+
+def content_of(batch):
+    return b"".join(message.encode() for message in batch)
 
 
 class Sender:
@@ -139,12 +153,34 @@ class Sender:
     def __init__(self, transport, port, folder):
         self.transport, self.port, self.folder = transport, port, folder
         self.told = collections.defaultdict(list)   # by message ID: each offer's acknowledgment code, or None
+        self._connections = []
         folder.mkdir()
 
     def offer(self, batch):
         """Sends the messages as one input, and returns the acknowledgment code or None."""
-        content = b"".join(message.encode() for message in batch)
-        code = self._drop(content) if self.transport is Transport.FILE else self._transmit(content)
+        if self.transport is Transport.FILE:
+            return self._record(batch, self._drop(content_of(batch)))
+        self._finish_connections()
+        try:
+            return self._record(batch, self._read_code(self._transmit(batch)))
+        except (ConnectionError, http.client.HTTPException):
+            return self._record(batch, None)
+
+    def offer_impatiently(self, batch, hold, timeout):
+        """Sends the input again if there is no reply `timeout` seconds after `hold` has begun, and ends that."""
+        def has_reply(seconds):
+            return select.select([connection.socket], [], [], seconds)[0]
+
+        self._finish_connections()
+        connection = self._transmit(batch)
+        until(lambda: has_reply(0.02) or hold.begun.is_set(), f"{batch[-1].id} to be answered or delivered", pause=0)
+        if not has_reply(timeout):
+            self._record(batch, None)
+            connection = self._transmit(batch)
+        hold.ended.set()
+        self._record(batch, self._read_code(connection))
+
+    def _record(self, batch, code):
         for message in batch:
             self.told[message.id].append(code)
         return code
@@ -156,14 +192,30 @@ class Sender:
         until(lambda: not file.exists(), f"the file {file.name} to be read", seconds=120, pause=0.02)
         return "AA"     # Deleting a file acknowledges it.
 
-    def _transmit(self, content):
-        try:
-            if self.transport is Transport.HTTP:
-                reply = http_request(self.port, "POST", "/", content)[1]
-            else:
-                with contextlib.closing(Mllp(self.port, timeout=120)) as connection:
-                    reply = connection.send(content)
-        except (ConnectionError, http.client.HTTPException):
-            return None
+    def _finish_connections(self):
+        """Waits as the next frame would. On a busy machine, a new connection could overtake an answered batch."""
+        while self._connections:
+            with self._connections.pop().socket as connection, contextlib.suppress(OSError):
+                connection.shutdown(socket.SHUT_WR)
+                while connection.recv(65536):
+                    pass
+
+    def _transmit(self, batch):
+        content, connection = content_of(batch), Mllp(self.port, timeout=120)
+        self._connections.append(connection)
+        if self.transport is Transport.HTTP:
+            connection.socket.sendall(b"POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: text/plain; charset=UTF-8\r\n"
+                                      b"Content-Length: %d\r\n\r\n%s" % (len(content), content))
+        else:
+            connection.socket.sendall(b"\x0b%s\x1c\r" % content)
+        return connection
+
+    def _read_code(self, connection):
+        if self.transport is Transport.HTTP:
+            with http.client.HTTPResponse(connection.socket) as response:
+                response.begin()
+                reply = response.read()
+        else:
+            reply = connection.reply()
         found = re.search(rb"\rMSA\|(\w+)\|", reply or b"")
         return found and found[1].decode()

@@ -11,18 +11,19 @@ Transport = Enum("Transport", "TCP HTTP FILE AS4 CHANNEL JMS PUBLISHER")
 Queue = Enum("Queue", "NEVER ON_FAILURE ALWAYS")
 Template = Enum("Template", "PLAIN UNSET_VARIABLE REPEAT_OPTIONAL_SEGMENT")
 FileStyle = Enum("FileStyle", "APPEND TEMPORARY EXCLUSIVE")
-Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE")
-Answer = Enum("Answer", "ACCEPT UNKNOWN_ENCODING CORRUPT_GZIP CUT_BODY SEE_RESULT REJECT FOUND SEE_LOGIN "
+Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE STALL")
+Answer = Enum("Answer", "ACCEPT UNKNOWN_ENCODING CORRUPT_GZIP CUT_BODY SEE_RESULT REJECT FOUND FOUND_ELSEWHERE SEE_LOGIN "
                         "HANG_UP TIMEOUT THROTTLE SERVER_ERROR UNAVAILABLE NO_SPACE")
 
 INVALID_BYTE = b"\xe9"  # in UTF-8, unless two continuation bytes follow
+UNKNOWN_ID = b"0f8fad5b-d9cb-469f-a165-70867728950e"    # It looks generated, but no attachment has it.
 RECOVERING = (Mode.DEVELOPMENT, Mode.PRODUCTION)
 DURABLE = (*RECOVERING, Mode.RAW)
 BROKERED = (Transport.JMS, Transport.PUBLISHER)
 OUTAGES = (Fault.FULL_DISK, Fault.DATABASE_OUTAGE)
 UNREADABLE = (Answer.UNKNOWN_ENCODING, Answer.CORRUPT_GZIP, Answer.CUT_BODY)
 TAKEN = (Answer.ACCEPT, Answer.SEE_RESULT, *UNREADABLE)
-REDIRECTS = (Answer.FOUND, Answer.SEE_LOGIN)
+GATEWAYS = (Answer.FOUND_ELSEWHERE, Answer.SEE_LOGIN)
 TEMPORARY = (Answer.HANG_UP, Answer.TIMEOUT, Answer.THROTTLE, Answer.SERVER_ERROR, Answer.UNAVAILABLE, Answer.NO_SPACE)
 
 
@@ -34,13 +35,17 @@ class Message:
     has_optional_segment: bool = True
     document_size: int = 8
 
+    @property
+    def document(self):
+        return self.id.ljust(self.document_size, "A")
+
     def encode(self):
         # MSH-4 repeats the ID, because Metadata mode can store that field.
         own = self.id.encode()
         segments = [b"MSH|^~\\&|LAB|%s|WARD|HOSP|20260102030405||ORU^R01|%s|P|2.5" % (own, own),
                     b"PID|1||%s||PRIVATE^NAME" % own,
                     b"NTE|1||(%s)" % self.note,
-                    b"OBX|1|ED|DOC||" + own.ljust(self.document_size, b"A")]
+                    b"OBX|1|ED|DOC||" + self.document.encode()]
         return b"\r".join(segments + [b"ZOP|1"] * self.has_optional_segment) + b"\r"
 
 
@@ -58,6 +63,8 @@ class Destination:
     retries: int = 0
     starts_chain: bool = False
     regenerates: bool = False
+    reattaches: bool = True
+    needs_credential: bool = False                      # from the global map
     template: Template = Template.PLAIN
     charset: str = "UTF-8"
     file_style: FileStyle | None = None
@@ -79,6 +86,7 @@ class Channel:
     mode: Mode
     has_source_queue: bool = False
     splits_batches: bool = False
+    answers_with_first: bool = False        # of a batch
     reports_destinations: bool = False      # in its acknowledgment
     extracts_attachments: bool = False
     destinations: list[Destination] = field(default_factory=list)
@@ -99,7 +107,7 @@ class Round:
     fault: Fault = Fault.NONE
     after_inputs: int = 0           # The fault strikes after this many inputs,
     at_request: int = 0             # or before a peer answers this request of the round, if that is sooner.
-    blocked: str | None = None      # the destination of a BLOCKAGE
+    blocked: str | None = None      # the destination of a BLOCKAGE or STALL
 
     @property
     def messages(self):

@@ -57,12 +57,15 @@ class Trial:
     def _send(self, round_, injector):
         injector.on_inputs_sent(0)
         for count, batch in enumerate(round_.inputs, 1):
-            self.workspace.sender.offer(batch)
+            injector.offer(batch)
             injector.on_inputs_sent(count)
 
     def _flush(self, marker):
         """Sends the marker to all peers. Every path keeps its order, so nothing is on its way afterwards."""
         until(lambda: self.workspace.sender.offer([marker]) == "AA", f"the marker {marker.id} to be accepted", pause=0.5)
+        for peer in self.workspace.awaiting_credential:
+            until(lambda: peer.has_refused_credential, f"an attempt of {peer.destination.name} without its credential", pause=0.05)
+        self.workspace.log_in()
         for name, peer in self.workspace.peers.items():
             until(lambda: any(each.id == marker.id for each in peer.requests), f"the marker {marker.id} at the peer of {name}", pause=0.05)
 

@@ -7,9 +7,9 @@ from on_postgres import programs
 from operations import parse_metrics
 from rig import Millrace, reserve_port
 
-from .configuration import as4_json, channel_xml
+from .configuration import as4_json, channel_xml, login_xml
 from .peers import FolderPeer, NetworkPeer, Sender, http_request
-from .scenario import BROKERED, Transport, id_in
+from .scenario import BROKERED, Message, Transport, id_in
 
 
 class StoredMessage:
@@ -50,6 +50,7 @@ class Workspace(contextlib.ExitStack):
         self.sender = Sender(scenario.entry.source, reserve_port(), self.top / "in")
         self.metrics_port, self.broker_port = reserve_port(), reserve_port()
         self.engine, self.peers, self.on_request = None, {}, lambda: None
+        self.awaiting_credential = []   # the peers, from each start of the engine until log_in()
 
     def deploy(self):
         self.data.mkdir(0o700)
@@ -65,6 +66,9 @@ class Workspace(contextlib.ExitStack):
         for channel in self.scenario.entry.tree():
             files.append(self.top / f"{channel.name}.xml")
             files[-1].write_bytes(channel_xml(channel, self.sender, self.peers))
+        if any(each.needs_credential for each in self.scenario.destinations.values()):
+            files.append(self.top / "login.xml")
+            files[-1].write_bytes(login_xml(self.sender))
         self.start(files)
         if senders := self.scenario.using(Transport.AS4):
             self.run("as4", "import", "-", stdin=as4_json(senders, self.peers))
@@ -74,6 +78,9 @@ class Workspace(contextlib.ExitStack):
             self.run("pruner-settings", "--archive", str(self.archive))
 
     def start(self, files=()):
+        self.awaiting_credential = [self.peers[name] for name, each in self.scenario.destinations.items() if each.needs_credential]
+        for peer in self.awaiting_credential:
+            peer.has_refused_credential = False
         options = ["--metrics", str(self.metrics_port)]
         if self.scenario.using(*BROKERED):
             options += ["--broker-port", str(self.broker_port)]
@@ -82,6 +89,11 @@ class Workspace(contextlib.ExitStack):
             self.engine = Millrace(self.options.millrace, self.data, files, options)
         self.callback(self.engine.stop)
         self.callback(self.kill)
+
+    def log_in(self):
+        if self.awaiting_credential:
+            self.run("send", "--channel", "login", "-", stdin=Message("M000").encode())
+            self.awaiting_credential = []
 
     def kill(self):
         if self.engine:
