@@ -725,7 +725,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                        QDir::Files, QDirIterator::Subdirectories);
     const QByteArray expectedFailures = fileText(
         QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
-    QStringList alarms;
+    QStringList alarms, literalWords;
     int count = 0;
     while (files.hasNext()) {
         QByteArray xml = fileText(files.next());
@@ -742,6 +742,10 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         const std::vector<ChannelProblem> problems = check(*config);
         m_engine->channels().removeChannel(config->id).waitForFinished();
         for (const ChannelProblem &problem : problems) {
+            if (problem.text.contains(u"is sent as text unless")) {
+                literalWords << problem.text.section(u' ', 0, 0);
+                continue;
+            }
             const bool isAlarm = problem.kind == ProblemKind::Variable
                 || problem.kind == ProblemKind::Function
                 || problem.text.contains(u"is not declared")
@@ -758,6 +762,8 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
     }
     QVERIFY(count > 20);
     QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(QLatin1Char('\n'))));
+    literalWords.sort(); // OIE sent these as text in template_vars.
+    QCOMPARE(literalWords.join(u' '), u"$nope $str-x $str_y $strx"_s);
 }
 
 void TestChannelCheck::warnsAboutWhatOieLacks_data()
