@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/as4/transfer_table.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/store/spool.h"
@@ -62,6 +63,11 @@ Record TransferTable::newRecord(Direction direction, const QString &profile)
 Result<void> TransferTable::commit(Change change, const std::optional<OutboxLane> &sent)
 {
     Record &record = change.record;
+    const Active *before = active(record.id);
+    MILLRACE_CHECK(!before
+                   || (before->record.direction == record.direction
+                       && before->record.profile == record.profile));
+    MILLRACE_CHECK(!sent || m_outbox.contains(*sent));
     record.updated = m_options.now();
     for (Change::NewEvent &event : change.events) {
         event.id = nextSerial();
@@ -83,7 +89,6 @@ Result<void> TransferTable::commit(Change change, const std::optional<OutboxLane
         popOutbox(*sent);
     for (const OutboxItem &item : change.outbox)
         m_outbox[{item.kind, item.target}].push_back(item);
-    const Active *before = active(record.id);
     const bool hasNewState = !before || before->record.state != record.state;
     // The partner may have a receipt for a message that was waiting for its channel.
     const bool isGivenUp = before
@@ -111,6 +116,7 @@ Result<void> TransferTable::commit(Change change, const std::optional<OutboxLane
 
 TransferTable::Active &TransferTable::activate(const Record &record)
 {
+    MILLRACE_CHECK(!record.isFinished());
     Active &transfer = m_active[record.id];
     transfer.record = record;
     m_lanes[record.direction][record.profile][record.id] = &transfer;
@@ -147,6 +153,9 @@ void TransferTable::removeUnusedFiles(TransferId id)
 
 void TransferTable::removeUnusedFiles(const Record &record)
 {
+    // Only a record that has been stored may decide which files go.
+    const Active *stored = active(record.id);
+    MILLRACE_CHECK(stored ? stored->record.state == record.state : record.isFinished());
     if (m_busy.contains(record.id))
         return;
     QStringList needed;
@@ -251,6 +260,7 @@ Result<void> TransferTable::dropOutboxItem(const OutboxLane &lane)
 void TransferTable::popOutbox(const OutboxLane &lane)
 {
     const auto items = m_outbox.find(lane);
+    MILLRACE_CHECK(items != m_outbox.end() && !items->second.empty());
     items->second.pop_front();
     if (items->second.empty())
         m_outbox.erase(items);

@@ -17,6 +17,11 @@ using Jobs = std::vector<Job>;
 /// The unfinished transfers and the outbox. Memory changes only after the store has, and files are
 /// deleted only after that.
 ///
+/// Callers copy a record into a Change, edit it, and commit it together with its events and outbox
+/// items. A failed commit thus leaves the table as it was, and a crash leaves at worst files that
+/// nothing needs. An unfinished transfer is in exactly one lane, which gives the order within its
+/// profile. Slow work runs as a job without the lock, and keeps its transfer's files until it ends.
+///
 /// Its lock guards all state of the Msh. Hold it while calling any method but lock(), and never
 /// during a request, a delivery, or while a message is hashed or compressed. Methods fail like
 /// those of TransferStore.

@@ -10,6 +10,7 @@ millrace_add_module(millrace_base
         actor.cpp
         blob.cpp
         budget.cpp
+        check.cpp
         cron_schedule.cpp
         durable_file.cpp
         fair_semaphore.cpp

@@ -2,6 +2,7 @@
 #include "engine/broker/ledger.h"
 
 #include "engine/amqp/message_codec.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 
@@ -266,6 +267,7 @@ Sequence Ledger::add(Change &change, Destination &destination, const Arrival &ar
         ids.push_back(target->id);
     }
     m_cache.pin(sequence, arrival.encoded);
+    MILLRACE_CHECK(!m_provisional.contains(sequence));
     m_provisional[sequence] = std::make_shared<Fate>(Fate::Pending);
     change.committed.push_back([=, this, id = destination.id] {
         if (isStored)
@@ -283,12 +285,14 @@ Sequence Ledger::add(Change &change, Destination &destination, const Arrival &ar
 void Ledger::conclude(Sequence sequence, Place place, const std::vector<SubscriptionId> &targets,
                       Fate fate)
 {
+    MILLRACE_CHECK(m_provisional.contains(sequence));
     *m_provisional.extract(sequence).mapped() = fate;
     bool remains = false;
     for (const SubscriptionId id : targets) {
         Subscription *subscription = m_catalog.subscription(id);
         if (!subscription)
             continue;
+        MILLRACE_CHECK(!subscription->delivered.contains(place)); // Not before its commit.
         const auto entry = subscription->ready.find(place);
         if (entry == subscription->ready.end())
             continue;
@@ -338,6 +342,7 @@ void Ledger::unlink(Subscription &subscription, Entries &entries, Entries::itera
     Destination &destination = *m_catalog.destination(removed.destination);
     --destination.messages;
     destination.bytes -= removed.size;
+    MILLRACE_CHECK(m_messages > 0);
     --m_messages;
     m_bytes -= removed.size;
 }
@@ -347,6 +352,7 @@ void Ledger::remove(Change &change, Subscription &subscription, Place place)
     const bool isDelivered = subscription.delivered.contains(place);
     Entries &entries = isDelivered ? subscription.delivered : subscription.ready;
     const auto found = entries.find(place);
+    MILLRACE_CHECK(found != entries.end());
     Entry entry = found->second;
     if (entry.isStored)
         change.store.operations.emplace_back(
@@ -375,6 +381,8 @@ void Ledger::restore(SubscriptionId id, Place place, Entry entry, const QByteArr
     const Destination *destination = m_catalog.destination(entry.destination);
     if (!subscription || !destination || (fate && *fate == Fate::Failed))
         return;
+    MILLRACE_CHECK(!subscription->ready.contains(place)
+                   && !subscription->delivered.contains(place));
     entry.isProvisional = fate && *fate == Fate::Pending;
     if (!entry.isStored)
         m_cache.pin(sequenceOf(place), encoded);
@@ -392,6 +400,7 @@ Result<void> Ledger::deadLetter(Change &change, Subscription &subscription, Plac
     const Entries &entries = subscription.delivered.contains(place) ? subscription.delivered
                                                                     : subscription.ready;
     const auto found = entries.find(place);
+    MILLRACE_CHECK(found != entries.end());
     const Entry entry = found->second;
     Destination &origin = *m_catalog.destination(entry.destination);
     const bool wasDead = origin.origin == Origin::System;
@@ -580,6 +589,7 @@ void Ledger::retry()
 
 void Ledger::complete(const std::vector<Result<void>> &results)
 {
+    MILLRACE_CHECK(results.size() + m_unflushed.size() <= m_pending.size());
     for (const Result<void> &result : results) {
         Change change = std::move(m_pending.front());
         m_pending.pop_front();

@@ -58,6 +58,12 @@ Result<QByteArray> withoutDeadProperties(const QByteArray &encoded);
 
 /// Adds and removes messages, and keeps memory and the store in agreement. Memory changes first, so
 /// that limits and order take pending commits into account. Use it on the broker's thread.
+///
+/// Each operation edits memory and records in a Change what to store and how to undo the edit. A
+/// new entry is provisional: it has its place in the order, but is not delivered before its commit.
+/// The store reports one result for each change, in the order of submission. A change that has
+/// failed is undone if its request can still be refused, and is otherwise submitted again. A
+/// message counts once toward the limits, however many subscriptions have an entry for it.
 class Ledger
 {
 public:

@@ -2,6 +2,7 @@
 #include "engine/db/group_writer.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -21,6 +22,7 @@ struct GroupWriter::Work final : CommitTicket::Commit
     std::unique_ptr<SqlWrite> write;
     std::shared_ptr<WriterBarrier> barrier;
     SqlTask task;
+    qint64 number = 0; // Its place in the order of submission.
 
     Result<void> result; // Owned by the committing thread until isDone is set.
 
@@ -72,6 +74,7 @@ GroupWriter::~GroupWriter()
     }
     m_changed.notify_all();
     m_thread.join();
+    MILLRACE_CHECK(m_queue.empty() && !m_isWriting);
 }
 
 CommitTicket GroupWriter::submit(std::unique_ptr<SqlWrite> write)
@@ -98,6 +101,7 @@ CommitTicket GroupWriter::enqueue(Job job)
         if (m_isStopping)
             return CommitTicket(Error{ErrorCode::Stopped, u"the database is closed"_s});
         m_queue.push_back(job);
+        job->number = m_submittedCount++;
         wakes = m_isAsleep || job->barrier || m_queue.size() == maxGroupWrites;
         m_isAsleep = false;
     }
@@ -111,6 +115,7 @@ Result<void> GroupWriter::waitFor(Work &job)
     Lock lock(m_mutex);
     ++job.waiters;
     while (!job.isDone) {
+        MILLRACE_CHECK(m_isWriting || !m_queue.empty());
         if (!m_isWriting && !m_isContended && runsOnAnyThread(*m_queue.front())) {
             writeNext(lock, On::AnyThread);
         } else {
@@ -143,6 +148,7 @@ bool GroupWriter::isDue() const
 // Runs `work` with exclusive use of the connection, then completes `group` and wakes its waiters.
 void GroupWriter::useConnection(Lock &lock, const Group &group, const std::function<void()> &work)
 {
+    MILLRACE_CHECK(!m_isWriting);
     m_isWriting = true;
     lock.unlock();
     work();
@@ -154,6 +160,7 @@ void GroupWriter::useConnection(Lock &lock, const Group &group, const std::funct
 
     Group awaited;
     for (const Job &job : group) {
+        MILLRACE_CHECK(!job->isDone);
         job->isDone = true;
         if (job->waiters > 0)
             awaited.push_back(job);
@@ -174,6 +181,11 @@ void GroupWriter::writeNext(Lock &lock, On thread)
 {
     const Budget::Suspension suspension; // The group includes the writes of other messages.
     const Group group = takeGroup(thread);
+    for (const Job &job : group) {
+        MILLRACE_CHECK(job->number == m_takenCount);
+        MILLRACE_CHECK(!job->barrier || (group.size() == 1 && thread == On::OwnThread));
+        ++m_takenCount;
+    }
     useConnection(lock, group, [this, &group] {
         if (group.front()->barrier)
             passBarrier(*group.front());

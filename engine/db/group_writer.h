@@ -52,6 +52,10 @@ struct WriterBarrier
 /// alone commits the group itself, because two thread switches cost more than a small commit.
 /// Otherwise the writer's own thread does.
 ///
+/// A group is always taken from the front of the queue, and only the thread that has set
+/// `m_isWriting` uses the connection. Jobs therefore complete once each, in the order of
+/// submission. A barrier forms a group by itself.
+///
 /// Savepoints are slow and failures are rare, so a group is first tried without them. If a write
 /// fails, the group is rolled back and repeated with a savepoint around each write.
 class GroupWriter
@@ -117,6 +121,8 @@ private:
     std::condition_variable m_changed; // Wakes m_thread.
     // Guarded by m_mutex:
     std::deque<Job> m_queue;
+    qint64 m_submittedCount = 0;
+    qint64 m_takenCount = 0;
     Job m_lingered; // The job that was at the front of the queue one linger time ago.
     bool m_isWriting = false;
     bool m_isContended = false; // Several threads waited for the last group.

@@ -162,7 +162,8 @@ struct ConnectorMessage
     DeferredContent deferredTransformed = {};
     DeferredContent deferredSent = {};
     /// What is doubtful about the content, such as replaced characters. One line each, stored in
-    /// every mode that stores errors. A warning must not quote the message.
+    /// every mode that stores errors. A warning must not quote the message, except for a file name
+    /// after `warningFileLabel`.
     QStringList warnings = {};
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.

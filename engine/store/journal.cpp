@@ -2,6 +2,7 @@
 #include "engine/store/journal.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -147,6 +148,15 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
     return std::optional<CommitTicket>();
 }
 
+void Journal::checkInvariants() const
+{
+    MILLRACE_CHECK(m_appliedEnd <= m_committedEnd && m_committedEnd <= m_end);
+    MILLRACE_CHECK((m_committedEnd == m_end) == (m_waiting.empty() && m_written.empty()));
+    // The file has every record that the database lacks.
+    MILLRACE_CHECK(m_oldestNeeded ? m_end - *m_oldestNeeded <= journalBytes
+                                  : m_appliedEnd == m_end);
+}
+
 // Alternating between the journal and the database is slower than either, so a batch that needs the
 // database ends the channel's streak.
 bool Journal::admits(Channel &channel, const WriteBatch &batch)
@@ -194,6 +204,7 @@ bool Journal::append(const std::shared_ptr<Entry> &entry)
         m_lastApplied = Clock::now();
         m_changed.notify_one();
     }
+    checkInvariants();
     return true;
 }
 
@@ -205,7 +216,9 @@ Result<void> Journal::waitFor(const Entry &entry)
     Lock lock(m_mutex);
     if (!entry.isDone && entry.needsSynced <= m_committedEnd) {
         writeWaiting();
-        if (!m_isSyncing) // The one that was to sync next may be done now.
+        // That may have committed the batch of the thread that was woken to sync next. It then
+        // returns without a sync, so another has to take its turn.
+        if (!m_isSyncing)
             wakeSleepers(lock);
     }
     if (!entry.isDone)
@@ -254,13 +267,16 @@ void Journal::writeWaiting() noexcept
 
 void Journal::syncWritten(Lock &lock) noexcept
 {
+    MILLRACE_CHECK(!m_isSyncing && m_file && !m_written.empty());
     const qint64 covered = m_written.back()->end;
     m_isSyncing = true;
     lock.unlock();
     const Result<void> synced = m_file->sync();
     lock.lock();
     m_isSyncing = false;
-    if (!synced) {
+    if (synced) {
+        m_syncedEnd = covered;
+    } else {
         if (invalidateFrom(*m_written.front()))
             (void)m_file->sync();
         for (const std::shared_ptr<Entry> &entry : m_written) {
@@ -279,7 +295,9 @@ bool Journal::invalidateFrom(const Entry &entry)
 
 void Journal::finish(Entry &entry, const Result<void> &result)
 {
+    MILLRACE_CHECK(!entry.isDone);
     if (result) {
+        MILLRACE_CHECK(entry.durability != Durability::Durable || entry.end <= m_syncedEnd);
         const std::lock_guard countersLock(entry.channel->mutex);
         countBatch(*entry.batch, entry.channel->statistics);
     } else {
@@ -303,8 +321,10 @@ void Journal::advance(qint64 syncedEnd)
         const std::shared_ptr<Entry> &entry = m_written.front();
         if (entry->result)
             m_unapplied.push_back(entry);
+        MILLRACE_CHECK(entry->start >= m_committedEnd);
         m_committedEnd = entry->end;
     }
+    checkInvariants();
 }
 
 void Journal::wakeSleepers(Lock &lock)
@@ -389,11 +409,13 @@ Result<void> Journal::apply(SqlConnection &connection)
     const bool isUnwanted = m_suspensions > 0 || m_hasFileFailed
         || Clock::now() - m_lastApplied >= idleFileLifetime;
     if (m_oldestNeeded && m_appliedEnd == m_end && isUnwanted) {
+        MILLRACE_CHECK(!m_isSyncing && m_unapplied.empty() && m_merged.empty());
         m_file.reset();
         (void)VfsFile::remove(m_path); // If it stays, its records are all behind the position.
         m_oldestNeeded.reset();
         m_hasFileFailed = false;
     }
+    checkInvariants();
     return {};
 }
 

@@ -24,6 +24,13 @@ struct OpenChannel;
 /// been deleted since that message began. All else goes to the database, after what the journal
 /// holds for the same channel.
 ///
+/// The file is a ring, and a position counts its bytes across all laps. A record is appended in
+/// memory, written, committed, and finally applied to the database. It is committed once it and all
+/// records before it are written, and synced if they are durable. A waiting thread that finds no
+/// sync in progress writes and syncs for all others. Applying stores the position in the same
+/// transaction as the batches, so recovery replays exactly the records after it, and the ring may
+/// overwrite those before it.
+///
 /// Thread-safe. The destructor applies all batches; no call may overlap it.
 class Journal
 {
@@ -74,6 +81,7 @@ private:
     };
 
     // These are called with m_mutex locked. Those that get the lock may release it meanwhile.
+    void checkInvariants() const;
     bool admits(Channel &channel, const WriteBatch &batch);
     bool isOpenFor(const BatchSeries &series) const;
     bool append(const std::shared_ptr<Entry> &entry);
@@ -108,6 +116,7 @@ private:
     qint64 m_end; // The positions up to which records are appended, committed and applied.
     qint64 m_committedEnd;
     qint64 m_appliedEnd;
+    qint64 m_syncedEnd = 0; // The position that the last successful sync covered.
     std::optional<qint64> m_oldestNeeded; // The ring is free before it. Unset without a file.
     qint64 m_epoch = 0;
     int m_suspensions = 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/queue_buffer.h"
 
+#include "engine/base/check.h"
+
 #include <algorithm>
 
 namespace millrace {
@@ -83,6 +85,7 @@ Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const
     Bucket &bucket = m_buckets[size_t(number)];
     while (!stop.stop_requested()) {
         if (const auto found = next(bucket); found != bucket.waiting.end()) {
+            MILLRACE_CHECK(bucket.covers(found->first) && !m_taken.contains(found->first));
             Taken taken{found->second, bucket.lap};
             erase(bucket, found);
             m_taken.insert(taken.message.messageId);
@@ -290,6 +293,7 @@ void QueueBuffer::startLap(Bucket &bucket)
 void QueueBuffer::put(Bucket &bucket, ConnectorMessage message)
 {
     const MessageId id = message.messageId;
+    MILLRACE_CHECK(bucket.covers(id) && !isInMemory(id));
     bucket.bytes += bytesOf(message);
     bucket.waiting.emplace(id, std::move(message));
     while (bucket.waiting.size() > 1
@@ -300,6 +304,7 @@ void QueueBuffer::put(Bucket &bucket, ConnectorMessage message)
 void QueueBuffer::erase(Bucket &bucket, std::map<MessageId, ConnectorMessage>::iterator which)
 {
     bucket.bytes -= bytesOf(which->second);
+    MILLRACE_CHECK(bucket.bytes >= 0);
     bucket.waiting.erase(which);
 }
 

@@ -25,6 +25,12 @@ namespace millrace {
 /// A message is never lost, handed out twice at once, or overtaken within its bucket. A queue with
 /// thread assignment has one bucket per thread, so a blocked bucket does not delay the others.
 ///
+/// Each bucket covers a range of IDs without gaps: every row in it is waiting in memory or
+/// acquired. Only messages in that range are handed out, so none can overtake a row that is only on
+/// disk. A full bucket shortens its range, and one that has nothing left extends it by reading a
+/// page. Rows that change during that read are noted, so that their stale copies in the page are
+/// ignored.
+///
 /// Thread-safe. Pages are read without the lock, so the store's writer never waits for a read.
 class QueueBuffer
 {
