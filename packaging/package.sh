@@ -40,7 +40,7 @@ add_notice hl7v2-dictionary resources/hl7/names.LICENSE
 quickjs_notice=$(cached MILLRACE_QUICKJS)/LICENSE
 [ -f "$quickjs_notice" ] || quickjs_notice=/usr/share/doc/libquickjs/copyright
 add_notice QuickJS "$quickjs_notice"
-for package in libcli11-dev libvalijson-dev nlohmann-json3-dev; do
+for package in libcli11-dev libvalijson-dev nlohmann-json3-dev libdtl-dev; do
     add_notice "$package" "/usr/share/doc/$package/copyright"
 done
 

@@ -12,7 +12,7 @@ build_packages=(
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
     default-jdk-headless librhino-java libqpid-proton11-dev libvalijson-dev
     libxmlsec1-dev libgmime-3.0-dev
-    nlohmann-json3-dev
+    nlohmann-json3-dev libdtl-dev
 )
 # Optional: the UI's fonts and the translations of Qt's own texts.
 ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)

@@ -50,6 +50,7 @@ add_subdirectory(services)
 add_subdirectory(publisher)
 add_subdirectory(as4)
 add_subdirectory(testing)
+add_subdirectory(engine/authoring)
 add_subdirectory(rules)
 
 millrace_use_precompiled_header(ui_tests

@@ -26,3 +26,6 @@ millrace_add_module(millrace_authoring
         scripts.cpp
         syntax_spans.cpp
 )
+
+find_path(DTL_INCLUDE_DIR dtl/dtl.hpp REQUIRED)
+target_include_directories(millrace_authoring SYSTEM PRIVATE "${DTL_INCLUDE_DIR}")

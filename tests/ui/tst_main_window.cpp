@@ -73,7 +73,6 @@ private Q_SLOTS:
     void firstDeployShowsAccesses();
     void reviewCoversFoldersAndLibraries();
     void conflictingTemplateIsShownAsDiff();
-    void diffAlignsLines();
     void exportsAllSelectedChannels();
     void quitNamesRunningChannelsAndQueues();
     void confirmsImportOverExisting();
@@ -472,13 +471,6 @@ void tst_MainWindow::conflictingTemplateIsShownAsDiff()
     clickInDialog("importApply");
     QCOMPARE(code(), QByteArray("var theirs;"));
     QCOMPARE(m_workspace->engine().channels().snapshots().size(), size_t(3));
-}
-
-void tst_MainWindow::diffAlignsLines()
-{
-    QCOMPARE(diffLines(u"a\nb\nc\nd\ne"_s, u"a\nc\nx\nd\ny\ne"_s).join(u'|'),
-             u"  a|- b|  c|+ x|  d|+ y|  e"_s);
-    QCOMPARE(diffLines({}, u"// a\rb"_s).join(u'|'), u"+ // a|+ b"_s);
 }
 
 void tst_MainWindow::exportsAllSelectedChannels()
