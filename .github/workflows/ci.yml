@@ -4,9 +4,12 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
 
 jobs:
   test:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
@@ -22,3 +25,20 @@ jobs:
           key: ccache-${{ matrix.debian }}-${{ github.sha }}
           restore-keys: ccache-${{ matrix.debian }}-
       - run: .ci/run
+
+  nightly:
+    if: github.event_name == 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [release, non-unity, asan, tsan, tidy, fuzz, accounting, interop]
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 300
+    steps:
+      # Without git, the checkout has no history, which the part "tidy" needs.
+      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - run: packaging/nightly.sh ${{ matrix.part }}

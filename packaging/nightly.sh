@@ -1,0 +1,71 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Runs the checks that are too slow for CI. Without arguments it runs all of them, which takes hours.
+#
+#   packaging/nightly.sh [PART...]
+#
+#   release       builds the optimized programs without warnings, and runs the golden cases on them
+#   non-unity     compiles every source by itself, which finds missing includes
+#   asan, tsan    runs all tests under the sanitizer
+#   tidy          runs clang-tidy on the changes of the last week
+#   fuzz          runs each fuzzer for five minutes
+#   accounting    runs 500 seeds of the accounting test, different ones each day
+#   interop       tests against third-party peers; see packaging/interop.sh
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. packaging/setup.sh
+
+prepare() {
+    install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${speed_packages[@]}"
+    install_quickjs
+}
+
+run_part() {
+    case $1 in
+    release)
+        prepare
+        # In a folder of its own, because warnings must not stop the build of packaging/run.sh.
+        cmake --preset release -B build/nightly -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
+        configure_and_build nightly millrace millrace-server
+        ctest --test-dir build/nightly --parallel "$(nproc)" --output-on-failure --no-tests=error -L cases
+        ;;
+    non-unity)
+        prepare
+        configure_and_build debug
+        ;;
+    asan | tsan) MILLRACE_PRESET=$1 packaging/test.sh ;;
+    tidy) packaging/tidy.sh "$(git rev-list -1 --before='1 week ago' HEAD | grep . || git hash-object -t tree /dev/null)" ;;
+    fuzz) packaging/fuzz.sh 300 ;;
+    accounting)
+        prepare
+        configure_and_build dev millrace-server disk_shim
+        local day=$(($(date +%s) / 86400))
+        python3 -m tests.accounting --millrace build/dev/app/millrace-server \
+            --shim build/dev/tests/tools/libdisk_shim.so --seeds "$((day * 500))-$((day * 500 + 499))"
+        ;;
+    interop) packaging/interop.sh ;;
+    esac
+}
+
+parts=(release non-unity asan tsan tidy fuzz accounting interop)
+[ $# -gt 0 ] || set -- "${parts[@]}"
+for part in "$@"; do
+    if [[ " ${parts[*]} " != *" $part "* ]]; then
+        echo "There is no part named $part. Choose from: ${parts[*]}" >&2
+        exit 2
+    fi
+done
+
+failed=()
+for part in "$@"; do
+    say "$part"
+    # In the condition of `||`, the shell would ignore the failures within the function.
+    set +e
+    (set -e; run_part "$part")
+    status=$?
+    set -e
+    [ "$status" = 0 ] || failed+=("$part")
+done
+[ ${#failed[@]} = 0 ] || say "Failed: ${failed[*]}"
+echo "$(($# - ${#failed[@]})) passed, ${#failed[@]} failed"
+[ ${#failed[@]} = 0 ]
