@@ -22,6 +22,7 @@ enum class ErrorCode {
     Corrupt, ///< Stored data cannot be read.
     Script, ///< A script failed.
     Newer, ///< Stored data was written by a newer version.
+    Conflict, ///< Someone else has changed the item since the caller read it.
 };
 
 /// The reason an operation failed, with an English message for the user.

@@ -216,7 +216,8 @@ ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
 ENUM(Durability, Relaxed, Durable);
 ENUM(DuringOutage, Refuse, Wait);
 ENUM(ElementOutcome::Verdict, Completed, Accepted, Rejected, Failed);
-ENUM(ErrorCode, NotFound, Invalid, Io, Timeout, Exhausted, Busy, Stopped, Corrupt, Script, Newer);
+ENUM(ErrorCode, NotFound, Invalid, Io, Timeout, Exhausted, Busy, Stopped, Corrupt, Script, Newer,
+     Conflict);
 ENUM(ErrorEventType, Any, SourceConnector, DestinationConnector, Serializer, Filter, Transformer,
      UserDefinedTransformer, ResponseValidation, ResponseTransformer, AttachmentHandler,
      DeployScript, PreprocessorScript, PostprocessorScript, UndeployScript, Warning);
