@@ -102,7 +102,7 @@ struct ConnectorSnapshot
     ConnectionState connection = ConnectionState::Idle;
     int connectionCount = 0;
     ConnectorStatistics statistics;
-    bool isRetrying = false; ///< The queue holds a message whose last attempt failed.
+    bool isRetrying = false; ///< The last attempt of its queue, or of the source, failed.
 
     bool operator==(const ConnectorSnapshot &) const = default;
 };

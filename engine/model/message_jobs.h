@@ -26,8 +26,8 @@ struct ReprocessRequest
 struct DeleteRequest
 {
     MessageSelection messages;
-    /// The destinations whose connector messages are deleted. If this is unset or includes the
-    /// source, entire messages are deleted.
+    /// The destinations whose connector messages are deleted. If this includes the source, entire
+    /// messages are deleted. If it is unset, the selection decides; see deletionExtent().
     std::optional<std::vector<MetaDataId>> connectors = {};
 };
 

@@ -158,8 +158,8 @@ public:
     virtual ~MessageStore() = default;
 
     /// Creates the channel's tables if necessary. Must return before the channel's first batch is
-    /// submitted. Custom metadata columns are added and dropped to match `columns`; a column whose
-    /// type changed loses its values. Fails with Invalid for a bad column name.
+    /// submitted. Custom metadata columns that are not in `columns` are hidden, and keep their
+    /// values until they return. Fails with Invalid for a bad column name.
     virtual Result<void> openChannel(const ChannelId &channelId,
                                      const std::vector<MetaDataColumn> &columns) = 0;
     /// Deletes the channel's messages and statistics. Space is freed in the background.
