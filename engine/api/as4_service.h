@@ -38,7 +38,8 @@ public:
     /// Writes the stored source message, with a Content-Type header, to a new local file.
     virtual QFuture<Result<void>> exportSourceMessage(as4::TransferId id, const QString &path) = 0;
 
-    /// Starts a failed outbound transfer again. Fails with Invalid for any other.
+    /// Starts a failed transfer again. An inbound one goes to its channel, whatever `how` is. Fails
+    /// with Invalid for any other transfer.
     virtual QFuture<Result<void>> resubmit(as4::TransferId id, as4::Resubmission how) = 0;
     /// Starts the failed transfers of `profile`, or of all profiles if it is empty, again in their
     /// original order and with their message IDs. Returns their number. If one cannot be started,
@@ -46,7 +47,7 @@ public:
     virtual QFuture<Result<qint64>> resubmitFailed(const QString &profile) = 0;
     /// Makes an unfinished outbound transfer fail. Fails with Invalid for any other.
     virtual QFuture<Result<void>> cancel(as4::TransferId id) = 0;
-    /// Deletes a failed outbound transfer with its payload. Fails with Invalid for any other.
+    /// Deletes a failed transfer with its payload. Fails with Invalid for any other.
     virtual QFuture<Result<void>> remove(as4::TransferId id) = 0;
     /// Makes all retries and pull requests due now.
     virtual QFuture<Result<void>> retryNow() = 0;

@@ -2,6 +2,7 @@
 #include "engine/as4/deliverer.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 
 #include <QScopeGuard>
 
@@ -18,6 +19,17 @@ bool isDamaged(const Result<UserMessage> &message)
     });
 }
 
+// Returns nothing if the error is not about the message, which then waits as long as it takes.
+std::optional<qint64> retriesAfter(const Error &error, const Policy &policy)
+{
+    constexpr qint64 maxRetriesOfRefusal = 3;
+    if (error.code == ErrorCode::Invalid || error.code == ErrorCode::Script)
+        return std::min(policy.retry.count, maxRetriesOfRefusal);
+    if (error.code == ErrorCode::Exhausted) // The message's budget, or space that may become free.
+        return policy.retry.count;
+    return std::nullopt;
+}
+
 } // namespace
 
 void Deliverer::attach(Consumer consumer)
@@ -26,8 +38,11 @@ void Deliverer::attach(Consumer consumer)
     const ChannelId id = consumer.channelId;
     m_consumers.insert_or_assign(id, std::move(consumer));
     for (const auto &[profile, lane] : m_table.lanes(Direction::Inbound)) {
-        for (const auto &[transferId, transfer] : lane)
+        for (const auto &[transferId, transfer] : lane) {
             transfer->postponedUntil = 0;
+            if (transfer->record.state == TransferState::WaitingForChannel)
+                transfer->record.due = 0;
+        }
     }
     m_table.wake();
 }
@@ -58,7 +73,7 @@ void Deliverer::plan(Jobs &jobs)
                 next = transfer;
         }
         if (!next || next->record.state != TransferState::WaitingForChannel
-            || !m_table.isIdle(*next))
+            || !m_table.isIdle(*next) || next->record.due > m_options.now())
             continue;
         const Result<Agreement> agreement = Agreement::named(m_options, profile,
                                                              Direction::Inbound);
@@ -91,7 +106,8 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
         : message.error();
     const bool isLost = !delivered && delivered.error().code == ErrorCode::Corrupt
         && isDamaged(message);
-    const bool owesReceipt = !record.groupId.isEmpty() && agreement.wantsReceipt(record.groupId);
+    const bool owesReceipt = !record.groupId.isEmpty() && agreement.wantsReceipt(record.groupId)
+        && record.channelId.isEmpty(); // Otherwise it was acknowledged when it was set aside.
     const bool isRefused = message && !delivered && owesReceipt && !consumer.canStore(*message);
     lock.lock();
     Change change{m_table.active(record.id)->record};
@@ -105,8 +121,20 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
                          Inbound::Reporting::Push);
         return m_table.commit(std::move(change));
     }
-    if (!delivered)
-        return delivered.error();
+    if (!delivered) {
+        const std::optional<qint64> retries = retriesAfter(delivered.error(), agreement.policy);
+        if (!message || !retries)
+            return delivered.error();
+        change.noteError("DELIVERY_REFUSED", delivered.error().message);
+        if (++change.record.failures <= *retries) {
+            change.record.due = m_options.now() + agreement.retryDelay(change.record.failures);
+        } else {
+            if (owesReceipt) // The partner would hold back its later messages.
+                m_inbound.queueReceipt(change);
+            setAside(change, agreement, consumer);
+        }
+        return m_table.commit(std::move(change));
+    }
 
     change.record.channelId = consumer.channelId;
     change.record.channelMessageId = *delivered;
@@ -120,6 +148,19 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
     lock.unlock();
     consumer.forget(record.token);
     return {};
+}
+
+void Deliverer::setAside(Change &change, const Agreement &agreement, const Consumer &consumer) const
+{
+    const QString problem = change.record.error;
+    change.record.channelId = consumer.channelId;
+    change.noteError("TRANSFER_FAILED", problem);
+    change.notify(agreement, &Policy::Notify::errors);
+    change.finish(TransferState::Failed, agreement, m_options);
+    Log::error("as4", u"The channel keeps refusing a message, which can be resubmitted"_s,
+               {{"transfer", QString::number(change.record.id)},
+                {"profile", change.record.profile},
+                Log::confidential("reason", problem)});
 }
 
 } // namespace millrace::as4

@@ -6,7 +6,7 @@
 namespace millrace::as4 {
 
 /// Knows the running AS4 Listeners, and gives them each profile's messages in the order in which
-/// they were complete.
+/// they were complete. A message that its channel keeps refusing fails, and keeps its payload.
 class Deliverer
 {
 public:
@@ -28,6 +28,7 @@ public:
 private:
     Result<void> deliver(const Record &record, const Agreement &agreement,
                          const std::stop_token &stop);
+    void setAside(Change &change, const Agreement &agreement, const Consumer &consumer) const;
 
     const MshOptions &m_options;
     TransferTable &m_table;

@@ -312,7 +312,8 @@ void Msh::retryNow()
             for (const auto &[id, transfer] : lane) {
                 transfer->postponedUntil = 0;
                 if (transfer->record.isTransmitting()
-                    || transfer->record.state == TransferState::Submitted)
+                    || transfer->record.state == TransferState::Submitted
+                    || transfer->record.state == TransferState::WaitingForChannel)
                     transfer->record.due = 0;
             }
         }

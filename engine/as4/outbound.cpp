@@ -116,7 +116,7 @@ Result<Record> Outbound::getFailed(TransferId id)
 {
     Result<Record> record = m_table.get(id);
     if (record && record->state != TransferState::Failed)
-        return Error{ErrorCode::Invalid, u"Transfer %1 is not a failed outbound one"_s.arg(id)};
+        return Error{ErrorCode::Invalid, u"Transfer %1 is not a failed one"_s.arg(id)};
     return record;
 }
 
@@ -129,7 +129,7 @@ Result<void> Outbound::resubmit(TransferId id, Resubmission how)
 Result<qint64> Outbound::resubmitFailed(const QString &profile)
 {
     if (const auto named = Agreement::named(m_options, profile, Direction::Outbound);
-        !named && !profile.isEmpty())
+        !named && !profile.isEmpty() && !Agreement::named(m_options, profile, Direction::Inbound))
         return named.error();
     // It is held throughout, so that no newer message is sent between two of these.
     const TransferTable::Lock lock = m_table.lock();
@@ -168,12 +168,19 @@ Result<void> Outbound::restart(TransferId id, Resubmission how)
 {
     const Result<Record> failed = getFailed(id);
     const Result<Agreement> agreement = failed
-        ? Agreement::named(m_options, failed->profile, Direction::Outbound)
+        ? Agreement::named(m_options, failed->profile, failed->direction)
         : failed.error();
     if (!agreement)
         return agreement.error();
     Change change{*failed};
     Record &record = change.record;
+    record.expires = record.missingReceipts = record.failures = 0;
+    record.error.clear();
+    if (record.direction == Direction::Inbound) { // It keeps its ID and its place in the order.
+        record.state = TransferState::WaitingForChannel;
+        change.note("RESUBMITTED", record.messageId);
+        return m_table.commit(std::move(change));
+    }
     // The profile may have been corrected meanwhile.
     record.header = userMessageOf(
         {record.profile, how == Resubmission::NewMessageId ? newEbmsId() : record.messageId,
@@ -185,8 +192,6 @@ Result<void> Outbound::restart(TransferId id, Resubmission how)
         record.messageKey = outboundKey(record.messageId);
         record.references.clear();
     }
-    record.expires = record.missingReceipts = 0;
-    record.error.clear();
     change.note("RESUBMITTED", record.messageId);
     begin(change, *agreement);
     return m_table.commit(std::move(change));

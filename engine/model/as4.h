@@ -191,7 +191,7 @@ enum class TransferState {
     WaitingForReceipt,
     Acknowledged,
     Sent, ///< Final, because the policy wants no receipt for the whole message.
-    Failed, ///< The payload is kept, so that it can be resubmitted.
+    Failed, ///< Also inbound. The payload is kept, so that it can be resubmitted.
     // Inbound
     Receiving,
     Joining,

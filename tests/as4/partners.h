@@ -85,7 +85,8 @@ public:
             [this] {
                 mayCrash();
                 return m_clock.load();
-            }});
+            },
+            [this](const LateFailure &) { ++lateFailures; }});
         if (!msh->load())
             qFatal("Cannot load the transfers.");
         msh->attach(consumer());
@@ -177,6 +178,7 @@ public:
     /// The site crashes when it has read the clock this often, which it does before each commit.
     std::atomic<int> crashCountdown = -1;
     int crashes = 0;
+    std::atomic<int> lateFailures = 0;
     std::mutex mutex; ///< Guards the next three while the Msh has threads.
     QByteArrayList delivered; ///< The payloads of one message are joined with '|'.
     UserMessage lastDelivered;

@@ -401,6 +401,31 @@ private Q_SLOTS:
         QVERIFY(p.sender.transfer().error.startsWith(u"EBMS:0202"));
     }
 
+    void refusedMessageIsSetAsideAndCanBeResubmitted()
+    {
+        Partners p;
+        p.receiver.channelError = Error{ErrorCode::Script, u"Attachment handler"_s};
+        for (const QByteArray &content : {"small"_ba, large}) {
+            const TransferId id = p.submit(content);
+            for (const int seconds : {0, 60, 120, 239})
+                p.settle(seconds);
+            QCOMPARE(p.receiver.transfer(id).state, State::WaitingForChannel);
+            p.settle(1);
+            QCOMPARE(p.receiver.transfer(id).state, State::Failed);
+            QCOMPARE(p.sender.transfer(id).state, State::Acknowledged);
+        }
+        QCOMPARE(p.receiver.lateFailures.load(), 2);
+        p.receiver.channelError.reset();
+        p.receiver.restart();
+        p.submit("next");
+        p.settle(3600);
+        QCOMPARE(required(p.receiver.msh->resubmitFailed(u"orders"_s)), 2);
+        p.settle();
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{"next", "small", large}));
+        QCOMPARE(p.receiver.notifications.count(u"RECEIPT_SENT"_s), 3);
+        QCOMPARE(p.receiver.files(), QStringList());
+    }
+
     void purgesAnInterruptedSplit() // Walk-through H
     {
         Partners p;

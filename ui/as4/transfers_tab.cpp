@@ -202,6 +202,8 @@ void TransfersTab::resubmit()
             await(m_context.service.resubmit(id, how), tr("The transfer was not resubmitted."));
         };
     };
+    if (transfer.direction == as4::Direction::Inbound)
+        return with(as4::Resubmission::SameMessageId)();
     ask(tr("Resubmit %1?").arg(transfer.messageId),
         tr("A partner that has the message already recognizes the same ID and only repeats its "
            "receipt. With a new ID, it may process the message twice."),
