@@ -8,64 +8,66 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         millrace_authoring
         millrace_rpc
         millrace_services
+        millrace_settings
+        millrace_search
     PRIVATE_DEPENDS
         millrace_metrics
         CLI11::CLI11
         Qt6::Concurrent
     SOURCES
-        action_request.cpp
-        action_table.cpp
-        as4_requests.cpp
-        broker_json.cpp
-        broker_requests.cpp
-        command_line.cpp
-        commands/about.cpp
-        commands/actions.cpp
-        commands/certificates.cpp
-        commands/channel_control.cpp
-        commands/connector_action.cpp
-        commands/console.cpp
-        commands/events.cpp
-        commands/failover.cpp
-        commands/folder_workspace.cpp
-        commands/history.cpp
-        commands/import.cpp
-        commands/java.cpp
-        commands/listing.cpp
-        commands/message_jobs.cpp
-        commands/open_workspace.cpp
-        commands/preview.cpp
-        commands/preview_options.cpp
-        commands/progress_line.cpp
-        commands/pruner.cpp
-        commands/publish.cpp
-        commands/relay.cpp
-        commands/serve.cpp
-        commands/storage.cpp
-        commands/table_layouts.cpp
-        commands/terminal.cpp
-        commands/test_peer.cpp
-        commands/test_report.cpp
-        commands/testing.cpp
-        commands/text_table.cpp
-        commands/workspace.cpp
-        control_protocol.cpp
-        control_request.cpp
-        control_server.cpp
-        engine_process.cpp
-        history_requests.cpp
-        index_requests.cpp
-        message_selection.cpp
-        monitor_json.cpp
-        program.cpp
-        publisher_requests.cpp
-        service_notifier.cpp
-        ssh_dialer.cpp
-        workspace_actions.cpp
+        cli/action_request.cpp
+        cli/action_table.cpp
+        cli/as4_requests.cpp
+        cli/broker_json.cpp
+        cli/broker_requests.cpp
+        cli/command_line.cpp
+        cli/commands/about.cpp
+        cli/commands/actions.cpp
+        cli/commands/certificates.cpp
+        cli/commands/channel_control.cpp
+        cli/commands/connector_action.cpp
+        cli/commands/console.cpp
+        cli/commands/events.cpp
+        cli/commands/failover.cpp
+        cli/commands/folder_workspace.cpp
+        cli/commands/history.cpp
+        cli/commands/import.cpp
+        cli/commands/java.cpp
+        cli/commands/listing.cpp
+        cli/commands/message_jobs.cpp
+        cli/commands/open_workspace.cpp
+        cli/commands/preview.cpp
+        cli/commands/preview_options.cpp
+        cli/commands/progress_line.cpp
+        cli/commands/pruner.cpp
+        cli/commands/publish.cpp
+        cli/commands/relay.cpp
+        cli/commands/serve.cpp
+        cli/commands/storage.cpp
+        cli/commands/table_layouts.cpp
+        cli/commands/terminal.cpp
+        cli/commands/test_peer.cpp
+        cli/commands/test_report.cpp
+        cli/commands/testing.cpp
+        cli/commands/text_table.cpp
+        cli/commands/workspace.cpp
+        cli/control_protocol.cpp
+        cli/control_request.cpp
+        cli/history_requests.cpp
+        cli/index_requests.cpp
+        cli/message_selection.cpp
+        cli/monitor_json.cpp
+        cli/program.cpp
+        cli/publisher_requests.cpp
+        cli/ssh_dialer.cpp
+        cli/workspace_actions.cpp
+        server/control_server.cpp
+        server/engine_process.cpp
+        server/service_notifier.cpp
 )
 target_compile_definitions(millrace_commands PRIVATE MILLRACE_VERSION="${PROJECT_VERSION}")
 
-add_executable(millrace-server server_main.cpp)
+add_executable(millrace-server server/server_main.cpp)
 target_link_libraries(millrace-server PRIVATE millrace_commands)
 
 millrace_use_precompiled_header(ui)
@@ -76,11 +78,11 @@ millrace_add_module(millrace_app AUTOMOC
     PRIVATE_DEPENDS
         Qt6Keychain::Qt6Keychain
     SOURCES
-        application.cpp
-        desktop_keyring.cpp
+        desktop/application.cpp
+        desktop/desktop_keyring.cpp
 )
 
-add_executable(millrace main.cpp)
+add_executable(millrace desktop/main.cpp)
 target_link_libraries(millrace PRIVATE millrace_app)
 
 add_subdirectory(render)

@@ -10,7 +10,7 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/base/worker_pool.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 namespace millrace::as4 {
 

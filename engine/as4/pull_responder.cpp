@@ -2,7 +2,7 @@
 #include "engine/as4/pull_responder.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 namespace millrace::as4 {
 

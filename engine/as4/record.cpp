@@ -2,7 +2,7 @@
 #include "engine/as4/record.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 #include <QCryptographicHash>
 #include <QDataStream>

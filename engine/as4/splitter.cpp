@@ -3,7 +3,7 @@
 
 #include "engine/as4/receipts.h"
 #include "engine/base/literals.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 namespace millrace::as4 {
 

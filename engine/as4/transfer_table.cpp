@@ -4,7 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 #include <QUuid>
 

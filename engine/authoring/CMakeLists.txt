@@ -3,6 +3,7 @@ millrace_add_module(millrace_authoring
     DEPENDS
         millrace_base
         millrace_model
+        millrace_settings
     PRIVATE_DEPENDS
         millrace_channel_xml
         millrace_datatype

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/connector_forms.h"
 
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 
 #include <algorithm>
 

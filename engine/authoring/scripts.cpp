@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/scripts.h"
 
+#include "engine/script/analysis/name_uses.h"
+#include "engine/script/analysis/script_check.h"
 #include "engine/script/host/runtime_code.h"
-#include "engine/script/name_uses.h"
-#include "engine/script/script_check.h"
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
 

@@ -5,6 +5,7 @@ millrace_add_module(millrace_broker
         millrace_model
         millrace_amqp
         millrace_store
+        millrace_settings
     SOURCES
         administration.cpp
         broker.cpp

@@ -4,7 +4,7 @@
 #include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
 #include "engine/broker/components.h"
-#include "engine/model/broker_settings.h"
+#include "engine/settings/broker_settings.h"
 
 #include <QUuid>
 

@@ -11,6 +11,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         millrace_template
         millrace_script
         millrace_store
+        millrace_settings
     PRIVATE_DEPENDS
         millrace_db
     SOURCES

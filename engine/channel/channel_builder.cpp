@@ -13,8 +13,8 @@
 #include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
-#include "engine/model/property_values.h"
 #include "engine/script/step_generator.h"
+#include "engine/settings/property_values.h"
 
 #include <cassert>
 #include <set>

@@ -5,7 +5,7 @@
 #include "engine/channel/channel_connector_context.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/validation/setting_check.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/validation/problem_report.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 
 #include <mutex>
 

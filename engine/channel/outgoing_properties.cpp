@@ -8,8 +8,8 @@
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/credentials.h"
-#include "engine/model/property_values.h"
-#include "engine/model/setting_schema.h"
+#include "engine/settings/property_values.h"
+#include "engine/settings/setting_schema.h"
 
 #include <QVarLengthArray>
 

@@ -2,7 +2,7 @@
 #include "engine/channel/setting_variables.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 
 #include <algorithm>
 

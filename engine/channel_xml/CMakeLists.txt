@@ -4,6 +4,7 @@ millrace_add_module(millrace_channel_xml
         millrace_base
         millrace_xml
         millrace_model
+        millrace_settings
     SOURCES
         channel_reader.cpp
         channel_writer.cpp

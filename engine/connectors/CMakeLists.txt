@@ -3,6 +3,7 @@ millrace_add_module(millrace_connector_support
     DEPENDS
         millrace_channel
         millrace_net
+        millrace_settings
     SOURCES
         attachment_entries.cpp
         http_authentication_properties.cpp

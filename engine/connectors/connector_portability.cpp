@@ -5,7 +5,7 @@
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 
 #include <algorithm>
 

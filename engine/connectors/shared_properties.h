@@ -10,7 +10,7 @@
 #include "engine/model/connector_action.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
-#include "engine/model/setting_schema.h"
+#include "engine/settings/setting_schema.h"
 
 namespace millrace {
 

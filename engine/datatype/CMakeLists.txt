@@ -13,6 +13,7 @@ millrace_add_module(millrace_datatype
         millrace_text
         millrace_xml
         millrace_model
+        millrace_settings
     PRIVATE_DEPENDS
         DCMTK::dcmdata
         PkgConfig::libxml2

@@ -7,7 +7,7 @@
 #include "engine/model/outline.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
-#include "engine/model/setting_schema.h"
+#include "engine/settings/setting_schema.h"
 
 #include <QByteArray>
 #include <QString>

@@ -5,9 +5,7 @@ millrace_add_module(millrace_model
         millrace_text
         millrace_xml
     SOURCES
-        broker_settings.cpp
         alert.cpp
-        as4_configuration.cpp
         channel_config.cpp
         channel_dependencies.cpp
         channel_state.cpp
@@ -17,7 +15,6 @@ millrace_add_module(millrace_model
         credentials.cpp
         error_text.cpp
         event.cpp
-        field_search.cpp
         import_review.cpp
         java_settings.cpp
         jdbc_paths.cpp
@@ -29,12 +26,10 @@ millrace_add_module(millrace_model
         outline.cpp
         preview.cpp
         property_tree.cpp
-        property_values.cpp
         response.cpp
         response_xml.cpp
         script_elements.cpp
         script_text.cpp
-        setting_schema.cpp
         source_location.cpp
         storage_settings.cpp
         undelivered.cpp

@@ -13,6 +13,11 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         PkgConfig::libcrypto
         PkgConfig::zlib
     SOURCES
+        analysis/element_check.cpp
+        analysis/java_uses.cpp
+        analysis/name_uses.cpp
+        analysis/script_check.cpp
+        analysis/script_tokens.cpp
         built_in_classes.cpp
         e4x/builtin_use.cpp
         e4x/e4x_operators.cpp
@@ -37,7 +42,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         e4x/xml_object.cpp
         e4x/xml_parser.cpp
         e4x/xml_writer.cpp
-        element_check.cpp
         host/access.cpp
         host/attachment_natives.cpp
         host/bytecode_compiler.cpp
@@ -74,10 +78,8 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         java/xml_natives.cpp
         java/zip_natives.cpp
         java/zone_natives.cpp
-        java_uses.cpp
         jvm/jvm_bridge.cpp
         member_path.cpp
-        name_uses.cpp
         near_miss.cpp
         portability/library_check.cpp
         portability/parsed_script.cpp
@@ -88,7 +90,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         quickjs_pool.cpp
         rhino_messages.cpp
         script_access.cpp
-        script_check.cpp
         script_compiler.cpp
         script_failure.cpp
         script_heap.cpp
@@ -96,7 +97,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         script_program.cpp
         script_realm.cpp
         script_reference.cpp
-        script_tokens.cpp
         shared_map.cpp
         sharing/map_values.cpp
         sharing/method_call.cpp

@@ -1,57 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
-
-millrace_add_module(millrace_services UNITY_BATCH_SIZE 15
+millrace_add_module(millrace_services UNITY_BATCH_SIZE 10
     DEPENDS
-        millrace_base
-        millrace_model
-        millrace_events
-        millrace_net
-        millrace_channel_xml
-        millrace_script
-        millrace_script_database
-        millrace_store
-        millrace_broker_server
-        millrace_channel
-        millrace_preview
-        millrace_publisher
-        millrace_as4
-        millrace_as4_http
-        millrace_connectors
-        millrace_testing
         millrace_api
-    PRIVATE_DEPENDS
-        PkgConfig::libarchive
-        PkgConfig::libcrypto
+        millrace_workspace
+        millrace_runtime
+        millrace_messages
+        millrace_workspace_files
+        millrace_test_peer
+        millrace_settings
     SOURCES
-        alert_manager.cpp
-        alert_queue.cpp
-        as4_configuration_store.cpp
-        certificate_store.cpp
         change_notifier.cpp
-        channel_compiler.cpp
-        channel_deployer.cpp
-        channel_operations.cpp
-        channel_repository.cpp
-        channel_transitions.cpp
-        connection_log.cpp
-        deployment_record.cpp
-        deployment_registry.cpp
-        destination_check.cpp
-        disk_monitor.cpp
-        document_lines.cpp
-        embedded_broker.cpp
         engine.cpp
-        event_export.cpp
-        event_log.cpp
-        folder_items.cpp
-        folder_layout.cpp
-        folder_sync.cpp
-        folder_tree.cpp
-        global_scripts.cpp
-        heartbeat.cpp
-        import_screen.cpp
-        late_failure_reporter.cpp
         local_as4_service.cpp
         local_broker_service.cpp
         local_channel_service.cpp
@@ -66,36 +25,6 @@ millrace_add_module(millrace_services UNITY_BATCH_SIZE 15
         local_storage_service.cpp
         local_test_peer_service.cpp
         local_test_service.cpp
-        message_archive.cpp
-        message_audit.cpp
-        message_files.cpp
-        message_import.cpp
-        message_jobs.cpp
-        message_router.cpp
-        message_tracer.cpp
-        missing_secrets.cpp
-        portability_check.cpp
-        preview_runner.cpp
-        prune_scheduler.cpp
         reader_thread.cpp
-        reserved_files.cpp
-        revision_log.cpp
-        script_secrets.cpp
-        script_channels.cpp
-        shared_code.cpp
         standby.cpp
-        status_reporter.cpp
-        store_monitor.cpp
-        test_repository.cpp
-        test_peer/exchange_log.cpp
-        test_peer/test_listener.cpp
-        test_peer/test_messages.cpp
-        test_peer/test_sender.cpp
-        undelivered_account.cpp
-        workspace_as4.cpp
-        workspace_files.cpp
-        workspace_keys.cpp
-        workspace_mailer.cpp
-        workspace_publisher.cpp
-        workspace_repository.cpp
 )

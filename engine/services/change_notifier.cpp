@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 #include "engine/events/event_bus.h"
-#include "engine/services/channel_deployer.h"
+#include "engine/runtime/channel_deployer.h"
 
 #include <condition_variable>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "engine/api/engine_services.h"
 #include "engine/base/keyring.h"
 #include "engine/base/result.h"
-#include "engine/store/key_rotation.h"
+#include "engine/store/keys/key_rotation.h"
 
 #include <chrono>
 #include <functional>

@@ -2,9 +2,9 @@
 #include "engine/services/local_as4_service.h"
 
 #include "engine/base/durable_file.h"
+#include "engine/runtime/messaging/workspace_as4.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/reserved_files.h"
-#include "engine/services/workspace_as4.h"
+#include "engine/workspace/reserved_files.h"
 
 #include <QFileInfo>
 

@@ -5,15 +5,15 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/connector_actions.h"
+#include "engine/messages/prune_scheduler.h"
 #include "engine/net/socket.h"
-#include "engine/services/channel_compiler.h"
-#include "engine/services/channel_deployer.h"
-#include "engine/services/channel_repository.h"
-#include "engine/services/destination_check.h"
-#include "engine/services/prune_scheduler.h"
+#include "engine/runtime/channel_compiler.h"
+#include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/destination_check.h"
+#include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/status_reporter.h"
-#include "engine/services/workspace_files.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace_files/workspace_files.h"
 #include <QFileInfo>
 #include <QTemporaryFile>
 

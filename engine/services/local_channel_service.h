@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
-#include "engine/services/channel_repository.h"
+#include "engine/workspace/channel_repository.h"
 
 namespace millrace {
 

@@ -3,14 +3,14 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/java/resource_files.h"
-#include "engine/services/alert_manager.h"
-#include "engine/services/certificate_store.h"
-#include "engine/services/channel_compiler.h"
-#include "engine/services/global_scripts.h"
+#include "engine/runtime/channel_compiler.h"
+#include "engine/runtime/global_scripts.h"
+#include "engine/runtime/monitoring/alert_manager.h"
+#include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/workspace_files.h"
-#include "engine/services/workspace_mailer.h"
-#include "engine/services/workspace_repository.h"
+#include "engine/workspace/certificate_store.h"
+#include "engine/workspace/workspace_repository.h"
+#include "engine/workspace_files/workspace_files.h"
 
 namespace millrace {
 

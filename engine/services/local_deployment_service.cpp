@@ -2,11 +2,11 @@
 #include "engine/services/local_deployment_service.h"
 
 #include "engine/base/shared_promise.h"
-#include "engine/services/channel_compiler.h"
-#include "engine/services/channel_deployer.h"
-#include "engine/services/channel_operations.h"
+#include "engine/runtime/channel_compiler.h"
+#include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/channel_operations.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/workspace_repository.h"
+#include "engine/workspace/workspace_repository.h"
 
 namespace millrace {
 

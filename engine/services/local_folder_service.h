@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/folder_service.h"
-#include "engine/services/folder_sync.h"
+#include "engine/workspace_files/folder_sync.h"
 
 #include <chrono>
 #include <memory>

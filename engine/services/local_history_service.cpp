@@ -4,11 +4,11 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/document_parts.h"
-#include "engine/services/channel_repository.h"
-#include "engine/services/global_scripts.h"
+#include "engine/runtime/global_scripts.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/test_repository.h"
-#include "engine/services/workspace_repository.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/test_repository.h"
+#include "engine/workspace/workspace_repository.h"
 
 #include <algorithm>
 

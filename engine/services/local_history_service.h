@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/history_service.h"
-#include "engine/services/revision_log.h"
+#include "engine/workspace/revision_log.h"
 
 namespace millrace {
 

@@ -2,14 +2,14 @@
 #include "engine/services/local_message_service.h"
 
 #include "engine/base/literals.h"
-#include "engine/services/channel_repository.h"
-#include "engine/services/message_audit.h"
-#include "engine/services/message_files.h"
-#include "engine/services/message_jobs.h"
-#include "engine/services/message_router.h"
-#include "engine/services/prune_scheduler.h"
+#include "engine/messages/message_audit.h"
+#include "engine/messages/message_files.h"
+#include "engine/messages/message_jobs.h"
+#include "engine/messages/prune_scheduler.h"
+#include "engine/runtime/message_router.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
+#include "engine/workspace/channel_repository.h"
 
 namespace millrace {
 

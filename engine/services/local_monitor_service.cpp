@@ -2,19 +2,19 @@
 #include "engine/services/local_monitor_service.h"
 
 #include "engine/base/literals.h"
+#include "engine/messages/event_export.h"
+#include "engine/messages/message_tracer.h"
 #include "engine/model/error_text.h"
+#include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/connection_log.h"
+#include "engine/runtime/monitoring/alert_manager.h"
+#include "engine/runtime/monitoring/status_reporter.h"
+#include "engine/runtime/monitoring/undelivered_account.h"
 #include "engine/script/script_context.h"
-#include "engine/services/alert_manager.h"
-#include "engine/services/channel_deployer.h"
-#include "engine/services/connection_log.h"
-#include "engine/services/event_export.h"
-#include "engine/services/event_log.h"
-#include "engine/services/message_tracer.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/reserved_files.h"
-#include "engine/services/status_reporter.h"
-#include "engine/services/undelivered_account.h"
+#include "engine/workspace/event_log.h"
+#include "engine/workspace/reserved_files.h"
 
 #include <QFile>
 

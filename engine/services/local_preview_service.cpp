@@ -2,7 +2,7 @@
 #include "engine/services/local_preview_service.h"
 
 #include "engine/preview/debug_session.h"
-#include "engine/services/preview_runner.h"
+#include "engine/runtime/preview_runner.h"
 #include "engine/services/request_runner.h"
 
 namespace millrace {

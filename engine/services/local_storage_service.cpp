@@ -3,11 +3,11 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
-#include "engine/services/channel_repository.h"
 #include "engine/services/request_runner.h"
-#include "engine/store/backup.h"
-#include "engine/store/database_check.h"
+#include "engine/store/backup/backup.h"
+#include "engine/store/backup/database_check.h"
 #include "engine/store/sql_message_store.h"
+#include "engine/workspace/channel_repository.h"
 
 #include <QFileInfo>
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_test_service.h"
 
-#include "engine/services/channel_repository.h"
+#include "engine/messages/message_audit.h"
+#include "engine/runtime/preview_runner.h"
 #include "engine/services/local_preview_service.h"
-#include "engine/services/message_audit.h"
-#include "engine/services/preview_runner.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
-#include "engine/services/test_repository.h"
 #include "engine/testing/deidentification.h"
 #include "engine/testing/history_check.h"
 #include "engine/testing/stored_input.h"
 #include "engine/testing/test_files.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/test_repository.h"
 
 #include <QRandomGenerator>
 

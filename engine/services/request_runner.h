@@ -7,8 +7,8 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/base/worker_pool.h"
-#include "engine/services/event_log.h"
-#include "engine/services/message_jobs.h"
+#include "engine/messages/message_jobs.h"
+#include "engine/workspace/event_log.h"
 
 #include <chrono>
 #include <type_traits>

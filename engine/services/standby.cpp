@@ -4,11 +4,11 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/engine_presence.h"
+#include "engine/runtime/monitoring/heartbeat.h"
 #include "engine/services/engine.h"
-#include "engine/services/heartbeat.h"
-#include "engine/store/key_location.h"
+#include "engine/store/keys/key_location.h"
 #include "engine/store/schema.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 #include "engine/store/workspace_database.h"
 
 #include <QDir>

@@ -1,48 +1,49 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_store UNITY_BATCH_SIZE 11
+millrace_add_module(millrace_store UNITY_PER_FOLDER
     DEPENDS
         millrace_base
         millrace_model
         millrace_db
+        millrace_search
     PRIVATE_DEPENDS
         millrace_datatype
         PkgConfig::libcrypto
         PkgConfig::zlib
         PkgConfig::zstd
     SOURCES
-        archive_keys.cpp
-        backup.cpp
+        backup/backup.cpp
+        backup/compaction.cpp
+        backup/database_check.cpp
         batch_applier.cpp
         batch_handler.cpp
         channel_rows.cpp
-        compaction.cpp
         content_codec.cpp
         data_pruner.cpp
-        disk_reserve.cpp
-        database_check.cpp
         database_claim.cpp
-        file_reencryption.cpp
-        journal.cpp
-        journal_applier.cpp
-        journal_record.cpp
-        key_location.cpp
-        key_rotation.cpp
+        disk_reserve.cpp
+        journal/journal.cpp
+        journal/journal_applier.cpp
+        journal/journal_record.cpp
+        journal/log_damage.cpp
+        keys/archive_keys.cpp
+        keys/file_reencryption.cpp
+        keys/key_location.cpp
+        keys/key_rotation.cpp
+        keys/row_reencryption.cpp
         load_queries.cpp
-        log_damage.cpp
         memory_message_store.cpp
-        message_matcher.cpp
         message_removal.cpp
         message_rows.cpp
         queue_queries.cpp
-        row_reencryption.cpp
         schema.cpp
-        search_index.cpp
-        search_indexer.cpp
-        search_queries.cpp
-        search_terms.cpp
-        spool.cpp
-        spool_copy.cpp
-        spooled_attachments.cpp
+        search/message_matcher.cpp
+        search/search_index.cpp
+        search/search_indexer.cpp
+        search/search_queries.cpp
+        search/search_terms.cpp
+        spool/spool.cpp
+        spool/spool_copy.cpp
+        spool/spooled_attachments.cpp
         sql_configuration_store.cpp
         sql_event_store.cpp
         sql_message_reader.cpp

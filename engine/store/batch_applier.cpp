@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/message_rows.h"
-#include "engine/store/search_index.h"
-#include "engine/store/spooled_attachments.h"
+#include "engine/store/search/search_index.h"
+#include "engine/store/spool/spooled_attachments.h"
 #include "engine/store/statistics.h"
 
 #include <QVariant>

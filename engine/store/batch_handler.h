@@ -3,7 +3,7 @@
 
 #include "engine/db/sql_write.h"
 #include "engine/store/batch_applier.h"
-#include "engine/store/spooled_attachments.h"
+#include "engine/store/spool/spooled_attachments.h"
 
 #include <map>
 #include <mutex>

@@ -6,7 +6,7 @@
 #include "engine/model/error_text.h"
 #include "engine/store/content_codec.h"
 #include "engine/store/message_rows.h"
-#include "engine/store/spooled_attachments.h"
+#include "engine/store/spool/spooled_attachments.h"
 
 #include <algorithm>
 

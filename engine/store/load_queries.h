@@ -9,7 +9,7 @@
 
 #include "engine/store/channel_rows.h"
 #include "engine/store/message_store.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 namespace millrace::LoadQueries {
 

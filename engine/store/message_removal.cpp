@@ -2,7 +2,7 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/search_index.h"
+#include "engine/store/search/search_index.h"
 
 #include <QVariant>
 

@@ -4,8 +4,8 @@
 
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"
-#include "engine/store/message_matcher.h"
 #include "engine/store/message_store.h"
+#include "engine/store/search/message_matcher.h"
 #include "engine/store/sql_configuration_store.h"
 
 #include <QJsonArray>

@@ -2,11 +2,11 @@
 #include "engine/store/sql_message_reader.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/journal.h"
+#include "engine/store/journal/journal.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/queue_queries.h"
 #include "engine/store/schema.h"
-#include "engine/store/search_queries.h"
+#include "engine/store/search/search_queries.h"
 #include "engine/store/sql_configuration_store.h"
 
 namespace millrace {

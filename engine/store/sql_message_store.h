@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/store/key_location.h"
+#include "engine/store/keys/key_location.h"
 #include "engine/store/message_store.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 #include "engine/store/sql_configuration_store.h"
 #include "engine/store/sql_event_store.h"
 

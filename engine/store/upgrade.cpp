@@ -2,8 +2,8 @@
 #include "engine/store/upgrade.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/backup/compaction.h"
 #include "engine/store/channel_rows.h"
-#include "engine/store/compaction.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_configuration_store.h"
 

@@ -26,13 +26,15 @@ function(millrace_add_test_tool target)
     millrace_precompile(${target})
 endfunction()
 
-# millrace_add_module_tests(<target> [DEPENDS <library>...] [SOURCES <helper file>...])
+# millrace_add_module_tests(<target> [FOLDERS <folder>...] [DEPENDS <library>...]
+#                           [SOURCES <helper file>...])
 #
-# Builds every tst_*.cpp of the current folder into one executable. Each file gets a CTest entry,
-# labeled with the name of the folder. See tests/support/test_main.h.
+# Builds every tst_*.cpp of the current folder and of FOLDERS into one executable. Each file gets a
+# CTest entry, labeled with its folder, such as engine/store. See tests/support/test_main.h.
 function(millrace_add_module_tests target)
-    cmake_parse_arguments(ARG "" "" "DEPENDS;SOURCES" ${ARGN})
-    file(GLOB tests CONFIGURE_DEPENDS tst_*.cpp)
+    cmake_parse_arguments(ARG "" "" "FOLDERS;DEPENDS;SOURCES" ${ARGN})
+    list(TRANSFORM ARG_FOLDERS APPEND /tst_*.cpp OUTPUT_VARIABLE patterns)
+    file(GLOB tests CONFIGURE_DEPENDS tst_*.cpp ${patterns})
     millrace_add_test_tool(${target}
         DEPENDS millrace_test_main ${ARG_DEPENDS}
         SOURCES ${tests} ${ARG_SOURCES})
@@ -42,9 +44,10 @@ function(millrace_add_module_tests target)
         # This warning is meant for headers. GCC takes the sources of a unity unit for headers.
         target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
     endif()
-    get_filename_component(folder "${CMAKE_CURRENT_SOURCE_DIR}" NAME)
     foreach(file IN LISTS tests)
         get_filename_component(name "${file}" NAME_WE)
+        file(RELATIVE_PATH path "${PROJECT_SOURCE_DIR}/tests" "${file}")
+        get_filename_component(folder "${path}" DIRECTORY)
         millrace_add_test(${name} LABEL ${folder} COMMAND ${target} ${name})
     endforeach()
 endfunction()

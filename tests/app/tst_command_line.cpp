@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/command_line.h"
-#include "app/message_selection.h"
+#include "app/cli/command_line.h"
+#include "app/cli/message_selection.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 

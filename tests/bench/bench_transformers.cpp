@@ -10,7 +10,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
-#include "tests/script/script_fixture.h"
+#include "tests/engine/script/script_fixture.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -193,7 +193,7 @@ private:
     bool m_isPainted = false;
 };
 
-// As app/application.cpp starts.
+// As app/desktop/application.cpp starts.
 int runAsProgram(const QString &folder)
 {
     const auto engine = openEngine(folder);

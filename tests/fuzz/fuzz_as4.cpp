@@ -2,7 +2,7 @@
 // Fuzzes the AS4 receiver. An input that starts with '!' changes a signed message, which must then
 // be delivered as it was sent or not at all. Any other is a series of requests, separated by form
 // feeds, to a profile without security and to one that must deliver none of them.
-#include "tests/as4/partners.h"
+#include "tests/engine/as4/partners.h"
 #include "tests/fuzz/fuzz_main.h"
 
 #include <QtEndian>

@@ -25,7 +25,7 @@ def pruned(file):
 @check
 def an_imported_response_without_a_status_has_that_of_its_connector(box):
     box.serve(box.channel("a"))
-    failed = (TESTS / "channel_xml/data/message.xml").read_text().replace("<status>SENT", "<status>ERROR")
+    failed = (TESTS / "engine/channel_xml/data/message.xml").read_text().replace("<status>SENT", "<status>ERROR")
     texts = failed.replace("&lt;status>SENT&lt;/status>", ""), failed.replace("&lt;response>", "plain text")
     run(box, "import-messages", "--channel", "a", *box.files(texts))
     run(box, "export-messages", "--channel", "a", "--all", box.folder / "out")

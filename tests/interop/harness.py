@@ -101,7 +101,7 @@ class Sandbox(contextlib.ExitStack):
         """Writes a channel of raw messages whose ID is its name, and returns the file.
 
         A connector is given as ("File Writer", "FileDispatcher", settings), which starts from the
-        defaults in tests/connectors/data. Without one, a Channel Reader or Writer is used.
+        defaults in tests/engine/connectors/data. Without one, a Channel Reader or Writer is used.
         """
         channel = ET.parse(TESTS / "cases/raw_raw/channel.xml").getroot()
         for path, connector in (SOURCE, source), (DESTINATION, destination):

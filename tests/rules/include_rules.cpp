@@ -17,8 +17,8 @@ struct Module
     QStringList qtModules;
 };
 
-const QStringList foundation = {"engine/base/", "engine/jvm/", "engine/text/", "engine/xml/",
-                                "engine/model/"};
+const QStringList foundation = {"engine/base/",  "engine/jvm/",      "engine/text/",  "engine/xml/",
+                                "engine/model/", "engine/settings/", "engine/search/"};
 const QStringList belowChannel = foundation + QStringList{"engine/events/",   "engine/channel_xml/",
                                                           "engine/store/",    "engine/script/",
                                                           "engine/datatype/", "engine/template/"};
@@ -29,8 +29,8 @@ const QStringList belowConnectors = belowSpi
 const QStringList belowMessaging = foundation
     + QStringList{"engine/net/", "engine/amqp/", "engine/db/", "engine/store/"};
 // The engine's public modules.
-const QStringList publicEngine = {"engine/base/", "engine/model/", "engine/authoring/",
-                                  "engine/api/"};
+const QStringList publicEngine = {"engine/base/",   "engine/model/",     "engine/settings/",
+                                  "engine/search/", "engine/authoring/", "engine/api/"};
 const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets",
                                  "QtSvg",  "QtSvgWidgets", "Qsci"};
 
@@ -50,6 +50,8 @@ const std::vector<Module> modules = {
     {"engine/text/", {"engine/base/"}, {"QtCore"}},
     {"engine/xml/", {"engine/base/", "engine/text/"}, {"QtCore"}},
     {"engine/model/", {"engine/base/", "engine/text/", "engine/xml/"}, {"QtCore"}},
+    {"engine/settings/", foundation, {"QtCore"}},
+    {"engine/search/", foundation, {"QtCore"}},
     {"engine/db/", {"engine/base/", "engine/jvm/"}, {"QtCore", "QtSql"}},
     {"engine/net/", foundation, {"QtCore"}},
     {"engine/events/", foundation, {"QtCore"}},
@@ -78,7 +80,7 @@ const std::vector<Module> modules = {
      belowConnectors + QStringList{"engine/as4/msh_options.h"},
      {"QtCore"}},
     {"engine/connectors/file/",
-     belowConnectors + QStringList{"engine/store/spool.h"},
+     belowConnectors + QStringList{"engine/store/spool/spool.h"},
      {"QtCore", "QtNetwork"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
     {"engine/authoring/",
@@ -90,6 +92,11 @@ const std::vector<Module> modules = {
     {"engine/api/", {"engine/base/", "engine/model/"}, {"QtCore"}},
     {"engine/rpc/", publicEngine, {"QtCore", "QtNetwork"}},
     {"engine/metrics/", foundation + QStringList{"engine/net/", "engine/api/"}, {"QtCore"}},
+    {"engine/test_peer/", {"engine/"}, {"QtCore"}},
+    {"engine/workspace/", {"engine/"}, {"QtCore"}},
+    {"engine/runtime/", {"engine/"}, {"QtCore"}},
+    {"engine/messages/", {"engine/"}, {"QtCore"}},
+    {"engine/workspace_files/", {"engine/"}, {"QtCore"}},
     {"engine/services/", {"engine/"}, {"QtCore"}},
     uiModule("theme", ""),
     uiModule("widgets", "theme"),
@@ -144,13 +151,13 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^sqlite3"), "engine/db/"},
     {QRegularExpression("^libpq"), "engine/db/"},
     {QRegularExpression("^(mysql|errmsg|sql|sqlext)\\.h"), "engine/db/external/"},
-    {QRegularExpression("^archive"), "engine/services/message_archive.cpp"},
+    {QRegularExpression("^archive"), "engine/messages/message_archive.cpp"},
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
     {QRegularExpression("^boost/"), "engine/net/http_parser.cpp"},
-    {QRegularExpression("^CLI/"), "app/command_line.cpp"},
-    {QRegularExpression("^qt6keychain/"), "app/desktop_keyring.cpp"},
+    {QRegularExpression("^CLI/"), "app/cli/command_line.cpp"},
+    {QRegularExpression("^qt6keychain/"), "app/desktop/desktop_keyring.cpp"},
     {QRegularExpression("^curl/"), "engine/net/"},
     {QRegularExpression("^(libssh/|libsmbclient)"), "engine/net/files/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},

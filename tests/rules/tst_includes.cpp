@@ -204,10 +204,10 @@ void IncludesTest::checkerReportsViolations_data()
         "ui/shell/ may not include it");
     row("engine and window", "engine/services/engine.cpp", "#include \"ui/shell/main_window.h\"",
         "may not include it");
-    row("UI and app", "ui/shell/a.cpp", "#include \"app/application.h\"",
+    row("UI and app", "ui/shell/a.cpp", "#include \"app/desktop/application.h\"",
         "ui/shell/ may not include it");
-    row("app and window", "app/main.cpp", "#include \"ui/shell/main_window.h\"", "");
-    row("app and store", "app/main.cpp", "#include \"engine/store/message_store.h\"",
+    row("app and window", "app/desktop/main.cpp", "#include \"ui/shell/main_window.h\"", "");
+    row("app and store", "app/desktop/main.cpp", "#include \"engine/store/message_store.h\"",
         "app/ may not include it");
     row("page and core", "ui/dashboard/a.cpp", "#include \"ui/core/page.h\"", "");
     row("page and shell", "ui/dashboard/a.cpp", "#include \"ui/shell/pages.h\"",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reverts a revision, decides about files that changed outside, and searches the workspace.
-#include "tests/services/folder_fixture.h"
+#include "tests/engine/services/folder_fixture.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"

@@ -24,7 +24,7 @@ def controls(count):
 
 
 def configure(connector, transport, settings):
-    defaults = xml.parse(HERE.parent / "connectors" / "data" / f"{CLASSES[transport]}Properties.xml").getroot()
+    defaults = xml.parse(HERE.parent / "engine/connectors" / "data" / f"{CLASSES[transport]}Properties.xml").getroot()
     for key, value in settings.items():
         defaults.find(".//" + key).text = str(value).lower() if isinstance(value, bool) else str(value)
     connector.find("properties").set("class", defaults.tag)

@@ -151,7 +151,7 @@ class SitePeer(Peer):
 
 
 def use_jms(connector, kind, transport):
-    properties = xml.parse(HERE.parent / "connectors" / "data" / f"{kind}.xml").getroot()
+    properties = xml.parse(HERE.parent / "engine/connectors" / "data" / f"{kind}.xml").getroot()
     properties.set("class", properties.tag)
     properties.tag = "properties"
     properties.find("destinationName").text = "relay"

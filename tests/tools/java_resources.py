@@ -47,7 +47,7 @@ class JavaResources(unittest.TestCase):
         destinations = channel.find("destinationConnectors")
         del destinations[1 if writer else 0:]
         if writer:
-            properties = ET.parse(HERE.parent / "connectors" / "data" / "DatabaseDispatcherProperties.xml")
+            properties = ET.parse(HERE.parent / "engine/connectors" / "data" / "DatabaseDispatcherProperties.xml")
             destinations[0].find("properties")[:] = list(properties.getroot())
             destinations[0].find("transportName").text = "Database Writer"
             for name, value in writer.items():

@@ -19,7 +19,7 @@ from rig import HERE, Millrace, Tally, adt, load_channel
 def file_channel(mode, top):
     """The bench's channel of a storage mode, with a File Reader on top/in that moves to top/moved."""
     path, name = load_channel(mode, top / "out", 1, connections=1)
-    channel, reader = ET.parse(path), ET.parse(HERE.parent / "connectors" / "data" / "FileReceiverProperties.xml").getroot()
+    channel, reader = ET.parse(path), ET.parse(HERE.parent / "engine/connectors" / "data" / "FileReceiverProperties.xml").getroot()
     for element, text in (("host", top / "in"), ("afterProcessingAction", "MOVE"), ("moveToDirectory", top / "moved"), ("checkFileAge", "false"),
                           ("sortBy", "name"), ("pollConnectorProperties/pollOnStart", "true"), ("pollConnectorProperties/pollingFrequency", "50")):
         reader.find(element).text = str(text)

@@ -6,7 +6,7 @@
 
 Several connections send messages until the engine is killed at a random time. Every acknowledged
 message must then be stored exactly once and unchanged. After a restart, the engine must process
-another message under a new ID. Power loss is covered by tests/store.
+another message under a new ID. Power loss is covered by tests/engine/store.
 """
 import argparse, collections, json, os, pathlib, random, subprocess, sys, tempfile, threading, time
 

@@ -36,7 +36,7 @@ def use_connector(channel, path, name, properties):
     connector = channel.find(path + ".")
     connector.find("transportName").text = name
     connector.remove(connector.find("properties"))
-    defaults = ET.parse(HERE.parent / f"connectors/data/{properties}Properties.xml").getroot()
+    defaults = ET.parse(HERE.parent / f"engine/connectors/data/{properties}Properties.xml").getroot()
     if defaults.tag != "properties":
         defaults.set("class", defaults.tag)
         defaults.tag = "properties"

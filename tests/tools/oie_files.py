@@ -173,7 +173,7 @@ def parts_go_into_a_channel(w):
 
 
 def messages_are_imported(w):
-    message = (HERE.parent / "channel_xml" / "data" / "message.xml").read_text()
+    message = (HERE.parent / "engine/channel_xml" / "data" / "message.xml").read_text()
     encrypted = message.replace("<encrypted>false", "<encrypted>true")
     with w.serve(channel("lab")) as engine:
         said = w.run("import-messages", "--channel", "lab", w.file("\ufeff" + message + message[:300] + "\n" + encrypted + message), code=1).stdout

@@ -37,7 +37,7 @@ class OutgoingSettings(unittest.TestCase):
         destinations = channel.find("destinationConnectors")
         del destinations[1:]
         destinations[0].find("transportName").text = transport
-        defaults = ET.parse(HERE.parent / f"connectors/data/{CLASSES[transport]}DispatcherProperties.xml").getroot()
+        defaults = ET.parse(HERE.parent / f"engine/connectors/data/{CLASSES[transport]}DispatcherProperties.xml").getroot()
         properties = destinations[0].find("properties")
         properties.set("class", defaults.tag)
         properties[:] = list(defaults)

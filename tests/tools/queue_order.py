@@ -67,7 +67,7 @@ def channel_file(folder, port, peer_port, threads):
     destinations = channel.find("destinationConnectors")
     destinations.remove(destinations[0])
     sender = destinations[0]
-    properties = xml.parse(HERE.parent / "connectors" / "data" / "TcpDispatcherProperties.xml").getroot()
+    properties = xml.parse(HERE.parent / "engine/connectors" / "data" / "TcpDispatcherProperties.xml").getroot()
     kind, properties.tag = properties.tag, "properties"
     properties.set("class", kind)
     for key, value in {"queueEnabled": "true", "retryIntervalMillis": "20", "threadCount": threads, "threadAssignmentVariable": "mrn"}.items():

@@ -6,7 +6,7 @@
     stored_data.py --millrace OLD_BIN --write-fixture FILE
 
 The channel queues each message for a File Writer, whose folder is blocked until the test opens it.
-The fixture in tests/store/data was written by commit 5f6e235.
+The fixture in tests/engine/store/data was written by commit 5f6e235.
 """
 import argparse, contextlib, ctypes, ctypes.util, gzip, json, os, pathlib, random, re, shutil
 import sqlite3, subprocess, sys, tempfile, threading, time, traceback
@@ -90,7 +90,7 @@ class Workspace:
 
     @staticmethod
     def configure(connector, transport, defaults, settings):
-        properties = xml.parse(HERE.parent / "connectors" / "data" / f"{defaults}.xml").getroot()
+        properties = xml.parse(HERE.parent / "engine/connectors" / "data" / f"{defaults}.xml").getroot()
         properties.set("class", properties.tag)
         properties.tag = "properties"
         for key, value in settings.items():
@@ -355,7 +355,7 @@ def write_fixture(w, path):
 
 
 def install_fixture(w):
-    w.database.write_bytes(gzip.decompress((HERE.parent / "store" / "data" / "version1.db.gz").read_bytes()))
+    w.database.write_bytes(gzip.decompress((HERE.parent / "engine/store" / "data" / "version1.db.gz").read_bytes()))
 
 
 def upgrade(w):

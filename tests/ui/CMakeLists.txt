@@ -1,5 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(ui_tests
+    FOLDERS
+        channel
+        code
+        commands
+        dashboard
+        document
+        forms
+        help
+        hl7
+        messages
+        preview
+        problems
+        scripts
+        settings
+        shell
+        steps
+        theme
     DEPENDS
         millrace_ui_shell
         millrace_services

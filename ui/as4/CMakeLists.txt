@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_as4 AUTOMOC
         millrace_model
         millrace_api
         millrace_authoring
+        millrace_settings
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/channel_parts.h"
 #include "engine/base/literals.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/destination_table.h"

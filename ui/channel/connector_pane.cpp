@@ -4,7 +4,7 @@
 #include "engine/authoring/connector_forms.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 #include "ui/channel/connector_action_button.h"
 #include "ui/channel/data_types_dialog.h"
 #include "ui/channel/raw_settings_view.h"

@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_document AUTOMOC
         millrace_model
         millrace_authoring
         millrace_api
+        millrace_settings
         Qt6::Widgets
     SOURCES
         channel_document.cpp

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/java_settings.h"
-#include "engine/model/property_values.h"
+#include "engine/settings/property_values.h"
 
 #include <algorithm>
 

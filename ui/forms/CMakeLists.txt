@@ -4,6 +4,7 @@ millrace_add_module(millrace_ui_forms AUTOMOC
         millrace_authoring
         millrace_base
         millrace_model
+        millrace_settings
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

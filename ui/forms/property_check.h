@@ -7,8 +7,8 @@
 
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
-#include "engine/model/property_values.h"
-#include "engine/model/setting_schema.h"
+#include "engine/settings/property_values.h"
+#include "engine/settings/setting_schema.h"
 
 namespace millrace::ui {
 

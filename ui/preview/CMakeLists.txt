@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_preview AUTOMOC
         millrace_model
         millrace_authoring
         millrace_api
+        millrace_settings
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_hl7

@@ -2,7 +2,7 @@
 #include "engine/as4/ebms/content.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 #include "engine/text/deflate.h"
 
 #include <QScopeGuard>

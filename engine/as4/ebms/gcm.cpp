@@ -3,7 +3,7 @@
 
 #include "engine/as4/ebms/content.h"
 #include "engine/as4/ebms/tokens.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 #include <QtEndian>
 

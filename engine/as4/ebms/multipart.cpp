@@ -4,7 +4,7 @@
 #include "engine/as4/ebms/content.h"
 #include "engine/as4/ebms/envelope.h"
 #include "engine/net/mime.h"
-#include "engine/store/spool.h"
+#include "engine/store/spool/spool.h"
 
 #include <gmime/gmime.h>
 

@@ -4,12 +4,12 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/jvm/java_installation.h"
-#include "engine/model/property_values.h"
 #include "engine/model/script_text.h"
+#include "engine/script/analysis/element_check.h"
+#include "engine/script/analysis/java_uses.h"
 #include "engine/script/built_in_classes.h"
-#include "engine/script/element_check.h"
-#include "engine/script/java_uses.h"
 #include "engine/script/step_generator.h"
+#include "engine/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -6,8 +6,8 @@
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/jdbc_paths.h"
-#include "engine/model/property_values.h"
-#include "engine/script/script_tokens.h"
+#include "engine/script/analysis/script_tokens.h"
+#include "engine/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -5,8 +5,8 @@
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_scripts.h"
-#include "engine/model/property_values.h"
-#include "engine/script/name_uses.h"
+#include "engine/script/analysis/name_uses.h"
+#include "engine/settings/property_values.h"
 
 namespace millrace {
 

@@ -8,9 +8,9 @@
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/variable_uses.h"
-#include "engine/model/property_values.h"
-#include "engine/script/name_uses.h"
+#include "engine/script/analysis/name_uses.h"
 #include "engine/script/step_generator.h"
+#include "engine/settings/property_values.h"
 
 namespace millrace {
 

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
-#include "engine/model/property_values.h"
-#include "engine/model/setting_schema.h"
-#include "engine/script/script_check.h"
+#include "engine/script/analysis/script_check.h"
+#include "engine/settings/property_values.h"
+#include "engine/settings/setting_schema.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/model/channel_problem.h"
-#include "engine/script/element_check.h"
+#include "engine/script/analysis/element_check.h"
 
 #include <set>
 

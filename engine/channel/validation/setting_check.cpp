@@ -5,8 +5,8 @@
 #include "engine/channel/setting_variables.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/setting_schema.h"
 #include "engine/script/step_generator.h"
+#include "engine/settings/setting_schema.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/validation/variable_uses.h"
 
-#include "engine/script/script_tokens.h"
+#include "engine/script/analysis/script_tokens.h"
 
 #include <algorithm>
 

@@ -3,6 +3,7 @@ millrace_add_module(millrace_connector_file
     DEPENDS
         millrace_connector_support
         millrace_net_files
+        millrace_settings
     SOURCES
         connection_test.cpp
         file_listing.cpp

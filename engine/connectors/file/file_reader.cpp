@@ -9,9 +9,9 @@
 #include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
-#include "engine/model/setting_schema.h"
 #include "engine/net/files/remote_file_system.h"
-#include "engine/store/spool.h"
+#include "engine/settings/setting_schema.h"
+#include "engine/store/spool/spool.h"
 
 #include <QDateTime>
 #include <QScopeGuard>

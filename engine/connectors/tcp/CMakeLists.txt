@@ -3,6 +3,7 @@ millrace_add_module(millrace_connector_tcp
     DEPENDS
         millrace_connector_support
         millrace_net
+        millrace_settings
     SOURCES
         frame_codec.cpp
         frame_source.cpp

@@ -9,7 +9,7 @@
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
-#include "engine/model/setting_schema.h"
+#include "engine/settings/setting_schema.h"
 
 #include <map>
 

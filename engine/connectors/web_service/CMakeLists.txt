@@ -4,6 +4,7 @@ millrace_add_module(millrace_connector_web_service
         millrace_connector_support
         millrace_net
         millrace_xml
+        millrace_settings
     SOURCES
         default_service.cpp
         sample_envelope.cpp

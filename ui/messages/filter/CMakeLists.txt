@@ -3,6 +3,7 @@ millrace_add_module(millrace_ui_messages_filter AUTOMOC
     DEPENDS
         millrace_base
         millrace_model
+        millrace_search
         millrace_ui_theme
         millrace_ui_widgets
     SOURCES

@@ -2,7 +2,7 @@
 #include "ui/messages/filter/filter_words.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/field_search.h"
+#include "engine/search/field_search.h"
 
 #include <QCoreApplication>
 #include <QStringList>

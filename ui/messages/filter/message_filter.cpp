@@ -2,8 +2,8 @@
 #include "ui/messages/filter/message_filter.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/field_search.h"
-#include "engine/model/search_pattern.h"
+#include "engine/search/field_search.h"
+#include "engine/search/search_pattern.h"
 #include "ui/messages/filter/filter_time.h"
 #include "ui/messages/filter/filter_words.h"
 

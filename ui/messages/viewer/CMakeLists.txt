@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         millrace_base
         millrace_model
         millrace_authoring
+        millrace_search
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_hl7

@@ -2,7 +2,7 @@
 #include "ui/messages/viewer/content_search.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/search_pattern.h"
+#include "engine/search/search_pattern.h"
 
 #include <algorithm>
 

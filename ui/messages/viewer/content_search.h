@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/field_search.h"
+#include "engine/search/field_search.h"
 #include "ui/messages/viewer/field_differences.h"
 #include "ui/messages/viewer/stage_content.h"
 

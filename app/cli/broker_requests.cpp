@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/broker_requests.h"
+
+#include "app/cli/broker_json.h"
+#include "engine/base/literals.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+#include <functional>
+#include <limits>
+
+namespace millrace {
+
+namespace {
+
+class BrokerCall : public ActionArguments
+{
+public:
+    BrokerCall(BrokerService &service, const QJsonObject &request)
+        : ActionArguments(request), m_service(service)
+    {}
+
+    bool isAtAddress() const { return broker::parseAddress(peek()).has_value(); }
+    std::vector<qint64> numbers()
+    {
+        std::vector<qint64> all;
+        while (hasMore())
+            all.push_back(number());
+        return all;
+    }
+    broker::Disposal disposal() { return broker::Disposal(choice({u"discard"_s, u"keep"_s})); }
+    broker::DestinationName address()
+    {
+        const QString given = text();
+        const std::optional<broker::DestinationName> name = broker::parseAddress(given);
+        if (!name)
+            refuse(u"queue://NAME or topic://NAME"_s, given);
+        return name.value_or(broker::DestinationName());
+    }
+    broker::SubscriptionId subscription()
+    {
+        if (!isAtAddress())
+            return number();
+        const broker::DestinationName name = address();
+        for (const broker::SubscriptionStatus &each : status().subscriptions) {
+            if (each.destination == name && name.kind == broker::DestinationKind::Queue)
+                return each.id;
+        }
+        fail({ErrorCode::NotFound,
+              u"%1 is not an existing queue. For a topic, give the ID of a subscription"_s.arg(
+                  name.address())});
+        return 0;
+    }
+    template<typename Settings>
+    Settings changed(const Settings &settings)
+    {
+        return valueOf(broker::withValues(settings, assignments()));
+    }
+
+    broker::Status status() { return valueOf(m_service.status().result()); }
+    broker::Settings settings() { return valueOf(m_service.settings().result()); }
+
+    template<typename T, typename... Parameters, typename... Arguments>
+    ActionAnswer call(QFuture<Result<T>> (BrokerService::*method)(Parameters...),
+                      const Arguments &...arguments)
+    {
+        const Result<T> result = await(m_service, method, arguments...);
+        if (!result)
+            return result.error();
+        if constexpr (std::is_void_v<T>)
+            return QJsonValue();
+        else if constexpr (std::is_same_v<T, qint64>)
+            return QJsonValue(QJsonObject{{u"done"_s, *result}});
+        else if constexpr (std::is_same_v<T, broker::Settings>)
+            return QJsonValue(QJsonObject{{u"settings"_s, brokerJson(broker::toValues(*result))},
+                                          {u"users"_s, QJsonArray::fromStringList(result->users)}});
+        else
+            return QJsonValue(brokerJson(*result));
+    }
+
+private:
+    BrokerService &m_service;
+};
+
+ActionAnswer saveBrokerDestination(BrokerCall &c)
+{
+    const broker::DestinationName name = c.address();
+    const std::vector<broker::DestinationStatus> all = c.status().destinations;
+    const auto existing = std::ranges::find(all, name, &broker::DestinationStatus::name);
+    return c.call(
+        &BrokerService::saveDestination, name,
+        c.changed(existing == all.end() ? broker::DestinationSettings() : existing->settings));
+}
+
+template<auto byAddress, auto bySubscription>
+ActionAnswer disposeOf(BrokerCall &c)
+{
+    if (c.isAtAddress()) {
+        const broker::DestinationName name = c.address();
+        return c.call(byAddress, name, c.disposal());
+    }
+    const qint64 id = c.number();
+    return c.call(bySubscription, id, c.disposal());
+}
+
+ActionAnswer sendBrokerMessage(BrokerCall &c)
+{
+    const auto kind = c.input.isValidUtf8() ? AmqpMessage::BodyKind::Text
+                                            : AmqpMessage::BodyKind::Binary;
+    return c.call(&BrokerService::send, c.address(),
+                  AmqpMessage{.header = {.isDurable = true}, .bodyKind = kind, .body = c.input});
+}
+
+const ActionTable<BrokerCall> &brokerActions()
+{
+    using enum ActionNeeds;
+    using S = BrokerService;
+    static const std::vector<ActionTable<BrokerCall>::Action> actions{
+        {"status", "Print destinations, subscriptions and clients", Nothing,
+         [](BrokerCall &c) { return c.call(&S::status); }},
+        {"online", "Accept clients", RunningEngine,
+         [](BrokerCall &c) { return c.call(&S::goOnline, std::nullopt); }},
+        {"offline", "Close all connections and refuse new ones", RunningEngine,
+         [](BrokerCall &c) { return c.call(&S::goOffline); }},
+        {"settings [NAME=VALUE...]", "Print or change the broker's settings", Nothing,
+         [](BrokerCall &c) {
+             return c.hasMore() ? c.call(&S::setSettings, c.changed(c.settings()))
+                                : c.call(&S::settings);
+         }},
+        {"set-user NAME FILE", "Add a user, with the password in FILE", Input,
+         [](BrokerCall &c) {
+             return c.call(&S::setUser, c.text(),
+                           QString::fromUtf8(c.input).section(u'\n', 0, 0).remove(u'\r'));
+         }},
+        {"remove-user NAME", "Remove a user. Without any, loopback needs no login.", Nothing,
+         [](BrokerCall &c) { return c.call(&S::setUser, c.text(), std::nullopt); }},
+        {"save ADDRESS [NAME=VALUE...]", "Create or change a destination", Nothing,
+         saveBrokerDestination},
+        {"pause ADDRESS producers|consumers|all", "Pause a destination", Nothing,
+         [](BrokerCall &c) {
+             const broker::DestinationName name = c.address();
+             return c.call(&S::pause, name,
+                           broker::Pause(1 + c.choice({u"producers"_s, u"consumers"_s, u"all"_s})));
+         }},
+        {"resume ADDRESS", "Resume a destination", Nothing,
+         [](BrokerCall &c) { return c.call(&S::pause, c.address(), broker::Pause::None); }},
+        {"purge TARGET discard|keep", "Remove all waiting messages", Nothing,
+         disposeOf<&S::purge, &S::purgeSubscription>},
+        {"remove TARGET discard|keep", "Remove a destination or subscription", Nothing,
+         disposeOf<&S::removeDestination, &S::removeSubscription>},
+        {"browse TARGET [SELECTOR] [AFTER]", "List up to 100 messages", Nothing,
+         [](BrokerCall &c) {
+             broker::BrowseRequest request{c.subscription()};
+             request.selector = c.text();
+             request.after = c.hasMore() ? c.number() : 0;
+             return c.call(&S::browse, request);
+         }},
+        {"show TARGET NUMBER", "Print a message with its body", Nothing,
+         [](BrokerCall &c) {
+             const broker::SubscriptionId id = c.subscription();
+             return c.call(&S::message, id, c.number());
+         }},
+        {"send ADDRESS FILE", "Send a persistent message", Input, sendBrokerMessage},
+        {"delete TARGET discard|keep NUMBER...", "Remove messages", Nothing,
+         [](BrokerCall &c) {
+             const broker::SubscriptionId id = c.subscription();
+             const broker::Disposal disposal = c.disposal();
+             return c.call(&S::removeMessages, id, c.numbers(), disposal);
+         }},
+        {"resend NUMBER...", "Return dead messages to where they came from", Nothing,
+         [](BrokerCall &c) { return c.call(&S::resend, c.numbers()); }},
+        {"trace", "Print the delivery steps of recent messages", RunningEngine,
+         [](BrokerCall &c) { return c.call(&S::traces); }},
+        {"disconnect ID", "Close a connection", RunningEngine,
+         [](BrokerCall &c) { return c.call(&S::closeConnection, c.number()); }},
+        {"roll-back ID", "Roll back a transaction", RunningEngine,
+         [](BrokerCall &c) { return c.call(&S::rollBack, c.number()); }},
+    };
+    static const ActionTable<BrokerCall> table{u"broker"_s, actions};
+    return table;
+}
+
+} // namespace
+
+QStringList brokerActionHelp()
+{
+    return brokerActions().help();
+}
+
+Result<ActionNeeds> checkBrokerAction(const QStringList &arguments)
+{
+    return brokerActions().check(arguments);
+}
+
+ActionAnswer answerBrokerRequest(BrokerService &service, const QJsonObject &request)
+{
+    return brokerActions().answer(service, request);
+}
+
+} // namespace millrace

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/commands.h"
+#include "app/cli/commands/console.h"
+#include "engine/base/literals.h"
+#include "engine/services/engine.h"
+
+#include <QCoreApplication>
+
+namespace millrace::commands {
+
+ExitCode version(const CommandLine &)
+{
+    printOut(u"Millrace %1\nQt %2\nSQLite %3"_s
+                 .arg(QCoreApplication::applicationVersion(), QString::fromLatin1(qVersion()),
+                      Engine::databaseVersion())
+                 .toUtf8());
+    return ExitCode::Done;
+}
+
+ExitCode help(const CommandLine &line)
+{
+    printOut(helpText(line.files.value(0)).toUtf8());
+    return ExitCode::Done;
+}
+
+} // namespace millrace::commands

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/console.h"
+
+#include "app/cli/commands/listing.h"
+#include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/terminal.h"
+#include "app/cli/control_protocol.h"
+#include "engine/base/literals.h"
+#include "engine/base/log_format.h"
+#include "engine/base/thread_name.h"
+
+#include <QDateTime>
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <cerrno>
+#include <cstdio>
+#include <system_error>
+#include <unistd.h>
+
+namespace millrace::commands {
+
+void printOut(const QByteArray &text)
+{
+    std::fwrite(text.constData(), 1, size_t(text.size()), stdout);
+    std::fputc('\n', stdout);
+    std::fflush(stdout);
+}
+
+namespace {
+
+QByteArray jsonForStdout(const QJsonObject &object)
+{
+    const QByteArray json = QJsonDocument(object).toJson(QJsonDocument::Compact);
+    return ::isatty(STDOUT_FILENO) ? escapedForTerminal(QString::fromUtf8(json)).toUtf8() : json;
+}
+
+} // namespace
+
+void printJson(const QJsonObject &object)
+{
+    printOut(jsonForStdout(object));
+}
+
+void printJsonLine(const QJsonObject &object)
+{
+    QByteArray line = jsonForStdout(object);
+    for (const auto &[character, escape] :
+         {std::pair("\xE2\x80\xA8", "\\u2028"), std::pair("\xE2\x80\xA9", "\\u2029"),
+          std::pair("\xC2\x85", "\\u0085")})
+        line.replace(character, escape);
+    printOut(line);
+}
+
+Result<void> writeOut(const QByteArray &bytes)
+{
+    const bool isWritten = std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stdout)
+        == size_t(bytes.size());
+    if (std::fflush(stdout) != 0 || !isWritten)
+        return Error{ErrorCode::Io,
+                     u"the output could not be written: %1"_s.arg(
+                         QString::fromStdString(std::generic_category().message(errno)))};
+    return {};
+}
+
+void printError(const QString &text, LogLevel level)
+{
+    QByteArray bytes = "millrace: " + text.toUtf8();
+    if (Log::format() == Log::Format::Json) {
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        bytes = Log::toJson({0, now, level, u"app"_s, ThreadName::current(), text, {}});
+    }
+    bytes += '\n';
+    std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stderr);
+    std::fflush(stderr);
+}
+
+ExitCode failed(const Error &error)
+{
+    printError(error.message);
+    return ExitCode::Failed;
+}
+
+ExitCode misused(const Error &error)
+{
+    printError(error.message);
+    return ExitCode::Usage;
+}
+
+ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
+{
+    if (!answer)
+        return failed(answer.error());
+    if (answer->isString()) {
+        const auto written = writeOut(QByteArray::fromBase64(answer->toString().toLatin1()));
+        return written ? ExitCode::Done : failed(written.error());
+    }
+    if (!answer->isObject() && !answer->isArray())
+        return ExitCode::Done;
+    Listing listing(line);
+    if (answer->isObject())
+        listing.print(answer->toObject());
+    for (const QJsonValueRef &item : answer->toArray())
+        listing.print(item.toObject());
+    return ExitCode::Done;
+}
+
+ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
+{
+    std::optional<ProgressLine> progress;
+    const auto asked = sendControlRequest(line.dataDir, request, [&](int value, int maximum) {
+        if (!progress)
+            progress.emplace(line.command.toUtf8());
+        progress->setProgress(value, maximum);
+    });
+    progress.reset();
+    if (!asked) {
+        printError(asked.error().message);
+        return ExitCode::NoEngine;
+    }
+    if (!*asked)
+        return failed(asked->error());
+    const QJsonValue &answer = **asked;
+    for (const QJsonValue &warning : answer.toArray()) // A result that is a list holds warnings.
+        printError(u"warning: "_s + warning.toString());
+    if (answer.isObject())
+        Listing(line, printJson).print(answer.toObject());
+    return ExitCode::Done;
+}
+
+Result<QByteArray> readInput(const QString &name)
+{
+    QFile file(name);
+    const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly)
+                                                   : file.open(QIODevice::ReadOnly);
+    if (!opened)
+        return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(name, file.errorString())};
+    return file.readAll();
+}
+
+} // namespace millrace::commands

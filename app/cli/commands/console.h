@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Input and output shared by the commands. The print functions do not report write errors; main()
+/// checks stdout before it exits.
+
+#include "app/cli/command_line.h"
+#include "engine/base/log.h"
+
+#include <QJsonObject>
+
+namespace millrace::commands {
+
+/// Writes `text` and a newline to stdout, and flushes.
+void printOut(const QByteArray &text);
+/// Prints `object` on one line. On a terminal, all control characters are escaped.
+void printJson(const QJsonObject &object);
+/// Like printJson(), but always escapes Unicode line separators.
+void printJsonLine(const QJsonObject &object);
+/// Writes `bytes` to stdout unchanged. Fails with Io.
+Result<void> writeOut(const QByteArray &bytes);
+/// Writes "millrace: " and `text` to stderr, or an object with `level` if the log is in JSON.
+void printError(const QString &text, LogLevel level = LogLevel::Error);
+/// Prints the error and returns ExitCode::Failed.
+ExitCode failed(const Error &error);
+/// Prints the error and returns ExitCode::Usage.
+ExitCode misused(const Error &error);
+
+/// Prints an error, objects as a Listing, or the content that a string holds in Base64.
+ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer);
+/// Sends `request` to the running engine and prints the result, if any, as a Listing. On failure,
+/// prints the error and returns NoEngine or Failed.
+ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request);
+/// Reads a whole file, or stdin for "-". Fails with Io.
+Result<QByteArray> readInput(const QString &name);
+
+} // namespace millrace::commands

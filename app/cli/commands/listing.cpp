@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/listing.h"
+
+#include "app/cli/commands/terminal.h"
+#include "engine/base/literals.h"
+
+#include <unistd.h>
+
+namespace millrace::commands {
+
+Listing::Listing(const CommandLine &line, JsonPrinter jsonPrinter) : m_jsonPrinter(jsonPrinter)
+{
+    if (line.has(u"--json"_s) || !::isatty(STDOUT_FILENO))
+        return;
+    for (const TableLayout &layout : tableLayouts(line))
+        m_tables.emplace_back(layout);
+}
+
+Listing::~Listing()
+{
+    for (TextTable &table : m_tables)
+        printRows(table);
+    if (!m_tables.empty() && !m_lastPrinted)
+        printOut("(none)");
+}
+
+void Listing::print(const QJsonObject &record)
+{
+    constexpr size_t rowsPerBlock = 500;
+    if (m_tables.empty())
+        return m_jsonPrinter(record);
+    for (TextTable &table : m_tables)
+        table.add(record);
+    if (m_tables.front().pendingRows() >= rowsPerBlock)
+        printRows(m_tables.front());
+}
+
+void Listing::printRows(TextTable &table)
+{
+    if (table.pendingRows() == 0)
+        return;
+    if (const TextTable *last = std::exchange(m_lastPrinted, &table); last && last != &table)
+        printOut({});
+    printOut(table.takeLines(terminalColumns(STDOUT_FILENO)).join(u'\n').toUtf8());
+}
+
+} // namespace millrace::commands

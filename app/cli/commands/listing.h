@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/cli/commands/console.h"
+#include "app/cli/commands/text_table.h"
+
+namespace millrace::commands {
+
+/// Prints the records of a command to stdout. They become tables if stdout is a terminal, the
+/// command has tableLayouts() and --json is not given. Otherwise each is one line of JSON.
+class Listing
+{
+public:
+    using JsonPrinter = void (*)(const QJsonObject &);
+
+    explicit Listing(const CommandLine &line, JsonPrinter jsonPrinter = printJsonLine);
+    /// Prints the remaining rows.
+    ~Listing();
+    Q_DISABLE_COPY_MOVE(Listing)
+
+    /// JSON is printed at once. Rows are printed a few hundred at a time, so that they line up.
+    void print(const QJsonObject &record);
+
+private:
+    void printRows(TextTable &table);
+
+    const JsonPrinter m_jsonPrinter;
+    std::vector<TextTable> m_tables;
+    const TextTable *m_lastPrinted = nullptr;
+};
+
+} // namespace millrace::commands

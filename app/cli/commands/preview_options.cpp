@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/preview_options.h"
+
+#include "app/cli/commands/console.h"
+#include "app/cli/commands/open_workspace.h"
+#include "engine/authoring/documents.h"
+#include "engine/base/literals.h"
+
+namespace millrace::commands {
+
+Error badOption(const char *option, const QString &expected, const QString &value)
+{
+    return {ErrorCode::Invalid,
+            u"%1 takes %2, not \"%3\""_s.arg(QLatin1String(option), expected, value)};
+}
+
+Result<SideEffects> allowOption(const CommandLine &line)
+{
+    SideEffects allowed;
+    for (const QString &name : line.values(u"--allow"_s)) {
+        const std::optional<SideEffect> effect = sideEffectFromName(name);
+        if (!effect)
+            return badOption("--allow", u"files, network, processes or jvm"_s, name);
+        if (effect == SideEffect::Channels) {
+            return Error{ErrorCode::Invalid,
+                         u"--allow channels is not possible, because this command runs no other "
+                         "channel; use the preview in the UI"_s};
+        }
+        allowed |= *effect;
+    }
+    return allowed;
+}
+
+Result<ChannelConfig> channelToPreview(const CommandLine &line, Engine &engine)
+{
+    if (line.has(u"--channel"_s)) {
+        const auto id = namedChannel(engine.channels(), line.value(u"--channel"_s));
+        return id ? engine.channels().channelConfig(*id) : id.error();
+    }
+    const QString path = line.value(u"--channel-file"_s);
+    const Result<QByteArray> xml = readInput(path);
+    if (!xml)
+        return xml.error();
+    Result<ChannelConfig> channel = authoring::readChannelFile(*xml);
+    if (!channel)
+        return Error{channel.error().code, u"%1: %2"_s.arg(path, channel.error().message)};
+    return channel;
+}
+
+} // namespace millrace::commands

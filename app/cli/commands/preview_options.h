@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The options of the commands that run a channel as a preview. Main thread only.
+
+#include "app/cli/command_line.h"
+#include "engine/services/engine.h"
+
+namespace millrace::commands {
+
+/// Returns the Invalid error for an option whose `value` is not the `expected` kind.
+Error badOption(const char *option, const QString &expected, const QString &value);
+/// Returns what --allow permits. Fails with Invalid.
+Result<SideEffects> allowOption(const CommandLine &line);
+/// Returns the channel that --channel or else --channel-file names. Fails with NotFound, Invalid or
+/// Io.
+Result<ChannelConfig> channelToPreview(const CommandLine &line, Engine &engine);
+
+} // namespace millrace::commands

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/commands.h"
+#include "app/cli/commands/console.h"
+#include "app/cli/commands/failover.h"
+#include "app/cli/commands/open_workspace.h"
+#include "app/cli/workspace_actions.h"
+#include "app/server/control_server.h"
+#include "app/server/engine_process.h"
+#include "app/server/service_notifier.h"
+#include "engine/api/broker_service.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/log_format.h"
+#include "engine/base/private_files.h"
+#include "engine/base/when_ready.h"
+#include "engine/metrics/metrics_server.h"
+#include "engine/services/engine.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <atomic>
+#include <optional>
+#include <thread>
+#include <utility>
+
+namespace millrace::commands {
+
+namespace {
+
+const QString maxFrameOption = u"--max-frame-bytes"_s; // The default is 128 MB.
+const QString metricsOption = u"--metrics"_s;
+
+// Returns the imported channels, or prints the error and returns std::nullopt.
+std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &name)
+{
+    const auto xml = readInput(name);
+    if (!xml) {
+        printError(xml.error().message);
+        return std::nullopt;
+    }
+    const auto outcome = engine.channels().importXml(*xml).result();
+    if (!outcome) {
+        printError(u"%1: %2"_s.arg(name, outcome.error().message));
+        return std::nullopt;
+    }
+    for (const QString &warning : importWarnings(*outcome))
+        printError(u"%1: warning: %2"_s.arg(name, warning), LogLevel::Warning);
+    return outcome->channels;
+}
+
+// The channels of each --deploy file, and whether all files were imported.
+struct Imported
+{
+    std::vector<std::vector<ChannelId>> files;
+    bool all = true;
+};
+Imported importAll(Engine &engine, const QStringList &names)
+{
+    Imported imported;
+    for (const QString &name : names) {
+        if (auto channels = importOne(engine, name))
+            imported.files.push_back(std::move(*channels));
+        else
+            imported.all = false;
+    }
+    return imported;
+}
+
+// Deploys the imported channels file by file, since later files may depend on earlier ones, and
+// then the others: all enabled ones with --deploy-all, or else those that were deployed before.
+bool deployChannels(Engine &engine, const Imported &imported, const CommandLine &line)
+{
+    std::vector<std::vector<ChannelId>> groups(imported.files.size() + 1);
+    for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
+        const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
+            return std::ranges::find(ids, channel.id) != ids.end();
+        });
+        if (channel.enabled && (file != imported.files.end() || line.has(u"--deploy-all"_s)))
+            groups[size_t(file - imported.files.begin())].push_back(channel.id);
+    }
+    const std::vector<ChannelFailure> failures =
+        engine.deployment().deployAtStartup(groups).result();
+    for (const ChannelFailure &failure : failures)
+        printError(failure.error.message);
+    return failures.empty();
+}
+
+Result<void> applyLogFormat(const CommandLine &line)
+{
+    const QString format = line.value(u"--log-format"_s);
+    if (!line.has(u"--log-format"_s) || format == u"text")
+        return {};
+    if (format != u"json")
+        return Error{ErrorCode::Invalid,
+                     u"--log-format takes text or json, not \"%1\""_s.arg(format)};
+    Log::setFormat(Log::Format::Json);
+    qInstallMessageHandler([](QtMsgType type, const QMessageLogContext &, const QString &text) {
+        const bool isError = type == QtCriticalMsg || type == QtFatalMsg;
+        printError(text, isError ? LogLevel::Error : LogLevel::Warning);
+    });
+    return {};
+}
+
+} // namespace
+
+ExitCode serve(const CommandLine &line)
+{
+    if (const Result<void> applied = applyLogFormat(line); !applied)
+        return misused(applied.error());
+    EngineOptions options = workspaceOptions(line);
+    if (line.has(u"--database"_s) && options.database.isEmpty()) {
+        printError(u"--database is empty"_s);
+        return ExitCode::Usage;
+    }
+    if (line.has(maxFrameOption)) {
+        bool ok = false;
+        options.maxFrameBytes = line.value(maxFrameOption).toInt(&ok);
+        if (!ok || options.maxFrameBytes <= 0) {
+            printError(u"%1 takes a number of bytes from 1 to 2147483647, not \"%2\""_s.arg(
+                maxFrameOption, line.value(maxFrameOption)));
+            return ExitCode::Usage;
+        }
+    }
+    const Result<qint64> brokerPort = line.number(u"--broker-port"_s, 0, 0, 65535);
+    if (!brokerPort)
+        return misused(brokerPort.error());
+    const Result<MetricsAddress> metricsAddress = MetricsAddress::parse(line.value(metricsOption));
+    if (line.has(metricsOption) && !metricsAddress)
+        return misused({ErrorCode::Invalid, u"--metrics: "_s + metricsAddress.error().message});
+    const ServiceNotifier notifier;
+    notifier.setStatus("Opening the workspace");
+    const EngineProcess process;
+    options.haltTimeout = EngineProcess::haltTimeout;
+    options.onFenced = exitAsFenced;
+    auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
+                                           : Engine::open(options);
+    if (!opened) {
+        printError(opened.error().message);
+        return opened.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
+    }
+    const std::unique_ptr<Engine> engine = std::move(*opened);
+    Log::toFile(line.dataDir);
+    if (line.has(u"--log-confidential"_s))
+        Log::setConfidentialFields(Log::ConfidentialFields::Written);
+    warnIfWorkspaceIsShared(line.dataDir);
+    MetricsServer metrics(engine->services());
+    if (line.has(metricsOption)) {
+        const Result<QString> url = metrics.listen(*metricsAddress);
+        if (!url)
+            return failed({url.error().code, u"--metrics: "_s + url.error().message});
+        printOut("metrics " + url->toUtf8());
+    }
+    QCoreApplication &application = *QCoreApplication::instance();
+    std::atomic<bool> isStopping = false;
+    QObject::connect(&process, &EngineProcess::stopRequested, &process, [&] {
+        isStopping = true;
+        metrics.advanceTo(MetricsServer::Phase::Stopping);
+        notifier.reportStopping();
+        whenReady(&application, engine->deployment().undeployAll(),
+                  [](const Result<void> &) { QCoreApplication::quit(); });
+    });
+    QObject::connect(&process, &EngineProcess::haltRequested, &process,
+                     [&engine] { engine->deployment().interruptAll(); });
+    if (line.has(u"--broker-port"_s)) {
+        if (const auto online = engine->services().broker.goOnline(int(*brokerPort)).result();
+            !online)
+            return failed(
+                {online.error().code, u"The broker cannot listen: "_s + online.error().message});
+    }
+    ControlServer control(engine->services());
+    if (const auto listening = control.listen(); !listening)
+        return failed(listening.error());
+
+    // Deploy on another thread, so that signals and commands are handled meanwhile.
+    std::atomic<ExitCode> code = ExitCode::Done;
+    std::thread starter([&] {
+        notifier.setStatus("Deploying channels");
+        const bool keepGoing = line.has(u"--keep-going"_s);
+        const Imported imported = importAll(*engine, line.values(u"--deploy"_s));
+        const bool deployed = !isStopping && (imported.all || keepGoing)
+            && deployChannels(*engine, imported, line);
+        if (isStopping)
+            return;
+        if (keepGoing || (imported.all && deployed)) {
+            metrics.advanceTo(MetricsServer::Phase::Running);
+            notifier.reportReady(imported.all && deployed
+                                     ? "Running"
+                                     : "Running; not all channels could be deployed at startup");
+            printOut("ready");
+        } else {
+            code = ExitCode::NotDeployed;
+            QMetaObject::invokeMethod(&application, &QCoreApplication::quit, Qt::QueuedConnection);
+        }
+    });
+    QCoreApplication::exec();
+    starter.join();
+    control.answerSends();
+    return code;
+}
+
+} // namespace millrace::commands

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/table_layouts.h"
+
+#include "engine/model/undelivered.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace millrace::commands {
+
+namespace {
+
+// The table of channels shows these already.
+bool isDestinationQueue(const QJsonValue &item)
+{
+    return item[u"store"].toString() == undeliveredStoreName(UndeliveredStore::DestinationQueue);
+}
+
+struct CommandTables
+{
+    const char *command;
+    /// An action, or options of which one must be given. Empty matches every use of the command.
+    const char *selectors;
+    std::vector<TableLayout> tables;
+};
+
+// The first entry that matches applies. Only the last column is shortened to fit the terminal, so
+// the longest text belongs there.
+const std::vector<CommandTables> &commandTables()
+{
+    using enum TableColumn::Kind;
+    // clang-format off
+    static const std::vector<CommandTables> all{
+        {"status", "--threads", {{{{"THREAD", ""}}, "threads"}}},
+        {"status", "", {{{
+            {"NAME", "name"}, {"STATE", "state"}, {"RECEIVED", "statistics.received", Number},
+            {"FILTERED", "statistics.filtered", Number}, {"QUEUED", "statistics.queued", Number},
+            {"SENT", "statistics.sent", Number}, {"ERRORED", "statistics.error", Number},
+            {"SOURCE FAILING", "sourceFailing"}, {"WAITING FOR", "waitingFor"},
+            {"STORAGE PROBLEM", "storageProblem"}},
+            "channels", "connectors"}, {{
+            {"UNDELIVERED", "name"}, {"STORE", "store"}, {"WAITING", "waiting", Number},
+            {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isDestinationQueue}}},
+        {"queues", "", {{{
+            {"CHANNEL", "channel"}, {"ID", "metaDataId", Number}, {"CONNECTOR", "connectorName"},
+            {"STATE", "state"}, {"QUEUED", "queued", Number},
+            {"OLDEST", "oldestReceivedDate", Time}, {"ATTEMPTS", "attempts", Number},
+            {"NEXT ATTEMPT", "nextAttempt", Time}, {"LAST ERROR", "lastError"}}, "queues"}}},
+        {"messages", "--id", {}},
+        {"messages", "", {{{
+            {"ID", "messageId", Number}, {"CONNECTOR", "connectorName"}, {"STATUS", "status"},
+            {"RECEIVED", "receivedDate", Time}, {"RAW", "content.raw.text"}},
+            "connectorMessages"}}},
+        {"events", "", {{{
+            {"ID", "id", Number}, {"TIME", "time", Time}, {"LEVEL", "level"},
+            {"OUTCOME", "outcome"}, {"NAME", "name"}, {"ATTRIBUTES", "attributes"}}}}},
+        {"history", "--channel --library --global-scripts", {{{
+            {"REVISION", "revision", Number}, {"TIME", "time", Time}, {"CAUSE", "cause"},
+            {"REVERTED TO", "revertedTo", Number}, {"NAME", "name"}}}}},
+        {"history", "", {{{
+            {"KIND", "kind"}, {"ID", "id"}, {"DELETED", "deleted"}, {"NAME", "name"}}}}},
+        {"alerts", "", {{{{"NAME", "name"}, {"ENABLED", "enabled"}, {"PROBLEMS", "problems"}}}}},
+        {"certificates", "", {{{
+            {"ALIAS", "alias"}, {"STATUS", "status"}, {"VALID UNTIL", "validUntil", Time},
+            {"KEY", "hasPrivateKey"}, {"SUBJECT", "subject"}, {"HOSTS", "hosts"}}}}},
+        {"resources", "", {{{
+            {"NAME", "name"}, {"DIRECTORY", "directory"}, {"LIBRARIES", "libraries"}}}}},
+        {"index", "list", {{{
+            {"CHANNEL", "name"}, {"ENABLED", "enabled"}, {"PENDING", "pendingMessages", Number}}}}},
+        {"as4", "transfers", {{{
+            {"ID", "id", Number}, {"DIRECTION", "direction"}, {"STATE", "state"},
+            {"PROFILE", "profile"}, {"BYTES", "size", Number}, {"UPDATED", "updated", Time},
+            {"MESSAGE ID", "messageId"}, {"ERROR", "error"}}}}},
+        {"broker", "status", {
+            {{{"BROKER", "state"}, {"URL", "url"}, {"PROBLEM", "problem"}}},
+            {{{"DESTINATION", "address"}, {"ORIGIN", "origin"}, {"MESSAGES", "messages", Number},
+              {"BYTES", "bytes", Number}, {"PRODUCERS", "producers", Number},
+              {"CONSUMERS", "consumers", Number}}, "destinations"},
+            {{{"SUBSCRIPTION", "id", Number}, {"ADDRESS", "address"}, {"NAME", "name"},
+              {"DURABLE", "durable"}, {"MESSAGES", "messages", Number},
+              {"UNACKNOWLEDGED", "unacknowledged", Number}, {"SELECTOR", "selector"}},
+             "subscriptions"},
+            {{{"CONNECTION", "id", Number}, {"ADDRESS", "address"}, {"USER", "user"},
+              {"SINCE", "since", Time}, {"CLIENT ID", "clientId"}}, "connections"},
+            {{{"TRANSACTION", "id", Number}, {"CONNECTION", "connection", Number},
+              {"SINCE", "since", Time}, {"SENDS", "sends", Number},
+              {"ACKNOWLEDGEMENTS", "acknowledgements", Number}}, "transactions"}}},
+        {"broker", "browse", {
+            {{{"NUMBER", "number", Number}, {"BYTES", "size", Number},
+              {"PRIORITY", "priority", Number}, {"DELIVERIES", "deliveryCount", Number},
+              {"EXPIRES", "expiry", Time}, {"MESSAGE ID", "messageId"}, {"DAMAGE", "damage"},
+              {"PROPERTIES", "properties"}}, "messages"},
+            {{{"MORE AFTER", "next", Number}}}}},
+        {"document-types", "", {{{
+            {"NAME", "name"}, {"VERSION", "version", Number}, {"FORMAT", "format"},
+            {"STORAGE", "storage"}, {"TIME TO LIVE", "timeToLive", Number},
+            {"CONNECTION", "connection"}}}}},
+        {"publish-connections", "", {{{
+            {"NAME", "name"}, {"USER", "user"}, {"CAPACITY", "storeCapacity", Number},
+            {"BATCH SIZE", "batchSize", Number}, {"URL", "url"}}}}},
+        {"outbound-store", "--connection", {{{
+            {"NUMBER", "number", Number}, {"TYPE", "type"}, {"PUBLISHED", "published", Time},
+            {"BYTES", "size", Number}, {"ATTEMPTS", "attempts", Number}, {"ID", "id"}}}}},
+        {"outbound-store", "", {{{
+            {"CONNECTION", "name"}, {"STATE", "state"}, {"STORED", "storedDocuments", Number},
+            {"BYTES", "storedBytes", Number}, {"SENT", "sent", Number},
+            {"LAST ERROR", "lastError"}}}}},
+        {"publish-audit", "--resubmit --resubmit-all --delete", {}},
+        {"publish-audit", "", {{{
+            {"ENTRY", "entry", Number}, {"TIME", "time", Time}, {"STATUS", "status"},
+            {"TYPE", "type"}, {"CONNECTION", "connection"}, {"ERROR", "error"}}}}},
+    };
+    // clang-format on
+    return all;
+}
+
+} // namespace
+
+std::span<const TableLayout> tableLayouts(const CommandLine &line)
+{
+    const auto isGiven = [&line](const QString &selector) {
+        return selector.isEmpty() || line.has(selector) || line.files.value(0) == selector;
+    };
+    for (const CommandTables &each : commandTables()) {
+        if (line.command == QLatin1String(each.command)
+            && std::ranges::any_of(QString::fromLatin1(each.selectors).split(u' '), isGiven))
+            return each.tables;
+    }
+    return {};
+}
+
+QStringList commandsWithTables()
+{
+    QStringList names;
+    for (const CommandTables &each : commandTables())
+        names << QString::fromLatin1(each.command);
+    names.removeDuplicates();
+    return names;
+}
+
+} // namespace millrace::commands

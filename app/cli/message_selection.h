@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Converts the options that select messages (see docs/command_line.md) to values, and those to and
+/// from the JSON of a control request. A malformed option fails with Invalid and a message that
+/// names it.
+
+#include "app/cli/command_line.h"
+#include "engine/model/message_jobs.h"
+
+#include <QJsonObject>
+
+namespace millrace {
+
+/// Reads the selection options. Also fails unless there is either a filter or `--all`, but not
+/// both.
+Result<MessageSelection> messageSelection(const CommandLine &line);
+/// Reads `--content`, `--name` and a single `--connector`. Returns std::nullopt without
+/// `--content`.
+Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine &line);
+/// Returns a condition for each `--field`.
+Result<std::vector<ContentCondition>> fieldConditions(const CommandLine &line);
+/// Reads `--archive`.
+Result<ExportRequest::Archive> archiveFormat(const CommandLine &line);
+/// Returns all values of `option` as connector metadata IDs.
+Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const QString &option);
+/// Returns the entries of `--source-map`, whose values are strings.
+Result<QJsonObject> sourceMapOption(const CommandLine &line);
+/// Returns all values of `--status`, ignoring case.
+Result<std::vector<MessageStatus>> statusNames(const CommandLine &line);
+
+/// Encodes the criteria that the command line can set, except for the channel.
+QJsonObject selectionToJson(const MessageSelection &selection);
+/// The inverse of selectionToJson(). Missing members leave their criteria unset.
+MessageSelection selectionFromJson(const ChannelId &channelId, const QJsonObject &json);
+
+} // namespace millrace

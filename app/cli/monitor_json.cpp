@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/monitor_json.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/message_json.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+ConnectorSnapshot connectorIn(const ChannelSnapshot &channel, MetaDataId id)
+{
+    const auto found = std::ranges::find(channel.connectors, id, &ConnectorSnapshot::metaDataId);
+    return found == channel.connectors.end() ? ConnectorSnapshot() : *found;
+}
+
+QString traceGapName(TraceGap::Kind kind)
+{
+    switch (kind) {
+    case TraceGap::Kind::SenderNotStored: return u"SENDER_NOT_STORED"_s;
+    case TraceGap::Kind::SenderRemoved: return u"SENDER_REMOVED"_s;
+    case TraceGap::Kind::TargetNotStored: return u"TARGET_NOT_STORED"_s;
+    case TraceGap::Kind::TargetMissing: return u"TARGET_MISSING"_s;
+    case TraceGap::Kind::ScriptTargets: return u"SCRIPT_TARGETS"_s;
+    case TraceGap::Kind::TooMany: break;
+    }
+    return u"TOO_MANY"_s;
+}
+
+QJsonObject tracedConnectorJson(const ConnectorSummary &connector)
+{
+    return {{u"metaDataId"_s, connector.metaDataId},
+            {u"connectorName"_s, connector.connectorName},
+            {u"chainId"_s, connector.chainId},
+            {u"status"_s, statusName(connector.status)},
+            {u"sendAttempts"_s, connector.sendAttempts},
+            {u"receivedDate"_s, timestampToJson(connector.receivedDate)},
+            {u"sendDate"_s, timestampToJson(connector.sendDate)},
+            {u"responseDate"_s, timestampToJson(connector.responseDate)}};
+}
+
+QString workPhrase(const ChannelWork &work, const QString &connector)
+{
+    const QString message = work.messageId > 0 ? u"message %1"_s.arg(work.messageId)
+                                               : u"a message"_s;
+    switch (work.kind) {
+    case ChannelWork::Kind::DeployScript: return u"the deploy script"_s;
+    case ChannelWork::Kind::UndeployScript: return u"the undeploy script"_s;
+    case ChannelWork::Kind::SourceConnector: return u"the source connector"_s;
+    case ChannelWork::Kind::AttachmentHandler: return message + u" in the attachment handler"_s;
+    case ChannelWork::Kind::Preprocessor: return message + u" in the preprocessor"_s;
+    case ChannelWork::Kind::Postprocessor: return message + u" in the postprocessor"_s;
+    case ChannelWork::Kind::Transformer:
+        return u"%1 in the filter or transformer of \"%2\""_s.arg(message, connector);
+    case ChannelWork::Kind::ResponseTransformer:
+        return u"%1 in the response transformer of \"%2\""_s.arg(message, connector);
+    case ChannelWork::Kind::Sending: break;
+    }
+    return u"%1 to be sent by \"%2\""_s.arg(message, connector);
+}
+
+} // namespace
+
+QJsonObject queuesJson(const std::vector<QueueState> &queues,
+                       const std::vector<ChannelSnapshot> &channels)
+{
+    QJsonArray rows;
+    for (const QueueState &queue : queues) {
+        const auto channel = std::ranges::find(channels, queue.channelId, &ChannelSnapshot::id);
+        if (channel == channels.end())
+            continue;
+        const ConnectorSnapshot connector = connectorIn(*channel, queue.metaDataId);
+        rows.append(QJsonObject{{u"channel"_s, channel->name},
+                                {u"channelId"_s, channel->id},
+                                {u"metaDataId"_s, queue.metaDataId},
+                                {u"connectorName"_s, connector.name},
+                                {u"state"_s, channelStateName(connector.state)},
+                                {u"queued"_s, queue.count},
+                                {u"oldestMessageId"_s, queue.oldest},
+                                {u"oldestReceivedDate"_s, timestampToJson(queue.received)},
+                                {u"attempts"_s, queue.attempts},
+                                {u"lastError"_s, queue.lastError},
+                                {u"nextAttempt"_s, timestampToJson(queue.nextAttempt)}});
+    }
+    return {{u"queues"_s, rows}};
+}
+
+QJsonObject undeliveredJson(const UndeliveredWork &work)
+{
+    QJsonArray items;
+    for (const UndeliveredItem &item : work.items) {
+        QJsonObject row{{u"store"_s, undeliveredStoreName(item.store)},
+                        {u"name"_s, item.name},
+                        {u"waiting"_s, item.waiting},
+                        {u"failed"_s, item.failed}};
+        if (!item.channelId.isEmpty()) {
+            row.insert(u"channelId"_s, item.channelId);
+            row.insert(u"metaDataId"_s, item.metaDataId);
+        }
+        items.append(row);
+    }
+    QJsonObject json{
+        {u"waiting"_s, work.waiting()}, {u"failed"_s, work.failed()}, {u"items"_s, items}};
+    if (!work.problem.isEmpty())
+        json.insert(u"problem"_s, work.problem);
+    return json;
+}
+
+QJsonObject traceJson(const MessageTrace &trace)
+{
+    QJsonArray messages;
+    for (const TracedMessage &message : trace.messages) {
+        QJsonArray connectors;
+        for (const ConnectorSummary &connector : message.summary.connectors)
+            connectors.append(tracedConnectorJson(connector));
+        QJsonObject row{{u"channel"_s, message.channelName},
+                        {u"channelId"_s, message.channelId},
+                        {u"messageId"_s, message.summary.messageId},
+                        {u"connectors"_s, connectors}};
+        if (message.sender >= 0) {
+            row.insert(u"sender"_s, message.sender);
+            row.insert(u"senderMetaDataId"_s, message.summary.origin->metaDataId);
+        }
+        messages.append(row);
+    }
+    QJsonArray gaps;
+    for (const TraceGap &gap : trace.gaps) {
+        gaps.append(QJsonObject{{u"reason"_s, traceGapName(gap.kind)},
+                                {u"message"_s, gap.message},
+                                {u"metaDataId"_s, gap.metaDataId},
+                                {u"otherChannel"_s, gap.otherChannel}});
+    }
+    return {{u"messages"_s, messages}, {u"requested"_s, trace.requested}, {u"gaps"_s, gaps}};
+}
+
+QJsonArray waitingForJson(const ChannelSnapshot &channel)
+{
+    QJsonArray phrases;
+    for (const ChannelWork &work : channel.waitingFor)
+        phrases.append(workPhrase(work, connectorIn(channel, work.metaDataId).name));
+    return phrases;
+}
+
+} // namespace millrace

@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/desktop/application.h"
+
+#include "app/cli/commands/console.h"
+#include "app/cli/control_protocol.h"
+#include "app/cli/ssh_dialer.h"
+#include "app/desktop/desktop_keyring.h"
+#include "engine/base/durable_file.h"
+#include "engine/base/large_blocks.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/private_files.h"
+#include "engine/base/when_ready.h"
+#include "ui/shell/main_window.h"
+
+#include <QApplication>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QEventLoop>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QProgressDialog>
+#include <QPushButton>
+#include <QSettings>
+#include <QStandardPaths>
+#include <QTimer>
+
+namespace millrace {
+
+namespace {
+
+constexpr std::chrono::seconds shutdownTimeout{10};
+
+// Shows the error in a dialog, as there is no main window yet. Returns an empty string if canceled.
+QString askForAnotherFolder(const QString &folder, const QString &reason)
+{
+    QMessageBox box(
+        QMessageBox::Warning, u"Millrace"_s,
+        Application::tr("The workspace %1 can't be opened.").arg(QDir::toNativeSeparators(folder)));
+    box.setInformativeText(reason);
+    QPushButton *choose = box.addButton(Application::tr("Choose another folder…"),
+                                        QMessageBox::AcceptRole);
+    box.addButton(QMessageBox::Close);
+    box.exec();
+    return box.clickedButton() == choose
+        ? QFileDialog::getExistingDirectory(nullptr, Application::tr("Open a workspace"), folder)
+        : QString();
+}
+
+void showAttachFailure(QWidget *parent, const QString &host, const Error &error)
+{
+    QMessageBox box(QMessageBox::Warning, u"Millrace"_s,
+                    Application::tr("The engine on %1 can't be reached.").arg(host),
+                    QMessageBox::Close, parent);
+    box.setInformativeText(error.message);
+    box.exec();
+}
+
+} // namespace
+
+Application::Application()
+{
+    connect(&m_process, &EngineProcess::stopRequested, this, [this] {
+        // Nobody may be there to answer a question, so unsaved edits are kept for the next start.
+        if (m_window)
+            m_window->writeRecoveryCopies();
+        QCoreApplication::exit();
+    });
+    connect(&m_process, &EngineProcess::haltRequested, this, [this] {
+        if (m_engine)
+            m_engine->deployment().interruptAll();
+    });
+}
+
+Application::~Application()
+{
+    close();
+}
+
+// Closes the window, then undeploys the channels, interrupting them after a timeout.
+void Application::close()
+{
+    m_window.reset();
+    if (m_engine) {
+        // Do not quit when switching to another workspace.
+        const bool quits = QGuiApplication::quitOnLastWindowClosed();
+        QGuiApplication::setQuitOnLastWindowClosed(false);
+        QEventLoop loop;
+        QTimer shutdownTimer;
+        shutdownTimer.setSingleShot(true);
+        connect(&shutdownTimer, &QTimer::timeout, &loop,
+                [this] { m_engine->deployment().interruptAll(); });
+        shutdownTimer.start(shutdownTimeout);
+        whenReady(&loop, m_engine->deployment().undeployAll(),
+                  [&loop](const Result<void> &) { loop.quit(); });
+        loop.exec();
+        QGuiApplication::setQuitOnLastWindowClosed(quits);
+    }
+    m_control.reset();
+    m_engine.reset();
+    m_remote.reset();
+    m_attached.reset();
+    m_connectionProblem.clear();
+    m_localFolderLock.reset();
+}
+
+Result<void> Application::openWorkspace(const QString &folder, const QString &keyFile)
+{
+    EngineOptions options;
+    options.dataDir = folder;
+    options.keyFile = keyFile;
+    options.keyring = std::make_shared<DesktopKeyring>();
+    options.haltTimeout = EngineProcess::haltTimeout;
+    auto opened = Engine::open(options);
+    if (!opened && opened.error().code == ErrorCode::Busy) {
+        const Result<void> attached = attach([folder] { return connectToEngine(folder); }, {},
+                                             folder);
+        // A command can hold the workspace too, and nothing can attach to that.
+        if (attached || attached.error().code != ErrorCode::Stopped)
+            return attached;
+    }
+    if (!opened)
+        return opened.error();
+
+    close();
+    m_engine = std::move(*opened);
+    m_localFolder = claimLocalFolder(folder);
+    Log::toFile(folder);
+    warnIfWorkspaceIsShared(folder);
+    m_control = std::make_unique<ControlServer>(m_engine->services());
+    if (const auto listening = m_control->listen(); !listening)
+        Log::warning("app", listening.error().message); // Only the command line needs the socket.
+    showWindow();
+    m_engine->deployment().deployAtStartup({}); // Failures are shown on each channel.
+    return {};
+}
+
+Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
+{
+    const QByteArray name = QCryptographicHash::hash(
+        (address.host + u':' + address.dataDir).toUtf8(), QCryptographicHash::Sha256);
+    const QString localFolder = QStandardPaths::writableLocation(
+                                    QStandardPaths::AppLocalDataLocation)
+        + u"/remote/"_s + QString::fromLatin1(name.toHex().left(16));
+    if (const Result<void> created = createFolders(localFolder, FileAccess::OwnerOnly); !created)
+        return created;
+    return attach(sshDialer(address.host, address.dataDir, address.program), address.host,
+                  localFolder);
+}
+
+Result<void> Application::attach(rpc::Dialer dialer, const QString &host,
+                                 const QString &localFolder)
+{
+    auto remote = std::make_unique<rpc::RemoteEngine>(std::move(dialer));
+    Result<void> attached = Error{ErrorCode::Stopped, tr("Attaching was canceled.")};
+    {
+        QProgressDialog progress(tr("Attaching to the engine…"), tr("Cancel"), 0, 0,
+                                 m_window.get());
+        progress.setWindowTitle(host.isEmpty() ? u"Millrace"_s : host);
+        whenReady(&progress, remote->attached(), [&](const Result<void> &outcome) {
+            attached = outcome;
+            progress.accept();
+        });
+        connect(&progress, &QProgressDialog::canceled, &progress, &QDialog::reject);
+        progress.exec();
+    }
+    if (!attached)
+        return attached;
+
+    close();
+    m_remote = std::move(remote);
+    m_attached = ui::AttachedEngine{host};
+    m_localFolder = claimLocalFolder(localFolder);
+    const auto showProblem = [this](const QString &problem) {
+        m_connectionProblem = problem;
+        m_window->setConnectionProblem(problem);
+    };
+    connect(m_remote.get(), &rpc::RemoteEngine::disconnected, this, showProblem);
+    connect(m_remote.get(), &rpc::RemoteEngine::connected, this,
+            std::bind_front(showProblem, QString()));
+    showWindow();
+    return {};
+}
+
+// Windows must not offer or delete each other's copies of unsaved edits, so each locks a folder:
+// `first` or one in it. A folder in which a window has left copies is preferred.
+QString Application::claimLocalFolder(const QString &first)
+{
+    const auto folderOf = [&first](int number) {
+        return number == 1 ? first : first + u"/windows/%1"_s.arg(number);
+    };
+    const auto claim = [this, &first](int number) {
+        const QString lock = controlSocketPath(controlSocketFolder(), first)
+            + u".window%1"_s.arg(number);
+        m_localFolderLock.emplace(lock).setStaleLockTime(0);
+        return m_localFolderLock->tryLock()
+            || m_localFolderLock->error() != QLockFile::LockFailedError;
+    };
+    for (const QString &name : QStringList(u"1"_s)
+             + QDir(first + u"/windows"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const int number = name.toInt();
+        if (!QDir(folderOf(number) + u"/recovery"_s).isEmpty() && claim(number))
+            return folderOf(number);
+    }
+    int number = 1;
+    while (!claim(number))
+        ++number;
+    return folderOf(number);
+}
+
+// Replaces the main window. The old one is destroyed first, so that it saves its layout.
+void Application::showWindow()
+{
+    const bool quits = QGuiApplication::quitOnLastWindowClosed();
+    QGuiApplication::setQuitOnLastWindowClosed(false);
+    m_window.reset();
+    m_window = std::make_unique<ui::MainWindow>(
+        m_engine ? m_engine->services() : m_remote->services(), m_attached, m_localFolder);
+    m_window->setConnectionProblem(m_connectionProblem);
+    connect(
+        m_window.get(), &ui::MainWindow::attachRequested, this,
+        [this](const ui::RemoteAddress &address) {
+            const Result<void> attached = attachThroughSsh(address);
+            if (!attached && attached.error().code != ErrorCode::Stopped)
+                showAttachFailure(m_window.get(), address.host, attached.error());
+        },
+        Qt::QueuedConnection);
+    connect(m_window.get(), &ui::MainWindow::openWorkspaceRequested, this,
+            &Application::openAnother, Qt::QueuedConnection);
+    connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,
+            Qt::QueuedConnection);
+    m_window->showWithinScreen();
+    QGuiApplication::setQuitOnLastWindowClosed(quits);
+}
+
+void Application::openAnother(const QString &folder)
+{
+    if (m_engine && QDir(folder) == QDir(m_engine->dataDir()))
+        return;
+    if (const auto opened = openWorkspace(QDir::cleanPath(folder)); !opened)
+        QMessageBox::warning(m_window.get(), u"Millrace"_s, opened.error().message);
+}
+
+int runUi(int argc, char **argv, const CommandLine &line)
+{
+    pinMmapThreshold();
+    QApplication qt(argc, argv);
+    // Set late, because the organization name must not affect the default data folder.
+    QCoreApplication::setOrganizationName(u"Millrace"_s);
+    // Saved searches may name patients. QSettings keeps the mode of an existing file.
+    const QString preferences = QSettings().fileName();
+    if (preparePrivateFolder(QFileInfo(preferences).path()))
+        preparePrivateFile(preferences);
+    Application application;
+    if (line.has(u"--ssh"_s)) {
+        ui::RemoteAddress address{line.value(u"--ssh"_s)};
+        if (line.has(u"--data-dir"_s))
+            address.dataDir = line.value(u"--data-dir"_s);
+        if (line.has(u"--remote-program"_s))
+            address.program = line.value(u"--remote-program"_s);
+        const Result<void> attached = application.attachThroughSsh(address);
+        if (attached)
+            return qt.exec();
+        commands::printError(attached.error().message);
+        if (attached.error().code != ErrorCode::Stopped)
+            showAttachFailure(nullptr, address.host, attached.error());
+        return int(ExitCode::NoEngine);
+    }
+    QString folder = line.dataDir;
+    for (;;) {
+        const auto opened = application.openWorkspace(folder, line.value(u"--key-file"_s));
+        if (opened)
+            break;
+        commands::printError(opened.error().message);
+        const QString other = askForAnotherFolder(folder, opened.error().message);
+        if (other.isEmpty())
+            return int(opened.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed);
+        folder = other;
+    }
+    return qt.exec();
+}
+
+} // namespace millrace
+
+#include "moc_application.cpp"

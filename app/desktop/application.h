@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/cli/command_line.h"
+#include "app/server/control_server.h"
+#include "app/server/engine_process.h"
+#include "engine/rpc/remote_engine.h"
+#include "engine/services/engine.h"
+#include "ui/shell/attach_dialog.h"
+#include "ui/shell/attached_engine.h"
+
+#include <QLockFile>
+#include <QObject>
+
+#include <memory>
+
+namespace millrace {
+
+namespace ui {
+class MainWindow;
+}
+
+/// Runs the desktop application and returns the process exit code. Requires a display. If the
+/// workspace cannot be opened, asks the user for another folder.
+int runUi(int argc, char **argv, const CommandLine &line);
+
+/// Owns the main window, and either the engine and control server of the open workspace or the
+/// connection to another process's engine. Closing a workspace undeploys the channels of its own
+/// engine, interrupting them after 10 seconds; another one keeps running. Main thread only.
+class Application : public QObject
+{
+    Q_OBJECT
+
+public:
+    Application();
+    ~Application() override;
+
+    /// Opens the workspace in `folder`, or attaches to the engine that is running it. Then closes
+    /// the previous one and shows the main window. On failure, such as Busy if another user's
+    /// engine has the folder, the previous workspace stays open. `keyFile` is as in EngineOptions.
+    Result<void> openWorkspace(const QString &folder, const QString &keyFile = {});
+    /// Like openWorkspace(), for an engine on another machine. Fails with Stopped if the user
+    /// cancels.
+    Result<void> attachThroughSsh(const ui::RemoteAddress &address);
+
+private:
+    Result<void> attach(rpc::Dialer dialer, const QString &host, const QString &localFolder);
+    QString claimLocalFolder(const QString &first);
+    void openAnother(const QString &folder);
+    void showWindow();
+    void close();
+
+    EngineProcess m_process;
+    std::unique_ptr<Engine> m_engine;
+    std::unique_ptr<ControlServer> m_control;
+    std::unique_ptr<rpc::RemoteEngine> m_remote;
+    std::optional<ui::AttachedEngine> m_attached; ///< Describes m_remote.
+    QString m_connectionProblem;
+    QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
+    std::optional<QLockFile> m_localFolderLock;
+    std::unique_ptr<ui::MainWindow> m_window;
+};
+
+} // namespace millrace

@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
+
+millrace_add_module(millrace_messages
+    DEPENDS
+        millrace_runtime
+    PRIVATE_DEPENDS
+        PkgConfig::libarchive
+        PkgConfig::libcrypto
+    SOURCES
+        document_lines.cpp
+        event_export.cpp
+        message_archive.cpp
+        message_audit.cpp
+        message_files.cpp
+        message_import.cpp
+        message_jobs.cpp
+        message_tracer.cpp
+        prune_scheduler.cpp
+)

@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/message_files.h"
+#include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
+#include "engine/messages/document_lines.h"
+#include "engine/messages/message_archive.h"
+#include "engine/messages/message_import.h"
+#include "engine/model/credential_mask.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/reserved_files.h"
+
+#include "engine/base/log.h"
+#include "engine/model/message_document.h"
+
+#include <QDir>
+#include <QFile>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <variant>
+
+namespace millrace {
+
+namespace {
+
+// Returns nothing if the content is not stored.
+std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType type)
+{
+    const auto bytes = [](const std::optional<Content> &content) {
+        return content ? std::optional(content->data) : std::nullopt;
+    };
+    const auto message = [](const std::optional<Response> &response) {
+        return response ? std::optional(response->message) : std::nullopt;
+    };
+    const auto map = [](const ValueMap &values) {
+        return values.isEmpty() ? std::nullopt : std::optional(mapToStored(values));
+    };
+    const auto text = [](const QString &error) {
+        return error.isEmpty() ? std::nullopt : std::optional(error.toUtf8());
+    };
+    switch (type) {
+    case ContentType::Raw: return bytes(row.raw);
+    case ContentType::ProcessedRaw: return bytes(row.processedRaw);
+    case ContentType::Transformed: return bytes(row.transformed);
+    case ContentType::Encoded: return bytes(row.encoded);
+    case ContentType::Sent: return bytes(row.sent);
+    case ContentType::Response: return message(row.response);
+    case ContentType::ResponseTransformed: return bytes(row.responseTransformed);
+    case ContentType::ProcessedResponse: return message(row.processedResponse);
+    case ContentType::ConnectorMap: return map(row.connectorMap);
+    case ContentType::ChannelMap: return map(row.channelMap);
+    case ContentType::ResponseMap: return map(row.responseMap);
+    case ContentType::SourceMap: return map(row.sourceMap);
+    case ContentType::ProcessingError: return text(row.processingError);
+    case ContentType::PostprocessorError: return text(row.postprocessorError);
+    case ContentType::ResponseError: return text(row.responseError);
+    case ContentType::Warnings: return text(row.warnings.join(u'\n'));
+    case ContentType::FilteredBy: break;
+    }
+    return std::nullopt;
+}
+
+// Expands the user's pattern to a name that cannot escape the export directory.
+Result<QString> fileNameFor(const ExportRequest::SingleContent &content,
+                            const ChannelConfig &channel, MessageId messageId)
+{
+    static const QRegularExpression variable(uR"(\$\{[^}]*\}?)"_s);
+    const QMap<QString, QString> values{{u"${messageId}"_s, QString::number(messageId)},
+                                        {u"${message.messageId}"_s, QString::number(messageId)},
+                                        {u"${connector}"_s, QString::number(content.connector)},
+                                        {u"${channelId}"_s, channel.id},
+                                        {u"${channelName}"_s, channel.name}};
+    QString name;
+    qsizetype end = 0;
+    for (const QRegularExpressionMatch &match : variable.globalMatch(content.fileName)) {
+        if (!values.contains(match.captured())) {
+            return Error{ErrorCode::Invalid,
+                         u"The file name has the unknown variable %1. It may contain %2"_s.arg(
+                             match.captured(), values.keys().join(u", "))};
+        }
+        name += content.fileName.mid(end, match.capturedStart() - end) + values[match.captured()];
+        end = match.capturedEnd();
+    }
+    return confinedFileName(name + content.fileName.mid(end));
+}
+
+// Only the message ID varies within an export, so if two names differ, all do.
+Result<void> checkFileNames(const ExportRequest::SingleContent &content,
+                            const ChannelConfig &channel, size_t messageCount)
+{
+    const Result<QString> first = fileNameFor(content, channel, 1);
+    if (!first)
+        return first.error();
+    if (messageCount > 1 && *first == *fileNameFor(content, channel, 2)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"All messages would get the file name %1. Add ${messageId} to it"_s.arg(*first)};
+    }
+    return {};
+}
+
+// The user has not chosen this very file, which may be all that is left of another message. Equal
+// content is accepted, so that an interrupted export can be repeated.
+Result<void> checkNothingIsReplaced(const QString &path, const QByteArray &content)
+{
+    QFile file(path);
+    if (!file.exists()
+        || (file.size() == content.size() && file.open(QIODevice::ReadOnly)
+            && file.readAll() == content))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"%1 exists with other content. Choose another folder or file name"_s.arg(path)};
+}
+
+void maskForExport(Message &message, const ExportRequest &request)
+{
+    if (request.credentials == ExportRequest::Credentials::Included)
+        return;
+    for (ConnectorMessage &row : message.connectorMessages)
+        maskCredentials(row);
+}
+
+struct ExportedFile
+{
+    QString name;
+    std::variant<QByteArray, MessageDocument> content;
+
+    Result<void> copyTo(const ByteSink &sink) const
+    {
+        if (const auto *bytes = std::get_if<QByteArray>(&content))
+            return sink(*bytes);
+        return writeDocumentLines(std::get<MessageDocument>(content),
+                                  [&sink](QByteArray line) { return sink(line.append('\n')); });
+    }
+};
+
+// Writes the files of an export: into a folder, into an archive, or one after another into a file.
+class ExportTarget
+{
+public:
+    ExportTarget(const ExportRequest &request, const ReservedFiles &reserved)
+        : m_request(request), m_reserved(reserved), m_file(request.path, FileAccess::OwnerOnly)
+    {}
+
+    bool isFolder() const { return m_request.content && m_request.archive == Archive::None; }
+
+    Result<void> open()
+    {
+        if (!m_request.password.isEmpty() && m_request.archive != Archive::Zip)
+            return Error{ErrorCode::Invalid, u"Only a ZIP archive can have a password"_s};
+        if (const auto allowed = m_reserved.check(QFile::encodeName(m_request.path)); !allowed)
+            return allowed;
+        if (isFolder())
+            return createFolders(m_request.path, FileAccess::OwnerOnly);
+        if (const auto opened = m_file.open(); !opened || m_request.archive == Archive::None)
+            return opened;
+        return m_archive.emplace(m_file).open(m_request.archive, m_request.password);
+    }
+
+    Result<void> write(const ExportedFile &file)
+    {
+        if (m_archive)
+            return addToArchive(file);
+        if (!isFolder())
+            return file.copyTo([this](QByteArrayView bytes) { return m_file.write(bytes); });
+        const auto &content = std::get<QByteArray>(file.content);
+        const QString path = QDir(m_request.path).filePath(file.name);
+        if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
+            return allowed;
+        if (const Result<void> safe = checkNothingIsReplaced(path, content); !safe)
+            return safe;
+        return writeFileAtomically(path, content, FileAccess::OwnerOnly);
+    }
+
+    Result<void> commit()
+    {
+        if (const auto closed = m_archive ? m_archive->close() : Result<void>(); !closed)
+            return closed;
+        return isFolder() ? Result<void>() : m_file.commit();
+    }
+
+private:
+    using Archive = ExportRequest::Archive;
+
+    // The header has the size, and the content may not fit in memory, so it is produced twice.
+    Result<void> addToArchive(const ExportedFile &file)
+    {
+        qint64 size = 0;
+        Result<void> state = file.copyTo([&size](QByteArrayView bytes) {
+            size += bytes.size();
+            return Result<void>();
+        });
+        if (state)
+            state = m_archive->beginFile(file.name, size);
+        if (state)
+            state = file.copyTo([this](QByteArrayView bytes) { return m_archive->write(bytes); });
+        return state;
+    }
+
+    const ExportRequest &m_request;
+    const ReservedFiles &m_reserved;
+    AtomicFile m_file;
+    std::optional<ArchiveWriter> m_archive;
+};
+
+// Fails with NotFound if the message lacks the content.
+Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &request,
+                                   const ChannelConfig &channel, MessageId messageId)
+{
+    Result<Message> message = reader.load(channel.id, messageId);
+    if (!message)
+        return message.error();
+    if (const QString damage = message->damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, damage};
+    maskForExport(*message, request);
+    const auto &rows = message->connectorMessages;
+    const auto row = std::find_if(rows.begin(), rows.end(), [&request](const ConnectorMessage &m) {
+        return m.metaDataId == request.content->connector;
+    });
+    const std::optional<QByteArray> content = row == rows.end()
+        ? std::nullopt
+        : contentOf(*row, request.content->type);
+    if (!content)
+        return Error{ErrorCode::NotFound, u"the content is not stored"_s};
+    const Result<QString> name = fileNameFor(*request.content, channel, messageId);
+    if (!name)
+        return name.error();
+    return ExportedFile{*name, *content};
+}
+
+Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
+                                    const ChannelId &channelId, MessageId id)
+{
+    Result<MessageDocument> document = loadDocument(reader, channelId, id);
+    if (!document)
+        return document.error();
+    if (const QString damage = document->message.damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, damage};
+    maskForExport(document->message, request);
+    return ExportedFile{u"%1.messages"_s.arg(id), std::move(*document)};
+}
+
+} // namespace
+
+Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
+                                     MessageId messageId)
+{
+    Result<Message> message = reader.load(channelId, messageId);
+    if (!message)
+        return message.error();
+    MessageDocument document;
+    for (const AttachmentInfo &info : message->attachments) {
+        Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
+        if (attachment && attachment->streamed) { // Damage must be known before any is written.
+            const auto discard = [](QByteArrayView) { return Result<void>(); };
+            if (const Result<void> read = attachment->streamed->copyTo(discard); !read)
+                attachment = read.error();
+        }
+        if (attachment) {
+            document.attachments.push_back(std::move(*attachment));
+            continue;
+        }
+        if (attachment.error().code != ErrorCode::Corrupt || message->connectorMessages.empty())
+            return attachment.error();
+        ConnectorMessage &source = message->connectorMessages.front();
+        source.damage = attachment.error().message;
+        source.processingError.prepend(source.damage + u'\n');
+    }
+    document.message = std::move(*message);
+    return document;
+}
+
+QString confinedFileName(QString name)
+{
+    name.replace(QLatin1Char('/'), QLatin1Char('_')).replace(QChar(), QLatin1Char('_'));
+    return name == "."_L1 || name == ".."_L1 ? u"_"_s : name;
+}
+
+Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const JobControl &control)
+{
+    const Result<ChannelConfig> channel = m_channels.config(request.messages.query.channelId);
+    if (!channel)
+        return channel.error();
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
+    if (!ids)
+        return ids.error();
+    if (request.content) {
+        if (const auto named = checkFileNames(*request.content, *channel, ids->size()); !named)
+            return named.error();
+    }
+    ExportTarget target(request, m_reserved);
+    if (const Result<void> opened = target.open(); !opened)
+        return opened.error();
+
+    qint64 written = 0;
+    qint64 looked = 0;
+    qint64 damaged = 0;
+    for (const MessageId id : *ids) {
+        if (!control.checkpoint(looked++, qint64(ids->size())))
+            return Error{ErrorCode::Stopped, JobControl::reason()};
+        const Result<ExportedFile> exported = request.content
+            ? exportContent(*reader, request, *channel, id)
+            : exportDocument(*reader, request, channel->id, id);
+        if (exported) {
+            if (const Result<void> stored = target.write(*exported); !stored)
+                return stored.error();
+            ++written;
+        } else if (exported.error().code == ErrorCode::Corrupt) {
+            ++damaged;
+        } else if (exported.error().code != ErrorCode::NotFound) { // It may have been deleted.
+            return exported.error();
+        }
+        if (target.isFolder()) // These files remain if the job is canceled.
+            control.setCount(written);
+    }
+    if (const Result<void> committed = target.commit(); !committed)
+        return committed.error();
+    control.setCount(written);
+    if (damaged > 0) {
+        return Error{
+            ErrorCode::Corrupt,
+            u"%1 messages were exported, and %2 were left out because they are damaged. Check the workspace to list them."_s
+                .arg(written)
+                .arg(damaged)};
+    }
+    return written;
+}
+
+Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
+                                                const QStringList &files, const QString &password,
+                                                const JobControl &control)
+{
+    const Result<ChannelConfig> channel = m_channels.config(channelId);
+    if (!channel)
+        return channel.error();
+    if (!m_deployments.channel(channelId))
+        return notDeployed(channel->name);
+    if (!StorageSettings::forMode(channel->storageMode).enabled)
+        return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
+    return MessageImport(*channel, m_store, m_spool, m_archiveKeys, control).run(files, password);
+}
+
+} // namespace millrace

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/messages/message_jobs.h"
+#include "engine/model/channel_config.h"
+#include "engine/model/message_document.h"
+#include "engine/store/keys/archive_keys.h"
+
+namespace millrace {
+
+class DeploymentRegistry;
+class ReservedFiles;
+class Spool;
+
+/// Returns `name` as a single path component that cannot lead out of its folder.
+QString confinedFileName(QString name);
+
+/// Exports stored messages to files and imports them again.
+///
+/// Methods block until they finish or `control` stops them. They fail with NotFound for an unknown
+/// channel, or with Io. Thread-safe.
+class MessageFiles
+{
+public:
+    /// The arguments must outlive this object.
+    MessageFiles(const ChannelRepository &channels, const DeploymentRegistry &deployments,
+                 MessageStore &store, Spool &spool, const ArchiveKeys &archiveKeys,
+                 const ReservedFiles &reserved)
+        : m_channels(channels), m_deployments(deployments), m_store(store), m_spool(spool),
+          m_archiveKeys(archiveKeys), m_reserved(reserved)
+    {}
+
+    /// Returns the number of messages written. Fails with Stopped if the job is canceled.
+    /// If some messages are damaged, writes the others and then fails with Corrupt. Fails
+    /// with Invalid if there is a password but no ZIP archive, or if the pattern for file names
+    /// has an unknown variable or would make one file replace another.
+    Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
+    /// Stores the messages of export files under new IDs, recording each line that is malformed.
+    /// Fails with Stopped if the channel is not deployed, or Invalid if its storage is disabled.
+    Result<JobOutcome> importMessages(const ChannelId &channelId, const QStringList &files,
+                                      const QString &password, const JobControl &control);
+
+private:
+    const ChannelRepository &m_channels;
+    const DeploymentRegistry &m_deployments;
+    MessageStore &m_store;
+    Spool &m_spool;
+    const ArchiveKeys &m_archiveKeys; ///< Decrypts the Data Pruner's archives.
+    const ReservedFiles &m_reserved;
+};
+
+/// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.
+/// A damaged attachment is left out and marks the message as damaged.
+/// Streamed attachments are verified, and stay in the spool.
+Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
+                                     MessageId messageId);
+
+} // namespace millrace

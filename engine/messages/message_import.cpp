@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/message_import.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/metadata_columns.h"
+#include "engine/channel_xml/message_xml.h"
+#include "engine/messages/message_archive.h"
+
+#include <QBuffer>
+#include <QCollator>
+#include <QDirIterator>
+#include <QFile>
+
+namespace millrace {
+
+namespace {
+
+constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet awaited.
+
+// Parses a message that OIE exported, or a line that Millrace wrote.
+Result<std::optional<MessageDocument>> parseRecord(const QByteArray &record,
+                                                   const ArchiveKeys &archiveKeys,
+                                                   DocumentLineReader &lines)
+{
+    if (record.startsWith('<')) {
+        Result<MessageDocument> document = messageFromXml(record);
+        if (!document)
+            return document.error();
+        return std::optional(std::move(*document));
+    }
+    const Result<QByteArray> plain = archiveKeys.decryptText(record);
+    if (!plain)
+        return plain.error();
+    return lines.read(*plain);
+}
+
+// Names usually contain the message ID, so numbers in them are compared by value.
+QStringList filesBelow(const QString &folder)
+{
+    QStringList files;
+    for (QDirIterator entry(folder, QDir::Files, QDirIterator::Subdirectories); entry.hasNext();)
+        files += entry.next();
+    QCollator order{QLocale(QLocale::English)};
+    order.setNumericMode(true);
+    std::sort(files.begin(), files.end(), std::cref(order));
+    return files;
+}
+
+} // namespace
+
+Result<JobOutcome> MessageImport::run(const QStringList &paths, const QString &password)
+{
+    QStringList files;
+    for (const QString &path : paths)
+        files += QFileInfo(path).isDir() ? filesBelow(path) : QStringList(path);
+    for (const QString &path : files)
+        m_bytesInAll += QFileInfo(path).size();
+    Result<void> read;
+    for (qsizetype i = 0; i < files.size() && read && !m_control.isStopped(); ++i) {
+        read = readFile(files[i], password);
+        m_bytesRead += QFileInfo(files[i]).size();
+    }
+    submitLast(Durability::Durable); // This also syncs all earlier batches.
+    waitUntilPending(0);
+    m_control.setCount(m_outcome.done);
+    if (!read)
+        return read.error();
+    if (m_control.isStopped())
+        m_outcome.abortReason = JobControl::reason();
+    return m_outcome;
+}
+
+Result<void> MessageImport::readFile(const QString &path, const QString &password)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(path, file.errorString())};
+    if (!isArchive(file))
+        return readMessages(file, path, file);
+    Result<void> stored;
+    const auto visit = [&](const QString &name, QByteArray content) {
+        QBuffer input(&content);
+        input.open(QIODevice::ReadOnly);
+        stored = readMessages(input, u"%1, %2"_s.arg(path, name), file);
+        return stored && !m_control.isStopped();
+    };
+    if (const Result<void> unpacked = readArchive(file, password, visit); !unpacked)
+        m_outcome.addFailure(0, u"%1 can't be unpacked: %2"_s.arg(path, unpacked.error().message));
+    return stored;
+}
+
+// `input` is `file` or a part of it.
+Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
+                                         const QIODevice &file)
+{
+    if (input.peek(3) == "\xef\xbb\xbf") // A byte order mark.
+        input.seek(3);
+    for (qint64 line = 1;
+         !input.atEnd() && m_control.checkpoint(m_bytesRead + file.pos(), m_bytesInAll);) {
+        const QString position = u"%1, line %2: "_s.arg(name, QString::number(line));
+        QByteArray record = input.readLine();
+        if (record.startsWith('<'))
+            record = readMessageLines(record, input);
+        line += record.count('\n');
+        record = record.trimmed();
+        if (record.isEmpty())
+            continue;
+        if (const Result<void> stored = store(record, position); !stored)
+            return stored;
+    }
+    if (const Result<void> ended = m_lines.finish(); !ended && !m_control.isStopped())
+        m_outcome.addFailure(0, u"%1: %2"_s.arg(name, ended.error().message));
+    return {};
+}
+
+Result<void> MessageImport::store(const QByteArray &record, const QString &position)
+{
+    Result<std::optional<MessageDocument>> parsed = parseRecord(record, m_archiveKeys, m_lines);
+    if (!parsed) {
+        m_outcome.addFailure(0, position + parsed.error().message);
+        return {};
+    }
+    std::optional<MessageDocument> &document = *parsed;
+    if (!document)
+        return {};
+    const Result<MessageId> id = m_store.nextMessageId(m_channel.id);
+    if (!id)
+        return id.error();
+    Message &message = document->message;
+    const MessageId importId = message.importId.value_or(message.messageId);
+    message.messageId = *id;
+    for (ConnectorMessage &row : message.connectorMessages) {
+        row.messageId = *id;
+        castMetaDataColumns(row, m_channel.metaDataColumns); // The original channel's may differ.
+    }
+    StorageSettings storage = StorageSettings::forMode(m_channel.storageMode);
+    storage.encryption = m_channel.encryption;
+    WriteBatch batch(m_channel.id, storage);
+    batch.importMessage(message, document->attachments, importId,
+                        message.channelId == m_channel.id ? ChannelId() : message.channelId);
+    submitLast(Durability::Relaxed);
+    m_last.emplace(position, std::move(batch));
+    waitUntilPending(maxPendingImports);
+    return {};
+}
+
+void MessageImport::submitLast(Durability durability)
+{
+    if (m_last)
+        m_pending.emplace_back(m_last->first,
+                               m_store.submit(std::move(m_last->second), durability));
+    m_last.reset();
+}
+
+void MessageImport::waitUntilPending(size_t count)
+{
+    for (; m_pending.size() > count; m_pending.pop_front()) {
+        if (const Result<void> stored = m_store.wait(m_pending.front().second); stored)
+            ++m_outcome.done;
+        else
+            m_outcome.addFailure(0, m_pending.front().first + stored.error().message);
+    }
+}
+
+} // namespace millrace

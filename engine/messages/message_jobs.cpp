@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/message_jobs.h"
+
+#include "engine/api/message_deletion.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/channel/queue/queue_addresses.h"
+#include "engine/messages/message_audit.h"
+#include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/message_router.h"
+#include "engine/workspace/channel_repository.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// Limits how long a deletion occupies the channel's task thread.
+constexpr size_t deletedPerTask = 50'000;
+constexpr int idsPerPage = 10'000;
+constexpr size_t summariesPerPage = 1000;
+
+bool runs(const Channel *channel)
+{
+    return channel && channel->state() != ChannelState::Stopped;
+}
+
+// An overwritten message keeps the old results of the destinations that were not chosen.
+bool hasEndedInError(MessageReader &reader, const ReprocessRequest &request, MessageId id)
+{
+    MessageQuery query;
+    query.channelId = request.messages.query.channelId;
+    query.since = id;
+    query.before = id + 1;
+    query.statuses = {MessageStatus::Error};
+    if (request.destinations) {
+        query.connectors = *request.destinations;
+        query.connectors.push_back(sourceMetaDataId);
+    }
+    const Result<std::vector<MessageId>> found = reader.findIds(query);
+    return found && !found->empty();
+}
+
+// Message IDs by the connectors whose messages are deleted. The source stands for all of them.
+using DeletionPlan = std::map<std::vector<MetaDataId>, std::vector<MessageId>>;
+
+// Adds the parts of the messages `ids`, which are ascending, that match the request's query.
+Result<void> planMatches(MessageReader &reader, const DeleteRequest &request,
+                         std::span<const MessageId> ids, DeletionPlan &plan)
+{
+    MessageQuery byId;
+    byId.channelId = request.messages.query.channelId;
+    byId.ids.assign(ids.begin(), ids.end());
+    byId.limit = int(ids.size());
+    const Result<MessagePage> page = reader.find(byId);
+    if (!page)
+        return page.error();
+    std::map<MetaDataId, std::vector<MessageId>> candidates;
+    for (const MessageSummary &message : page->messages) {
+        for (const MetaDataId connector : deletionCandidates(request, message))
+            candidates[connector].push_back(message.messageId);
+    }
+
+    std::map<MessageId, std::vector<MetaDataId>> matches;
+    for (auto &[connector, messages] : candidates) {
+        std::erase_if(messages, [&matches](MessageId id) {
+            return matches.contains(id) && matches.at(id).front() == sourceMetaDataId;
+        });
+        if (!messages.empty() && deletionDependsOnContent(request)) {
+            MessageQuery query = request.messages.query;
+            query.ids = messages;
+            query.since = ids.front();
+            query.before = ids.back() + 1;
+            query.limit = byId.limit;
+            // What the source received also counts for its destinations.
+            query.connectors = {connector};
+            if (deletionExtent(request) == DeletionExtent::Matches)
+                query.connectors.push_back(sourceMetaDataId);
+            const Result<std::vector<MessageId>> found = reader.findIds(query);
+            if (!found)
+                return found.error();
+            messages = *found;
+        }
+        for (const MessageId id : messages)
+            matches[id].push_back(connector);
+    }
+    for (const auto &[id, connectors] : matches)
+        plan[connectors].push_back(id);
+    return {};
+}
+
+Result<DeletionPlan> planDeletion(MessageReader &reader, const DeleteRequest &request,
+                                  std::span<const MessageId> ids)
+{
+    DeletionPlan plan;
+    if (deletionExtent(request) == DeletionExtent::Messages) {
+        plan[{sourceMetaDataId}].assign(ids.begin(), ids.end());
+    } else if (request.connectors) {
+        plan[*request.connectors].assign(ids.begin(), ids.end());
+    } else {
+        for (size_t start = 0; start < ids.size(); start += summariesPerPage) {
+            const auto page = ids.subspan(start, std::min(summariesPerPage, ids.size() - start));
+            if (const Result<void> planned = planMatches(reader, request, page, plan); !planned)
+                return planned.error();
+        }
+    }
+    return plan;
+}
+
+} // namespace
+
+Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
+                                              const MessageSelection &selection,
+                                              const JobControl &control)
+{
+    std::vector<MessageId> ids;
+    if (selection.ids) {
+        ids = *selection.ids;
+        std::sort(ids.begin(), ids.end());
+        ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+        control.annotate(u"messageIds"_s, messageIdRanges(ids));
+        return ids;
+    }
+    control.annotate(u"criteria"_s, searchCriteria(selection.query));
+    MessageQuery query = selection.query;
+    query.before.reset();
+    query.limit = idsPerPage;
+    while (control.checkpoint(0, 0)) {
+        const Result<std::vector<MessageId>> page = reader.findIds(query);
+        if (!page)
+            return page.error();
+        ids.insert(ids.end(), page->begin(), page->end());
+        if (page->size() < size_t(idsPerPage))
+            break;
+        query.before = page->back();
+    }
+    std::reverse(ids.begin(), ids.end());
+    control.annotate(u"messageIds"_s, messageIdRanges(ids));
+    return ids;
+}
+
+Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
+                                          const JobControl &control)
+{
+    const ChannelId &channelId = request.messages.query.channelId;
+    const Result<ChannelConfig> config = m_channels.config(channelId);
+    if (!config)
+        return config.error();
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
+    if (!ids)
+        return ids.error();
+    JobOutcome outcome;
+    for (const MessageId id : *ids) {
+        if (!control.checkpoint(outcome.done + outcome.failed, qint64(ids->size()))) {
+            outcome.abortReason = JobControl::reason();
+            break;
+        }
+        const Result<MessageId> ran = reprocessOne(*reader, request, id);
+        if (ran) {
+            ++outcome.done;
+            outcome.lastMessageId = *ran;
+            outcome.endedInError += hasEndedInError(*reader, request, *ran) ? 1 : 0;
+            continue;
+        }
+        if (ran.error().code == ErrorCode::Stopped) {
+            outcome.abortReason = ran.error().message;
+            break;
+        }
+        Log::error("engine", u"A message was not reprocessed"_s,
+                   {{"channel", config->name},
+                    {"message", QString::number(id)},
+                    Log::reason(ran.error())});
+        outcome.addFailure(id, ran.error().message);
+    }
+    control.setCount(outcome.done);
+    if (outcome.done == 0 && outcome.failed == 0 && !outcome.abortReason.isEmpty())
+        return Error{ErrorCode::Stopped, outcome.abortReason};
+    return outcome;
+}
+
+Result<MessageId> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessRequest &request,
+                                            MessageId messageId)
+{
+    const ChannelId &channelId = request.messages.query.channelId;
+    Result<Message> stored = reader.load(channelId, messageId);
+    if (!stored)
+        return stored.error();
+    // Damage at a destination does not matter, and reprocessing is the way to repair it.
+    if (!stored->connectorMessages.empty() && !stored->connectorMessages.front().damage.isEmpty())
+        return Error{ErrorCode::Corrupt, stored->connectorMessages.front().damage};
+    if (stored->connectorMessages.empty() || !stored->connectorMessages.front().isSource()
+        || !stored->connectorMessages.front().raw)
+        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
+    ConnectorMessage &source = stored->connectorMessages.front();
+    const bool overwrites = request.target == ReprocessRequest::Target::Overwrite;
+
+    RawMessage raw;
+    raw.content = std::move(source.raw->data);
+    raw.sourceMap = std::move(source.sourceMap);
+    raw.sourceMap.remove(MapKey::destinationSet);
+    raw.sourceMap.insert(MapKey::reprocessed, true);
+    raw.sourceMap.insert(MapKey::replaced, overwrites);
+    raw.destinationIds = request.destinations;
+    raw.reprocessing = Reprocessing{
+        messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
+    Result<DispatchResult> result = m_router.reprocess(channelId, std::move(raw));
+    if (!result)
+        return result.error();
+    result->delivered({}); // There is no sender to reply to.
+    return result->messageId;
+}
+
+Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
+                                                  const JobControl &control)
+{
+    const ChannelId &channelId = request.messages.query.channelId;
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
+    if (!ids)
+        return ids.error();
+
+    const auto permit = m_deletions.acquire(control.stop);
+    if (!permit)
+        return Error{ErrorCode::Stopped, JobControl::reason()};
+    RemovalCounts counts;
+    control.setCount(0);
+    for (size_t start = 0;
+         start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size()));
+         start += deletedPerTask) {
+        const Result<DeletionPlan> plan = planDeletion(
+            *reader, request,
+            std::span(*ids).subspan(start, std::min(deletedPerTask, ids->size() - start)));
+        if (!plan)
+            return plan.error();
+        const Result<void> removed = m_deployer.runJob(
+            channelId, u"RemoveMessages"_s, [&](Channel *channel) -> Result<void> {
+                for (const auto &[connectors, messages] : *plan) {
+                    MessageRemoval removal{channelId, messages};
+                    if (connectors != std::vector{sourceMetaDataId}) {
+                        removal.part = MessageRemoval::Part::ConnectorMessages;
+                        removal.connectors = connectors;
+                    }
+                    removal.spare = runs(channel) ? MessageRemoval::Spare::Unprocessed
+                                                  : MessageRemoval::Spare::Nothing;
+                    const Result<RemovalCounts> done = m_store.removeMessages(removal);
+                    if (channel)
+                        channel->invalidateQueues();
+                    if (!done)
+                        return done.error();
+                    counts.messages += done->messages;
+                    counts.contents += done->contents;
+                }
+                return {};
+            });
+        if (!removed)
+            return removed.error();
+        control.setCount(counts.messages);
+    }
+    return counts;
+}
+
+Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request, const JobControl &control)
+{
+    const auto permit = m_deletions.acquire();
+    return m_deployer.runJob(
+        request.channelId, u"RemoveAllMessages"_s,
+        [this, &request, &control](Channel *channel) -> Result<void> {
+            const bool restarts = runs(channel);
+            if (restarts && request.whenRunning == DeleteAllRequest::WhenRunning::Refuse)
+                return Error{
+                    ErrorCode::Invalid,
+                    u"Channel \"%1\" is running; stop it before removing all its messages"_s.arg(
+                        channel->config().name)};
+            const bool wasPaused = restarts && channel->state() == ChannelState::Paused;
+            if (restarts)
+                channel->stop();
+            const Result<qint64> count = m_store.openReader()->count(request.channelId);
+            Result<void> removed = m_store.removeAllMessages(request.channelId);
+            if (removed && count)
+                control.setCount(*count);
+            if (removed && request.clearStatistics)
+                removed = m_store.clearStatistics({.channelId = request.channelId});
+            if (channel)
+                channel->invalidateQueues();
+            if (!restarts)
+                return removed;
+            const Result<void> started = wasPaused ? channel->startPaused() : channel->start();
+            return removed ? started : removed;
+        });
+}
+
+Result<std::vector<OutdatedQueue>> MessageJobs::outdatedQueues(const std::vector<ChannelId> &ids)
+{
+    std::vector<OutdatedQueue> queues;
+    const auto collect = [&queues](Channel *channel) -> Result<void> {
+        if (!channel)
+            return {};
+        const auto found = findOutdatedQueues(*channel);
+        if (!found)
+            return found.error();
+        queues.insert(queues.end(), found->begin(), found->end());
+        return {};
+    };
+    for (const ChannelId &id : ids) {
+        if (const Result<void> ran = m_deployer.runJob(id, u"CheckQueues"_s, collect); !ran)
+            return ran.error();
+    }
+    return queues;
+}
+
+Result<JobOutcome> MessageJobs::readdressQueue(const ChannelId &id, MetaDataId destination,
+                                               const JobControl &control)
+{
+    Result<JobOutcome> outcome = Error{ErrorCode::Stopped, u"The channel is not deployed"_s};
+    const Result<void> ran = m_deployer.runJob(id, u"ReaddressQueue"_s, [&](Channel *channel) {
+        if (channel)
+            outcome = readdressQueuedMessages(*channel, destination, control.stop);
+        return Result<void>();
+    });
+    if (!ran)
+        return ran.error();
+    return outcome;
+}
+
+} // namespace millrace

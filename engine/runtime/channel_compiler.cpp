@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/channel_compiler.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/validation/channel_access.h"
+#include "engine/channel/validation/foreign_paths.h"
+#include "engine/channel/validation/setting_check.h"
+#include "engine/channel_xml/channel_reader.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/global_scripts.h"
+#include "engine/runtime/missing_secrets.h"
+#include "engine/runtime/portability_check.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/workspace_repository.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+std::vector<ChannelProblem> scriptPathWarnings(const ChannelConfig &config,
+                                               const ChannelServices &services)
+{
+    const PathMap &paths = services.scriptLimits.access.pathMap();
+    const ChannelConfig mapped = withMappedScriptFiles(config, paths);
+    std::vector<ChannelProblem> all = checkScriptPaths(mapped, services.connectors, {});
+    if (all.empty())
+        return all;
+    if (!planJava(mapped, services).jvm)
+        return checkScriptPaths(mapped, services.connectors, paths);
+    for (ChannelProblem &problem : all)
+        problem.text += u" Classes on the JVM ignore that setting."_s;
+    return all;
+}
+
+} // namespace
+
+ChannelCompiler::ChannelCompiler(ChannelServices services, const ChannelRepository &repository,
+                                 const DeploymentRegistry &deployments,
+                                 const WorkspaceRepository &workspace,
+                                 const GlobalScripts &globalScripts)
+    : m_services(std::move(services)), m_repository(repository), m_deployments(deployments),
+      m_workspace(workspace), m_globalScripts(globalScripts)
+{}
+
+ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config) const
+{
+    return servicesFor(config, m_workspace.libraries());
+}
+
+ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
+                                             std::vector<CodeTemplateLibrary> libraries) const
+{
+    if (config.document.find("exportData/codeTemplateLibraries"))
+        libraries = withBundledLibraries(config, libraries);
+    ChannelServices services = m_services;
+    services.scriptLimits = m_workspace.scriptLimits();
+    if (m_workspace.settings().warningsAsErrors)
+        services.warningPolicy = WarningPolicy::Fail;
+    services.globalScripts = m_globalScripts.texts();
+    services.codeTemplates = codeTemplatesOf(config.id, libraries);
+    services.resources = m_workspace.locatedResources();
+    return services;
+}
+
+ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const
+{
+    ValidationContext context;
+    for (ChannelRepository::ConfigPtr config : m_repository.all()) {
+        if (config->id == id)
+            continue;
+        const auto channel = m_deployments.channel(config->id);
+        const ChannelState state = channel ? channel->state() : ChannelState::Undeployed;
+        const bool isRunning = state == ChannelState::Started || state == ChannelState::Starting;
+        if (isRunning) // The deployed version holds the ports. The pointer keeps its channel alive.
+            config = ChannelRepository::ConfigPtr(channel, &channel->config());
+        context.otherChannels.push_back({std::move(config), isRunning});
+    }
+    return context;
+}
+
+ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
+                                                 SharedMap &globalChannelMap) const
+{
+    return compile(config, globalChannelMap, contextFor(config.id));
+}
+
+ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
+                                                 SharedMap &globalChannelMap,
+                                                 const ValidationContext &context) const
+{
+    const ChannelServices services = servicesFor(config);
+    Output output{
+        buildChannel(config, services, globalChannelMap),
+        std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts)};
+    for (ChannelProblem &problem : checkChannelConflicts(config, services.connectors, context))
+        output.build.problems.push_back(std::move(problem));
+    std::ranges::move(checkMissingSecrets(config, services.connectors),
+                      std::back_inserter(output.build.problems));
+    return output;
+}
+
+std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) const
+{
+    const ChannelServices services = servicesFor(config);
+    std::vector<ChannelProblem> problems = checkChannel(config, services, contextFor(config.id));
+    std::ranges::move(checkMissingSecrets(config, services.connectors),
+                      std::back_inserter(problems));
+    std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
+    if (m_workspace.settings().portabilityWarnings) {
+        std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
+        std::ranges::move(
+            checkSharedCodePortability(services.codeTemplates, services.globalScripts),
+            std::back_inserter(problems));
+    }
+    return problems;
+}
+
+QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
+{
+    if (!m_workspace.settings().portabilityWarnings)
+        return {};
+    QStringList warnings;
+    const auto add = [&warnings](const QString &owner,
+                                 const std::vector<ChannelProblem> &problems) {
+        for (const ChannelProblem &problem : problems)
+            warnings << owner + problem.sentence();
+    };
+    for (const QByteArray &xml : files) {
+        const Result<ImportFile> file = readChannels(xml);
+        if (!file) {
+            warnings << u"The file could not be checked: %1"_s.arg(file.error().message);
+            continue;
+        }
+        for (const ChannelConfig &config : file->channels) {
+            const ChannelServices services = servicesFor(config);
+            add(u"Channel \"%1\": "_s.arg(config.name), checkChannelPortability(config, services));
+            if (file->libraries.empty()) // Otherwise they include those of the channels.
+                add({}, checkSharedCodePortability(services.codeTemplates, {}));
+        }
+        add({},
+            checkSharedCodePortability(codeTemplatesOf(file->libraries),
+                                       file->globalScripts.value_or(ChannelScripts())));
+    }
+    warnings.removeDuplicates(); // Channels share code templates.
+    return warnings;
+}
+
+std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &config) const
+{
+    std::vector<ChannelProblem> problems = checkChannelSettings(config, m_services.connectors,
+                                                                m_services.dataTypes);
+    const PathMap paths = m_workspace.pathMap();
+    std::ranges::move(checkConnectorPaths(config, m_services.connectors, paths),
+                      std::back_inserter(problems));
+    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths),
+                      std::back_inserter(problems));
+    for (const LibraryResource &resource : m_workspace.resources()) {
+        const Result<QString> local = paths.toLocal(resource.directory);
+        if (!local && std::ranges::count(config.resourceIds, resource.id) > 0) {
+            problems.push_back({ProblemSeverity::Warning,
+                                ProblemKind::Java,
+                                {},
+                                u"Resource \"%1\""_s.arg(resource.name),
+                                local.error().message + u'.'});
+        }
+    }
+    std::ranges::move(checkResourceIds(config, m_workspace.resources()),
+                      std::back_inserter(problems));
+    return problems;
+}
+
+JavaPlan ChannelCompiler::javaPlan(const ChannelConfig &config) const
+{
+    return planJava(config, servicesFor(config));
+}
+
+std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(
+    const ChannelConfig &config, const std::vector<ChannelId> &undeployed,
+    const std::vector<ChannelId> &deployed) const
+{
+    ValidationContext context = contextFor(config.id);
+    std::erase_if(context.otherChannels, [&undeployed](const auto &other) {
+        return std::ranges::find(undeployed, other.config->id) != undeployed.end();
+    });
+    for (const ChannelId &id : deployed) {
+        if (auto other = m_repository.find(id))
+            context.otherChannels.push_back({std::move(other), true});
+    }
+    SharedMap map;
+    const Output output = compile(config, map, context);
+    const ChannelProblem *problem = firstError(output.build.problems);
+    return problem ? std::optional(*problem) : std::nullopt;
+}
+
+std::vector<ChannelReview> ChannelCompiler::review(const std::vector<ChannelId> &ids) const
+{
+    std::vector<ChannelReview> reviews;
+    for (const ChannelId &id : ids) {
+        if (const auto config = m_repository.find(id); config && m_repository.needsReview(id))
+            reviews.push_back({config->name, findChannelAccesses(*config, servicesFor(*config))});
+    }
+    return reviews;
+}
+
+ScriptMaps ChannelCompiler::workspaceMaps() const
+{
+    ScriptMaps maps;
+    maps.global = &m_services.globalMap;
+    maps.configuration = m_services.configurationMap.current();
+    return maps;
+}
+
+SharedCode ChannelCompiler::sharedCode(const ChannelConfig &config) const
+{
+    const ChannelServices services = servicesFor(config);
+    return {services.codeTemplates, services.globalScripts};
+}
+
+int ChannelCompiler::sharedCodeVersion() const
+{
+    return m_workspace.version() + m_globalScripts.version();
+}
+
+} // namespace millrace

@@ -1,0 +1,537 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/channel_deployer.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/thread_name.h"
+#include "engine/channel/channel_tasks.h"
+#include "engine/runtime/channel_compiler.h"
+#include "engine/runtime/channel_transitions.h"
+#include "engine/runtime/connection_log.h"
+#include "engine/runtime/deployment_record.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/global_scripts.h"
+#include "engine/store/message_store.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/event_log.h"
+
+#include <QDateTime>
+
+#include <atomic>
+#include <future>
+
+namespace millrace {
+
+namespace {
+
+struct TaskInfo
+{
+    QString name;
+    std::optional<ChannelState> transition; // The channel's state while the task runs.
+};
+
+TaskInfo taskInfo(ChannelDeployer::Task task)
+{
+    using enum ChannelDeployer::Task;
+    switch (task) {
+    case Restore:
+    case Deploy: return {u"Deploy"_s, ChannelState::Deploying};
+    case Undeploy: return {u"Undeploy"_s, ChannelState::Undeploying};
+    case Start: return {u"Start"_s, ChannelState::Starting};
+    case Drain:
+    case Stop: return {u"Stop"_s, ChannelState::Stopping};
+    case Pause: return {u"Pause"_s, ChannelState::Pausing};
+    case Halt: return {u"Halt"_s, ChannelState::Stopping};
+    case StartConnector: return {u"Start"_s, std::nullopt};
+    case StopConnector: return {u"Stop"_s, std::nullopt};
+    case Remove: return {u"Remove"_s, ChannelState::Undeploying};
+    }
+    return {};
+}
+
+QString taskThreadName(const QString &task, const ChannelId &id)
+{
+    return u"Channel %1Task Thread on (%2)"_s.arg(task, id);
+}
+
+Error redeployError(const ChannelConfig &config, const ChannelProblem &problem)
+{
+    return {ErrorCode::Invalid,
+            u"Channel \"%1\" was not deployed; the previous version keeps running. %2"_s.arg(
+                config.name, problem.sentence())};
+}
+
+// A started channel shows as paused while the engine holds its source, which Start cannot change.
+Result<void> checkSourceRuns(const Channel &channel)
+{
+    const QString hold = channel.sourceHold();
+    if (hold.isEmpty())
+        return {};
+    return Error{ErrorCode::Busy,
+                 u"Channel \"%1\" will resume by itself when it can. %2"_s.arg(
+                     channel.parts().config.name, hold)};
+}
+
+} // namespace
+
+struct ChannelDeployer::Worker
+{
+    SharedMap globalChannelMap; // Survives redeployment.
+    int pendingTasks = 0; // Guarded by m_mutex.
+    // Counts removals. Tasks queued behind one must not affect a new channel with the same ID.
+    std::atomic<int> generation = 0;
+    ChannelTasks tasks;
+};
+
+ChannelDeployer::ChannelDeployer(ChannelRepository &repository, DeploymentRegistry &deployments,
+                                 DeploymentRecord &record, const ChannelCompiler &compiler,
+                                 GlobalScripts &globalScripts, ConnectionLog &connections,
+                                 MessageStore &store, EventBus &events,
+                                 ChannelTransitions &transitions,
+                                 std::chrono::milliseconds haltTimeout)
+    : m_repository(repository), m_deployments(deployments), m_record(record), m_compiler(compiler),
+      m_globalScripts(globalScripts), m_connections(connections), m_store(store), m_events(events),
+      m_transitions(transitions), m_haltTimeout(haltTimeout)
+{}
+
+ChannelDeployer::~ChannelDeployer()
+{
+    {
+        std::unique_lock lock(m_mutex);
+        m_closing = true; // From here on, m_workers is constant.
+        for (const auto &entry : m_workers)
+            m_taskFinished.wait(lock, [&entry] { return entry.second->pendingTasks == 0; });
+    }
+    for (const auto &[id, worker] : m_workers) {
+        if (isDeployed(id))
+            worker->tasks.post(taskThreadName(u"Undeploy"_s, id),
+                               [this, channel = id] { undeploy(channel, Scope::PartOfSet); });
+    }
+    for (const auto &[id, worker] : m_workers)
+        worker->tasks.finish();
+}
+
+ChannelDeployer::Task ChannelDeployer::taskFor(ChannelAction action)
+{
+    switch (action) {
+    case ChannelAction::Deploy: return Task::Deploy;
+    case ChannelAction::Undeploy: return Task::Undeploy;
+    case ChannelAction::Start: return Task::Start;
+    case ChannelAction::Stop: return Task::Stop;
+    case ChannelAction::Pause: return Task::Pause;
+    case ChannelAction::Halt: return Task::Halt;
+    }
+    return Task::Stop;
+}
+
+// The channel must have had a task.
+ChannelDeployer::Worker &ChannelDeployer::workerFor(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    return *m_workers.at(id);
+}
+
+// `work` receives the version that is saved when its turn comes.
+void ChannelDeployer::enqueue(const ChannelId &id, const QString &name, const Work &work,
+                              const Done &done)
+{
+    if (!m_repository.find(id))
+        return done(noSuchChannel(id));
+    Worker *worker = nullptr;
+    if (const std::lock_guard lock(m_mutex); !m_closing) {
+        auto &entry = m_workers[id];
+        if (!entry)
+            entry = std::make_unique<Worker>();
+        worker = entry.get();
+        ++worker->pendingTasks;
+    }
+    if (!worker)
+        return done(Error{ErrorCode::Stopped, u"The engine is closing"_s});
+    const int generation = worker->generation;
+    worker->tasks.post(taskThreadName(name, id), [this, worker, generation, id, work, done] {
+        const auto config = generation == worker->generation ? m_repository.find(id) : nullptr;
+        Result<void> outcome = config ? work(*config) : noSuchChannel(id);
+        {
+            const std::lock_guard lock(m_mutex);
+            --worker->pendingTasks;
+        }
+        m_taskFinished.notify_all();
+        done(std::move(outcome));
+    });
+}
+
+void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Done &done,
+                           MetaDataId connector)
+{
+    if (task == Task::Halt)
+        interrupt({id});
+    ChannelTransitions::Guard starting;
+    if (task == Task::Deploy || task == Task::Restore || task == Task::Start)
+        starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {id});
+    const auto work = [this, task, scope, connector, starting,
+                       actor = Actor::current()](const ChannelConfig &config) {
+        const ActorScope requester(actor);
+        m_deployments.beginTask(config.id, taskInfo(task).transition);
+        recordRequest(config.id, task, scope, connector);
+        Result<void> outcome = run(config, task, scope, connector);
+        m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);
+        if (task != Task::Drain)
+            report(config, task, outcome);
+        return outcome;
+    };
+    enqueue(id, taskInfo(task).name, work, task == Task::Halt ? withHaltTimeout(id, done) : done);
+}
+
+// Returns a callback for the halt task. `done` is called when the task ends or its time is up. The
+// task itself keeps waiting, so blocked threads never outlive their channel or meet a restart.
+ChannelDeployer::Done ChannelDeployer::withHaltTimeout(const ChannelId &id, const Done &done)
+{
+    const auto promise = std::make_shared<std::promise<Result<void>>>();
+    const auto timer = [this, id, done, halted = promise->get_future().share()] {
+        if (halted.wait_for(m_haltTimeout) == std::future_status::ready)
+            return done(halted.get());
+        reportBlockedThreads(id);
+        done({});
+    };
+    if (!m_haltTimers.run(timer).valid())
+        return done;
+    return [promise](const Result<void> &outcome) { promise->set_value(outcome); };
+}
+
+void ChannelDeployer::reportBlockedThreads(const ChannelId &id)
+{
+    QStringList threads;
+    for (const QString &thread : ThreadName::all()) {
+        if (thread.contains(u"(%1)"_s.arg(id)) && thread != taskThreadName(u"Halt"_s, id))
+            threads << thread;
+    }
+    const QString text =
+        u"The channel is halted, and stops when these blocked threads return: %1"_s.arg(
+            threads.isEmpty() ? taskThreadName(u"Halt"_s, id) : threads.join(u"; "_s));
+    const auto config = m_repository.find(id);
+    const QString name = config ? config->name : id;
+    m_deployments.setTaskProblem(id, text);
+    Log::warning("engine", text, {{"channel", name}});
+    m_events.publish(auditEvent(u"Threads left behind"_s, Error{ErrorCode::Timeout, text},
+                                {{u"channel"_s, name}, {u"channelId"_s, id}}));
+}
+
+Result<void> ChannelDeployer::runJob(const ChannelId &id, const QString &name, const Job &job)
+{
+    const auto promise = std::make_shared<std::promise<Result<void>>>();
+    std::future<Result<void>> future = promise->get_future();
+    const auto work = [this, &job](const ChannelConfig &config) {
+        // The job may restart the channel.
+        const auto starting = m_transitions.begin(ChannelTransitions::Kind::Starting, {config.id});
+        return job(m_deployments.channel(config.id).get());
+    };
+    enqueue(id, name, work,
+            [promise](const Result<void> &outcome) { promise->set_value(outcome); });
+    return future.get();
+}
+
+Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope scope,
+                                  MetaDataId connector)
+{
+    const std::shared_ptr<Channel> channel = m_deployments.channel(config.id);
+    switch (task) {
+    case Task::Deploy: return deploy(config, scope);
+    case Task::Restore: return restore(config.id, scope);
+    case Task::Undeploy: undeploy(config.id, scope); return {};
+    case Task::Remove: return remove(config.id);
+    case Task::Start:
+        if (!channel)
+            return deploy(config, scope);
+        if (channel->state() == ChannelState::Paused) {
+            if (const Result<void> resumed = channel->resume(); !resumed)
+                return resumed;
+        }
+        return channel->state() == ChannelState::Started ? checkSourceRuns(*channel)
+                                                         : channel->start();
+    case Task::Drain:
+        if (channel)
+            channel->drain();
+        return {};
+    case Task::Stop:
+    case Task::Halt:
+        if (!channel)
+            return notDeployed(config.name);
+        task == Task::Stop ? channel->stop() : channel->halt();
+        return {};
+    case Task::StartConnector:
+        if (channel && connector == sourceMetaDataId && channel->state() == ChannelState::Started) {
+            if (const Result<void> runs = checkSourceRuns(*channel); !runs)
+                return runs;
+        }
+        return channel ? channel->startConnector(connector) : notDeployed(config.name);
+    case Task::StopConnector:
+        return channel ? channel->stopConnector(connector) : notDeployed(config.name);
+    case Task::Pause: return channel ? channel->pause() : notDeployed(config.name);
+    }
+    return {};
+}
+
+// Runs before the task, so that the request holds even if the process ends while the task waits.
+void ChannelDeployer::recordRequest(const ChannelId &id, Task task, Scope scope,
+                                    MetaDataId connector)
+{
+    // Sets are also undeployed for shutdown and redeployment, so ChannelOperations decides there.
+    if (task == Task::Remove || (task == Task::Undeploy && scope == Scope::Alone))
+        return m_record.remove(id);
+    const std::shared_ptr<Channel> channel = m_deployments.channel(id);
+    if (!channel || connector != sourceMetaDataId)
+        return;
+    const ChannelState state = channel->state();
+    if (task == Task::Stop || task == Task::Halt)
+        m_record.update(id, InitialState::Stopped);
+    else if (task == Task::Start || (task == Task::StartConnector && state == ChannelState::Paused))
+        m_record.update(id, InitialState::Started);
+    else if ((task == Task::Pause || task == Task::StopConnector) && state == ChannelState::Started)
+        m_record.update(id, InitialState::Paused);
+}
+
+Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
+{
+    const ChannelRepository::ConfigPtr trusted = m_repository.trusted(id);
+    const std::optional<InitialState> state = m_record.state(id);
+    if (!trusted || !state || isDeployed(id))
+        return {}; // The user was faster.
+    if (m_repository.needsReview(id)) {
+        Log::warning("engine", u"The previous version runs until the imported one is deployed"_s,
+                     {{"channel", trusted->name}});
+    }
+    ChannelConfig config = *trusted;
+    config.initialState = *state;
+    return deploy(config, scope);
+}
+
+Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
+{
+    const auto fail = [this, &config](const Error &error) {
+        publishState(config, ChannelState::Undeployed);
+        return Error{error.code,
+                     u"Channel \"%1\" was not deployed. %2"_s.arg(config.name, error.message)};
+    };
+    // Compile first, so that an invalid version does not take down the running one.
+    auto output = m_compiler.compile(config, workerFor(config.id).globalChannelMap);
+    if (const auto *problem = firstError(output.build.problems); problem && isDeployed(config.id))
+        return redeployError(config, *problem);
+    undeploy(config.id, scope);
+    if (scope == Scope::Alone)
+        m_globalScripts.runDeploy();
+    publishState(config, ChannelState::Deploying);
+    const JavaChoice java = output.build.parts.java;
+    auto opened = Channel::open(std::move(output.build));
+    if (!opened)
+        return fail(opened.error());
+    const std::shared_ptr<Channel> channel = std::move(*opened);
+    // Register the channel before its deploy script runs, so that a halt can interrupt the script.
+    m_deployments.setDeployment(config.id,
+                                {channel, output.code, QDateTime::currentMSecsSinceEpoch(), {}});
+    if (auto ran = channel->runDeployScript(); !ran) {
+        m_deployments.setDeployment(config.id, {});
+        return fail(ran.error());
+    }
+    if (const Result<void> approved = m_repository.approve(config); !approved) {
+        Log::error("engine",
+                   u"The imported version will not be restored after a restart. "_s
+                       + approved.error().message,
+                   {{"channel", config.name}});
+    }
+    m_record.add(config.id, config.initialState);
+    // If only the start fails, the channel stays deployed and stopped.
+    Result<void> started;
+    if (config.initialState != InitialState::Stopped)
+        m_deployments.beginTask(config.id, ChannelState::Starting);
+    if (config.initialState == InitialState::Started)
+        started = channel->start();
+    else if (config.initialState == InitialState::Paused)
+        started = channel->startPaused();
+    else
+        publishState(config, ChannelState::Stopped);
+    if (!started)
+        return Error{
+            started.error().code,
+            u"Channel \"%1\" was not started. %2"_s.arg(config.name, started.error().message)};
+    Log::info("engine", u"Channel deployed"_s,
+              {{"channel", config.name},
+               {"revision", QString::number(config.revision)},
+               {"java", java.text()}});
+    return {};
+}
+
+void ChannelDeployer::undeploy(const ChannelId &id, Scope scope)
+{
+    const std::shared_ptr<Channel> channel = m_deployments.channel(id);
+    if (!channel)
+        return;
+    channel->stop();
+    publishState(channel->config(), ChannelState::Undeploying);
+    channel->runUndeployScript();
+    m_connections.clearStates(id);
+    m_deployments.setDeployment(id, {});
+    publishState(channel->config(), ChannelState::Undeployed);
+    if (scope == Scope::Alone)
+        m_globalScripts.runUndeploy();
+}
+
+Result<void> ChannelDeployer::remove(const ChannelId &id)
+{
+    undeploy(id, Scope::Alone);
+    const Result<qint64> count = m_store.openReader()->count(id);
+    // Delete the messages first, so that an interrupted removal can be repeated.
+    if (auto removed = m_store.removeChannel(id);
+        !removed && removed.error().code != ErrorCode::NotFound)
+        return removed;
+    if (count && *count > 0) {
+        m_events.publish(auditEvent(u"Remove all messages"_s, {},
+                                    {{u"channelId"_s, id}, {u"count"_s, QString::number(*count)}}));
+    }
+    if (auto removed = m_repository.remove(id); !removed)
+        return removed;
+    Worker &worker = workerFor(id);
+    ++worker.generation;
+    worker.globalChannelMap.clear();
+    m_deployments.clearLastMessageDate(id);
+    return {};
+}
+
+void ChannelDeployer::report(const ChannelConfig &config, Task task, const Result<void> &outcome)
+{
+    const QString name = taskInfo(task).name;
+    if (!outcome)
+        Log::error("engine", outcome.error().message, {{"channel", config.name}, {"task", name}});
+    m_events.publish(auditEvent(name + u" channel"_s, outcome,
+                                {{u"channel"_s, config.name}, {u"channelId"_s, config.id}}));
+}
+
+void ChannelDeployer::publishState(const ChannelConfig &config, ChannelState state)
+{
+    m_events.publish(
+        DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), config.id, config.name, state});
+}
+
+void ChannelDeployer::interrupt(const std::vector<ChannelId> &ids)
+{
+    const auto halting = m_transitions.begin(ChannelTransitions::Kind::Halting, ids);
+    for (const ChannelId &id : ids) {
+        if (const auto channel = m_deployments.channel(id))
+            channel->interrupt();
+    }
+}
+
+Result<void> ChannelDeployer::retryQueue(const ChannelId &id, MetaDataId destination) const
+{
+    if (const auto channel = m_deployments.channel(id))
+        return channel->retryQueue(destination);
+    const auto config = m_repository.find(id);
+    return config ? notDeployed(config->name) : noSuchChannel(id);
+}
+
+void ChannelDeployer::interruptAll()
+{
+    interrupt(m_repository.ids());
+    m_globalScripts.interrupt();
+}
+
+Error ChannelDeployer::skip(const ChannelId &id, Task task, const ChannelId &cause)
+{
+    const auto nameOf = [this](const ChannelId &channel) {
+        const auto config = m_repository.find(channel);
+        return config ? config->name : channel;
+    };
+    const bool isStarting = task == Task::Deploy || task == Task::Restore || task == Task::Start;
+    const QString text = isStarting
+        ? u"Channel \"%1\" was skipped: it depends on \"%2\", which did not start"_s
+        : u"Channel \"%1\" keeps running: \"%2\", which depends on it, did not stop"_s;
+    const Error error{ErrorCode::Stopped, text.arg(nameOf(id), nameOf(cause))};
+    if (isStarting && m_repository.find(id))
+        m_deployments.setProblem(id, error.message);
+    Log::warning("engine", error.message);
+    return error;
+}
+
+std::optional<Error> ChannelDeployer::checkRedeploy(const ChannelId &id,
+                                                    const std::vector<ChannelId> &undeployed,
+                                                    const std::vector<ChannelId> &deployed)
+{
+    const auto config = m_repository.find(id);
+    if (!config || !isDeployed(id))
+        return std::nullopt;
+    const auto problem = m_compiler.checkRedeploy(*config, undeployed, deployed);
+    if (!problem)
+        return std::nullopt;
+    const Error error = redeployError(*config, *problem);
+    m_deployments.setProblem(id, error.message);
+    report(*config, Task::Deploy, error);
+    return error;
+}
+
+void ChannelDeployer::reportStrandedMessages()
+{
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    for (const auto &config : m_repository.all()) {
+        if (isDeployed(config->id))
+            continue;
+        qint64 waiting = m_store.statistics(config->id).channel.current.queued;
+        if (const auto source = reader->queueExtent(config->id, sourceMetaDataId,
+                                                    MessageStatus::Received))
+            waiting += source->count;
+        if (waiting == 0)
+            continue;
+        const QString text = u"The channel is not deployed, but has queued messages (%1)"_s.arg(
+            waiting);
+        Log::warning("engine", text, {{"channel", config->name}});
+        if (m_deployments.entry(config->id).problem.isEmpty())
+            m_deployments.setProblem(config->id, text);
+    }
+}
+
+void ChannelDeployer::compareSharedCode()
+{
+    const int version = m_compiler.sharedCodeVersion();
+    for (const auto &config : m_repository.all()) {
+        const Deployment deployment = m_deployments.entry(config->id).deployment;
+        if (!deployment.code || deployment.comparedVersion >= version)
+            continue;
+        const QStringList changed = deployment.code->changesTo(m_compiler.sharedCode(*config));
+        m_deployments.setChangedCode(config->id, *deployment.code, version, changed);
+    }
+}
+
+bool ChannelDeployer::isDeployed(const ChannelId &id) const
+{
+    return m_deployments.channel(id) != nullptr;
+}
+
+std::vector<ChannelId> ChannelDeployer::activeIds() const
+{
+    const auto hasTasks = [this](const ChannelId &id) {
+        const std::lock_guard lock(m_mutex);
+        const auto found = m_workers.find(id);
+        return found != m_workers.end() && found->second->pendingTasks > 0;
+    };
+    std::vector<ChannelId> ids = m_repository.ids();
+    // In this order, a deployment that finishes between the two checks is not missed.
+    std::erase_if(ids, [&](const ChannelId &id) { return !hasTasks(id) && !isDeployed(id); });
+    return ids;
+}
+
+SharedMap *ChannelDeployer::globalChannelMap(const ChannelId &id) const
+{
+    return isDeployed(id) ? &workerFor(id).globalChannelMap : nullptr;
+}
+
+std::vector<SharedMapState> ChannelDeployer::globalChannelMaps() const
+{
+    std::vector<SharedMapState> maps;
+    for (const ChannelId &id : m_repository.ids()) {
+        if (!isDeployed(id))
+            continue;
+        if (ValueMap values = workerFor(id).globalChannelMap.snapshot(); !values.isEmpty())
+            maps.push_back({id, std::move(values)});
+    }
+    return maps;
+}
+
+} // namespace millrace

@@ -1,0 +1,417 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/channel_operations.h"
+
+#include "engine/base/actor.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/stop_source.h"
+#include "engine/channel/channel.h"
+#include "engine/runtime/deployment_record.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/global_scripts.h"
+#include "engine/workspace/channel_repository.h"
+
+#include <QScopeGuard>
+
+#include <algorithm>
+#include <future>
+#include <iterator>
+#include <map>
+
+namespace millrace {
+
+namespace {
+
+// How long an operation waits for the recovery of one message.
+constexpr std::chrono::seconds recoveryPatience{5};
+constexpr std::chrono::milliseconds recoveryPollInterval{50};
+
+// Returns the channels to skip after `id` failed: its dependents when starting, its dependencies
+// when stopping.
+std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDeployer::Task task,
+                              const ChannelDependencies &dependencies)
+{
+    switch (task) {
+    case ChannelDeployer::Task::Deploy:
+    case ChannelDeployer::Task::Restore:
+    case ChannelDeployer::Task::Start: return dependencies.dependentsOf(id);
+    case ChannelDeployer::Task::Stop:
+    case ChannelDeployer::Task::Pause: return dependencies.dependenciesOf(id);
+    default: return {};
+    }
+}
+
+bool isStartup(ChannelDeployer::Task task)
+{
+    return task == ChannelDeployer::Task::Deploy || task == ChannelDeployer::Task::Restore
+        || task == ChannelDeployer::Task::Start;
+}
+
+} // namespace
+
+void ChannelOperations::post(std::function<Failures(const std::stop_token &)> operation, Done done)
+{
+    std::stop_token superseded;
+    {
+        const std::lock_guard lock(m_mutex);
+        superseded = m_superseded.get_token();
+    }
+    m_tasks.post(u"Channel Operations Thread"_s,
+                 [operation = std::move(operation), done = std::move(done),
+                  superseded = std::move(superseded), actor = Actor::current()] {
+                     const ActorScope requester(actor);
+                     done(operation(superseded));
+                 });
+}
+
+void ChannelOperations::run(ChannelAction action, std::vector<ChannelId> ids, Done done)
+{
+    // The operation ahead in the queue may be waiting for the very channels to be halted.
+    if (action == ChannelAction::Halt)
+        return halt(ids, done);
+    post([this, action, ids = std::move(ids)](
+             const std::stop_token &stop) { return runAction(action, ids, stop); },
+         std::move(done));
+}
+
+void ChannelOperations::halt(const std::vector<ChannelId> &ids, const Done &done)
+{
+    if (ids.empty())
+        return done({});
+    struct Progress
+    {
+        std::mutex mutex;
+        size_t finished = 0;
+        Failures failures;
+    };
+    const auto progress = std::make_shared<Progress>();
+    m_deployer.interrupt(ids);
+    for (const ChannelId &id : ids) {
+        const auto collect = [progress, id, done, count = ids.size()](const Result<void> &outcome) {
+            std::unique_lock lock(progress->mutex);
+            if (!outcome)
+                progress->failures.push_back({id, outcome.error()});
+            const bool isLast = ++progress->finished == count;
+            lock.unlock();
+            if (isLast)
+                done(progress->failures);
+        };
+        m_deployer.post(id, Task::Halt, ChannelDeployer::Scope::PartOfSet, collect);
+    }
+}
+
+void ChannelOperations::deployAtStartup(std::vector<std::vector<ChannelId>> groups,
+                                        Previous previous, Done done)
+{
+    const auto operation = [this, previous,
+                            groups = std::move(groups)](const std::stop_token &stop) {
+        std::vector<ChannelId> all;
+        for (const auto &group : groups)
+            all.insert(all.end(), group.begin(), group.end());
+        std::vector<ChannelId> restored;
+        for (const ChannelId &id : m_repository.ids()) {
+            if (!m_record.state(id) || m_deployer.isDeployed(id) || std::ranges::count(all, id) > 0)
+                continue;
+            const auto config = m_repository.trusted(id);
+            if (previous == Previous::Restore && config && config->enabled)
+                restored.push_back(id);
+            else
+                m_record.remove(id);
+        }
+        all.insert(all.end(), restored.begin(), restored.end());
+        m_deployer.setInitialDeploy(true);
+        const auto finish = qScopeGuard([this] { m_deployer.setInitialDeploy(false); });
+        return bringUp(all, stop, [&] {
+            Failures failures;
+            for (const auto &group : groups)
+                std::ranges::move(deploy(group, stop), std::back_inserter(failures));
+            std::ranges::move(restore(restored, stop), std::back_inserter(failures));
+            m_deployer.reportStrandedMessages();
+            return failures;
+        });
+    };
+    post(operation, std::move(done));
+}
+
+void ChannelOperations::deployAll(Done done)
+{
+    post(
+        [this](const std::stop_token &stop) {
+            return runAction(ChannelAction::Deploy, m_repository.enabledIds(), stop);
+        },
+        std::move(done));
+}
+
+void ChannelOperations::redeployAll(GlobalMap map, Done done)
+{
+    post(
+        [this, map](const std::stop_token &stop) {
+            std::vector<ChannelId> enabled = m_repository.enabledIds();
+            Failures failures = takeRefused(enabled, m_repository.ids());
+            std::vector<ChannelId> deployed = m_deployer.activeIds();
+            std::erase_if(deployed, [&failures](const ChannelId &id) {
+                return std::any_of(
+                    failures.begin(), failures.end(),
+                    [&id](const ChannelFailure &refused) { return refused.id == id; });
+            });
+            for (const ChannelId &id : deployed) {
+                if (std::ranges::count(enabled, id) == 0)
+                    m_record.remove(id);
+            }
+            const Failures others = bringUp(enabled, stop, [&] {
+                undeploy(deployed, stop);
+                // Channels that keep running still use the map.
+                if (map == GlobalMap::Clear && failures.empty())
+                    m_globalMap.clear();
+                return deploy(enabled, stop);
+            });
+            failures.insert(failures.end(), others.begin(), others.end());
+            return failures;
+        },
+        std::move(done));
+}
+
+void ChannelOperations::undeployAll(Done done)
+{
+    std::stop_source superseded = newStopSource();
+    {
+        const std::lock_guard lock(m_mutex);
+        superseded = std::exchange(m_superseded, newStopSource());
+    }
+    superseded.request_stop();
+    const auto operation = [this](const std::stop_token &stop) {
+        m_record.freeze();
+        std::vector<ChannelId> stuck = m_deployer.activeIds();
+        std::erase_if(stuck, [this](const ChannelId &id) { return !isRecoveryStuck(id); });
+        if (!stuck.empty()) {
+            m_abandoned = m_transitions.begin(Kind::Abandoned, m_repository.ids());
+            halt(stuck, [](const Failures &) {});
+        }
+        Failures failures = undeploy(m_deployer.activeIds(), stop);
+        m_abandoned.reset();
+        m_record.thaw();
+        return failures;
+    };
+    post(operation, std::move(done));
+}
+
+ChannelOperations::Failures ChannelOperations::runAction(ChannelAction action,
+                                                         const std::vector<ChannelId> &ids,
+                                                         const std::stop_token &stop)
+{
+    if (action == ChannelAction::Deploy)
+        return bringUp(ids, stop, [&] { return deploy(ids, stop); });
+    if (action == ChannelAction::Start)
+        return bringUp(ids, stop, [&] { return runTiers(Task::Start, ids, stop); });
+    if (action == ChannelAction::Undeploy) {
+        for (const ChannelId &id : ids)
+            m_record.remove(id);
+        return undeploy(ids, stop);
+    }
+    if (action == ChannelAction::Stop)
+        return drainAndRun(Task::Stop, ids, stop);
+    const auto pausing = m_transitions.begin(Kind::Pausing, ids);
+    return runTiers(Task::Pause, ids, stop);
+}
+
+// Runs `steps`, which start the channels `ids`, while messages routed to them wait.
+ChannelOperations::Failures ChannelOperations::bringUp(const std::vector<ChannelId> &ids,
+                                                       const std::stop_token &stop,
+                                                       const std::function<Failures()> &steps)
+{
+    ChannelTransitions::Guard starting = m_transitions.begin(Kind::Starting, ids);
+    Failures failures = steps();
+    if (stop.stop_requested())
+        m_abandoned = m_transitions.begin(Kind::Abandoned, m_repository.ids());
+    starting.reset();
+
+    const Clock::time_point released = Clock::now();
+    for (auto &[id, outcome] : std::exchange(m_deferred, {})) {
+        bool isStuck = false;
+        while (!isStuck && outcome.wait_for(recoveryPollInterval) != std::future_status::ready)
+            isStuck = isRecoveryStuck(id, released);
+        if (isStuck)
+            reportStuckRecovery(id);
+        else if (const Result<void> started = outcome.get(); !started)
+            failures.push_back({id, started.error()});
+    }
+    return failures;
+}
+
+// Returns false if the operation must go on without the outcome.
+bool ChannelOperations::waitForStart(const ChannelId &id, std::future<Result<void>> &outcome)
+{
+    while (outcome.wait_for(recoveryPollInterval) != std::future_status::ready) {
+        // The channel that it waits for may be one that this operation has yet to start.
+        if (const auto channel = m_deployments.channel(id);
+            channel && channel->parts().waits->waitsForTransition(id)) {
+            m_deferred.emplace_back(id, std::move(outcome));
+            return false;
+        }
+        if (isRecoveryStuck(id)) {
+            reportStuckRecovery(id);
+            return false;
+        }
+    }
+    return true;
+}
+
+bool ChannelOperations::isRecoveryStuck(const ChannelId &id, Clock::time_point notBefore) const
+{
+    const auto channel = m_deployments.channel(id);
+    if (!channel)
+        return false;
+    const auto since = channel->recoveringSince();
+    return since && Clock::now() - std::max(*since, notBefore) >= recoveryPatience;
+}
+
+void ChannelOperations::reportStuckRecovery(const ChannelId &id)
+{
+    const QString text = u"A message is taking long to recover; the channel starts after it"_s;
+    m_deployments.setTaskProblem(id, text);
+    if (const auto config = m_repository.find(id))
+        Log::warning("engine", text, {{"channel", config->name}});
+}
+
+// Drains all channels before it stops any, so that their last messages can still reach each other.
+ChannelOperations::Failures ChannelOperations::drainAndRun(Task task,
+                                                           const std::vector<ChannelId> &ids,
+                                                           const std::stop_token &stop)
+{
+    // Stopping fails for a channel that is not deployed, and then its dependencies keep running.
+    const ChannelDependencies dependencies = m_repository.dependencies();
+    std::vector<ChannelId> draining = ids;
+    for (const ChannelId &id : ids) {
+        if (m_deployer.isDeployed(id))
+            continue;
+        for (const ChannelId &spared : blockedBy(id, task, dependencies))
+            std::erase(draining, spared);
+    }
+    // A channel that starts later in this operation also has to wait for the drain.
+    std::vector<ChannelId> group = draining;
+    for (const ChannelId &id : m_repository.ids()) {
+        if (m_transitions.contains(Kind::Starting, id))
+            group.push_back(id);
+    }
+    const auto stopping = m_transitions.begin(Kind::Stopping, group);
+    runTiers(Task::Drain, draining, stop);
+    return runTiers(task, ids, stop);
+}
+
+// Removes from `ids` the deployed channels whose saved version is invalid, and returns their
+// errors. `along` lists all channels being redeployed. A rejected channel keeps its port, so the
+// others are checked again.
+ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId> &ids,
+                                                           std::vector<ChannelId> along)
+{
+    Failures refused;
+    for (size_t known = 0;; known = refused.size()) {
+        std::vector<ChannelId> others;
+        for (const ChannelId &id : ids) {
+            const bool isDeployed = m_deployer.isDeployed(id);
+            if (const std::optional<Error> error = m_deployer.checkRedeploy(id, along, others)) {
+                refused.push_back({id, *error});
+                std::erase(along, id);
+            } else if (isDeployed) {
+                others.push_back(id);
+            }
+        }
+        std::erase_if(ids, [&refused](const ChannelId &id) {
+            return std::any_of(refused.begin(), refused.end(),
+                               [&id](const ChannelFailure &one) { return one.id == id; });
+        });
+        if (refused.size() == known)
+            return refused;
+    }
+}
+
+// Channels that are already deployed are undeployed first.
+ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids,
+                                                      const std::stop_token &stop)
+{
+    Failures failures = takeRefused(ids, ids);
+    std::vector<ChannelId> deployed;
+    for (const ChannelId &id : ids) {
+        if (m_deployer.isDeployed(id))
+            deployed.push_back(id);
+    }
+    undeploy(deployed, stop);
+    if (ids.empty() || stop.stop_requested())
+        return failures;
+    m_globalScripts.runDeploy();
+    const Failures others = runTiers(Task::Deploy, ids, stop);
+    failures.insert(failures.end(), others.begin(), others.end());
+    return failures;
+}
+
+ChannelOperations::Failures ChannelOperations::restore(const std::vector<ChannelId> &ids,
+                                                       const std::stop_token &stop)
+{
+    if (ids.empty() || stop.stop_requested())
+        return {};
+    m_globalScripts.runDeploy();
+    return runTiers(Task::Restore, ids, stop);
+}
+
+ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<ChannelId> &ids,
+                                                        const std::stop_token &stop)
+{
+    if (ids.empty())
+        return {};
+    Failures failures = drainAndRun(Task::Undeploy, ids, stop);
+    m_globalScripts.runUndeploy();
+    return failures;
+}
+
+ChannelOperations::Failures ChannelOperations::runTiers(Task task,
+                                                        const std::vector<ChannelId> &ids,
+                                                        const std::stop_token &stop)
+{
+    const ChannelDependencies dependencies = task == Task::Restore
+        ? m_repository.trustedDependencies()
+        : m_repository.dependencies();
+    const auto plan = dependencies.plan(ids,
+                                        isStartup(task)
+                                            ? ChannelDependencies::Order::DependenciesFirst
+                                            : ChannelDependencies::Order::DependentsFirst);
+    Failures failures;
+    std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
+
+    const auto begin = [&](const std::vector<ChannelId> &tier) {
+        Running running;
+        for (const ChannelId &id : tier) {
+            if (const auto found = blocked.find(id); found != blocked.end()) {
+                failures.push_back({id, m_deployer.skip(id, task, found->second)});
+                continue;
+            }
+            const auto done = std::make_shared<std::promise<Result<void>>>();
+            running.emplace_back(id, done->get_future());
+            m_deployer.post(id, task, ChannelDeployer::Scope::PartOfSet,
+                            [done](Result<void> outcome) { done->set_value(std::move(outcome)); });
+        }
+        return running;
+    };
+    const auto end = [&](Running running) {
+        for (auto &[id, outcome] : running) {
+            if (isStartup(task) && !waitForStart(id, outcome))
+                continue;
+            const Result<void> ended = outcome.get();
+            if (ended)
+                continue;
+            failures.push_back({id, ended.error()});
+            for (const ChannelId &other : blockedBy(id, task, dependencies))
+                blocked.emplace(other, id);
+        }
+    };
+
+    Running unordered = begin(plan.unordered);
+    for (const auto &tier : plan.tiers) {
+        if (stop.stop_requested())
+            break;
+        end(begin(tier));
+    }
+    end(std::move(unordered));
+    return failures;
+}
+
+} // namespace millrace

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/deployment_record.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/store/message_store.h"
+#include "engine/workspace/channel_repository.h"
+
+namespace millrace {
+
+namespace {
+
+const QString deploymentsCategory = u"deployments"_s; // One setting per channel.
+// This setting tells an empty record from a missing one.
+const QString recordMarkerCategory = u"workspace"_s;
+const QString recordMarkerName = u"recordsDeployments"_s;
+
+// In the order of InitialState.
+QStringList recordedStateNames()
+{
+    return {u"STARTED"_s, u"PAUSED"_s, u"STOPPED"_s};
+}
+
+} // namespace
+
+Result<void> DeploymentRecord::load(ChannelRepository &channels, MessageStore &messages)
+{
+    const auto marker = m_store.setting(recordMarkerCategory, recordMarkerName);
+    if (!marker)
+        return marker.error();
+    if (!marker->has_value())
+        return create(channels, messages);
+    const auto stored = m_store.settings(deploymentsCategory);
+    if (!stored)
+        return stored.error();
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[id, name] : *stored) {
+        const qsizetype index = recordedStateNames().indexOf(name);
+        m_states[id] = index < 0 ? InitialState::Stopped : InitialState(index);
+    }
+    return {};
+}
+
+Result<void> DeploymentRecord::create(ChannelRepository &channels, MessageStore &messages)
+{
+    const std::unique_ptr<MessageReader> reader = messages.openReader();
+    for (const ChannelRepository::ConfigPtr &config : channels.all()) {
+        // A channel gets its message tables when it is first deployed.
+        const Result<MessageId> highest = reader->highestId(config->id);
+        Result<void> saved;
+        if (!highest && highest.error().code == ErrorCode::NotFound)
+            saved = channels.distrust(config->id);
+        else if (config->enabled)
+            saved = write(config->id, config->initialState);
+        if (!saved)
+            return saved;
+    }
+    return m_store.saveSetting(recordMarkerCategory, recordMarkerName, u"true"_s);
+}
+
+std::optional<InitialState> DeploymentRecord::state(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_states.find(id);
+    return found == m_states.end() ? std::nullopt : std::optional(found->second);
+}
+
+void DeploymentRecord::add(const ChannelId &id, InitialState state)
+{
+    writeOrLog(id, state);
+}
+
+void DeploymentRecord::update(const ChannelId &id, InitialState state)
+{
+    if (!m_isFrozen && this->state(id))
+        writeOrLog(id, state);
+}
+
+void DeploymentRecord::remove(const ChannelId &id)
+{
+    writeOrLog(id, std::nullopt);
+}
+
+Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<InitialState> wanted)
+{
+    if (state(id) == wanted)
+        return {};
+    const std::lock_guard lock(m_mutex);
+    Result<void> saved = wanted
+        ? m_store.saveSetting(deploymentsCategory, id, recordedStateNames().at(int(*wanted)))
+        : m_store.removeSetting(deploymentsCategory, id);
+    if (saved && wanted)
+        m_states[id] = *wanted;
+    else if (saved)
+        m_states.erase(id);
+    return saved;
+}
+
+void DeploymentRecord::writeOrLog(const ChannelId &id, std::optional<InitialState> wanted)
+{
+    if (const Result<void> saved = write(id, wanted); !saved) {
+        Log::error("engine",
+                   u"The channel's new state was not saved, so a restart will undo it. "_s
+                       + saved.error().message,
+                   {{"channelId", id}});
+    }
+}
+
+} // namespace millrace

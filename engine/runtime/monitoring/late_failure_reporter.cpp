@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/monitoring/late_failure_reporter.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/stoppable_sleep.h"
+#include "engine/base/thread_name.h"
+#include "engine/events/event_bus.h"
+#include "engine/workspace/channel_repository.h"
+
+#include <QDateTime>
+
+namespace millrace {
+
+namespace {
+
+QString lateFailureEventName(LateFailure::Kind kind)
+{
+    switch (kind) {
+    case LateFailure::Kind::FailedTransfer: return u"AS4 transfer failed"_s;
+    case LateFailure::Kind::ParkedDocument: return u"Document parked"_s;
+    case LateFailure::Kind::DeadMessage: return u"Message moved to the dead message queue"_s;
+    case LateFailure::Kind::DiscardedMessage: return u"Message discarded by the broker"_s;
+    }
+    Q_UNREACHABLE();
+}
+
+// Lets the alerts that watch only the sender's channel see the error.
+void attributeToSender(ErrorEvent &error, const QString &sender, const ChannelRepository &channels)
+{
+    for (const auto &channel : channels.all()) {
+        if (sender == channel->id || sender.section(u" / "_s, 0, 0) == channel->name) {
+            error.channelId = channel->id;
+            error.channelName = channel->name;
+            return;
+        }
+    }
+}
+
+} // namespace
+
+LateFailureSink LateFailureReporter::sink()
+{
+    return [this](const LateFailure &failure) {
+        const std::lock_guard lock(m_mutex);
+        Batch &batch = m_batches[{failure.kind, failure.name, failure.sender}];
+        if (++batch.count == 1)
+            batch.first = failure;
+    };
+}
+
+void LateFailureReporter::start(const ChannelRepository &channels)
+{
+    m_thread = std::jthread([this, &channels](const std::stop_token &token) {
+        const ThreadName name(u"Failure Reporter Thread"_s);
+        for (bool isRunning = true; isRunning;) {
+            isRunning = sleepUnlessStopped(std::chrono::milliseconds(500), token);
+            for (const Batch &batch : take(isRunning ? Selection::Due : Selection::All))
+                report(batch, channels);
+        }
+    });
+}
+
+std::vector<LateFailureReporter::Batch> LateFailureReporter::take(Selection selection)
+{
+    const std::lock_guard lock(m_mutex);
+    std::vector<Batch> taken;
+    for (auto &[key, batch] : m_batches) {
+        if (batch.count > 0 && (selection == Selection::All || batch.due.hasExpired()))
+            taken.push_back(std::exchange(batch, {.due = QDeadlineTimer(std::chrono::minutes(1))}));
+    }
+    return taken;
+}
+
+void LateFailureReporter::report(const Batch &batch, const ChannelRepository &channels)
+{
+    const LateFailure &first = batch.first;
+    const QString name = lateFailureEventName(first.kind);
+    const QString count = QString::number(batch.count);
+    ErrorEvent error;
+    error.time = QDateTime::currentMSecsSinceEpoch();
+    error.type = ErrorEventType::DestinationConnector;
+    error.error = u"%1 (%2, count %3): %4"_s.arg(name, first.name, count, first.reason);
+    if (first.messageId != 0)
+        error.messageId = first.messageId;
+    attributeToSender(error, first.sender, channels);
+
+    // The reason is left out: it may quote the message, and events outlive messages.
+    ServerEvent event;
+    event.time = error.time;
+    event.name = name;
+    event.level = EventLevel::Warning;
+    event.outcome = EventOutcome::Failure;
+    event.attributes = {
+        {u"name"_s, first.name}, {u"count"_s, count}, {u"firstId"_s, QString::number(first.id)}};
+    if (!error.channelId.isEmpty()) {
+        event.attributes.insert(u"channel"_s, error.channelName);
+        event.attributes.insert(u"channelId"_s, error.channelId);
+    }
+    m_events.publish(std::move(event));
+    m_events.publish(std::move(error));
+}
+
+} // namespace millrace

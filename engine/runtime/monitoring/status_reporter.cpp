@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/monitoring/status_reporter.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/channel.h"
+#include "engine/channel/spi/retrying_source.h"
+#include "engine/runtime/connection_log.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/monitoring/store_monitor.h"
+#include "engine/store/message_store.h"
+#include "engine/workspace/channel_repository.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// Returns the work that delays a start or stop of the channel, or the stop of a destination.
+std::vector<ChannelWork> awaitedWork(const ChannelSnapshot &snapshot, const Channel &channel,
+                                     bool isRunning)
+{
+    // Briefer work is not worth reporting, and would change each snapshot of a busy channel.
+    constexpr std::chrono::seconds noticeable{1};
+    std::vector<ChannelWork> work = channel.parts().work->runningFor(noticeable);
+    if (isRunning) {
+        std::erase_if(work, [&snapshot](const ChannelWork &each) {
+            const auto connector = std::ranges::find(snapshot.connectors, each.metaDataId,
+                                                     &ConnectorSnapshot::metaDataId);
+            return each.kind != ChannelWork::Kind::Sending
+                || connector->state != ChannelState::Stopped;
+        });
+    }
+    if (work.size() > 1) { // The source is then only waiting for its messages.
+        std::erase_if(work, [](const ChannelWork &each) {
+            return each.kind == ChannelWork::Kind::SourceConnector;
+        });
+    }
+    if (!channel.parts().storage.enabled) {
+        for (ChannelWork &each : work)
+            each.messageId = 0;
+    }
+    return work;
+}
+
+// Adds the details that only a deployed channel knows.
+void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
+{
+    snapshot.deployedRevision = channel.config().revision;
+    snapshot.lastMessageDate = std::max(snapshot.lastMessageDate, channel.lastMessageDate());
+
+    ConnectorSnapshot &source = snapshot.connectors.front();
+    source.endpoint = channel.parts().source->endpoint();
+    source.connectionCount = std::max(0, channel.parts().source->connectionCount());
+    // The store cannot count these: a RECEIVED message is queued only if the source queue is on.
+    const qint64 queued = channel.sourceQueueSize();
+    source.statistics.current.queued += queued;
+    snapshot.statistics.current.queued += queued;
+
+    snapshot.storageProblem = channel.sourceHold();
+    if (snapshot.storageProblem.isEmpty())
+        snapshot.storageProblem = channel.parts().storeOutage->problem();
+    else if (snapshot.state == ChannelState::Started)
+        snapshot.state = source.state = ChannelState::Paused;
+
+    // The connection state cannot tell: a listener also reports the failures of single clients.
+    const auto *retrying = dynamic_cast<const RetryingSource *>(channel.parts().source.get());
+    source.isRetrying = source.state == ChannelState::Started && retrying && retrying->isFailing();
+
+    const bool isRunning = snapshot.state == ChannelState::Started
+        || snapshot.state == ChannelState::Paused;
+    for (const auto &destination : channel.parts().destinations) {
+        const auto connector = std::ranges::find(snapshot.connectors,
+                                                 destination->position().metaDataId,
+                                                 &ConnectorSnapshot::metaDataId);
+        connector->endpoint = destination->connector().endpoint();
+        if (isRunning)
+            connector->state = destination->isStarted() ? ChannelState::Started
+                                                        : ChannelState::Stopped;
+        connector->isRetrying = destination->queue() && destination->queue()->retries().isRetrying;
+    }
+    snapshot.waitingFor = awaitedWork(snapshot, channel, isRunning);
+}
+
+} // namespace
+
+ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
+{
+    const DeploymentRegistry::Entry entry = m_deployments.entry(saved.id);
+    const Channel *channel = entry.deployment.channel.get();
+    ChannelSnapshot result;
+    result.id = saved.id;
+    result.name = saved.name;
+    result.description = saved.description;
+    result.revision = saved.revision;
+    result.lastModified = saved.lastModified;
+    result.enabled = saved.enabled;
+    result.needsReview = m_repository.needsReview(saved.id);
+    result.storageMode = saved.storageMode;
+    result.problem = entry.problem;
+    result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);
+    result.lastMessageDate = entry.lastMessageDate;
+    result.deployedDate = entry.deployment.date;
+    result.changedCode = entry.deployment.changedCode;
+    ChannelStatistics statistics = m_store.statistics(saved.id);
+    result.statistics = statistics.channel;
+
+    const ChannelConfig &active = channel ? channel->config() : saved;
+    const ConnectionLog::States connections = m_connections.states(saved.id);
+    std::map<MetaDataId, ChainPosition> positions;
+    for (const auto &chain : destinationChains(active)) {
+        for (const ChainPosition &position : chain)
+            positions[position.metaDataId] = position;
+    }
+    const auto addConnector = [&](const ConnectorConfig &config) {
+        ConnectorSnapshot &connector = result.connectors.emplace_back();
+        connector.metaDataId = config.metaDataId;
+        connector.name = config.isSource() ? u"Source"_s : config.name;
+        connector.transportName = config.transportName;
+        connector.enabled = config.enabled;
+        connector.state = result.state;
+        connector.chainId = positions[config.metaDataId].chainId;
+        connector.orderId = positions[config.metaDataId].orderId;
+        connector.statistics = statistics.connectors[config.metaDataId];
+        if (!channel)
+            connector.endpoint = m_connectors.fixedEndpoint(config);
+        if (const auto found = connections.find(config.metaDataId); found != connections.end())
+            connector.connection = found->second;
+    };
+    addConnector(active.source);
+    for (const ConnectorConfig &destination : active.destinations)
+        addConnector(destination);
+    if (channel)
+        addRuntimeState(result, *channel);
+    if (channel && result.storageProblem.isEmpty())
+        result.storageProblem = m_storeMonitor.problem();
+    return result;
+}
+
+QString StatusReporter::storageProblem() const
+{
+    for (const ChannelId &id : m_repository.ids()) {
+        const auto channel = m_deployments.channel(id);
+        if (!channel)
+            continue;
+        for (const QString &problem :
+             {channel->sourceHold(), channel->parts().storeOutage->problem()}) {
+            if (!problem.isEmpty())
+                return problem;
+        }
+    }
+    return m_storeMonitor.problem();
+}
+
+Timestamp StatusReporter::nextAttempt(const ChannelId &id, MetaDataId destination) const
+{
+    if (const auto channel = m_deployments.channel(id)) {
+        for (const auto &each : channel->parts().destinations) {
+            if (each->position().metaDataId == destination && each->queue())
+                return each->queue()->retries().next;
+        }
+    }
+    return 0;
+}
+
+std::vector<ChannelSnapshot> StatusReporter::snapshots() const
+{
+    std::vector<ChannelSnapshot> result;
+    for (const auto &config : m_repository.all())
+        result.push_back(snapshot(*config));
+    std::sort(result.begin(), result.end(),
+              [](const auto &a, const auto &b) { return a.name.localeAwareCompare(b.name) < 0; });
+    return result;
+}
+
+} // namespace millrace

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/monitoring/store_monitor.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/stoppable_sleep.h"
+#include "engine/base/thread_name.h"
+#include "engine/channel/channel.h"
+#include "engine/channel/error_events.h"
+#include "engine/db/statement_list.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/event_log.h"
+
+namespace millrace {
+
+namespace {
+
+// The sum of these three is below the ten seconds that docs/operations.md promises.
+constexpr std::chrono::milliseconds storeProbeInterval{2000};
+constexpr std::chrono::milliseconds storeProbeTimeout{6000};
+constexpr std::chrono::milliseconds storeRecheckInterval{250};
+
+// Takes the path of a message's commit, and leaves the database as it was.
+Result<void> commitTrialWrite(WriterPool &writers)
+{
+    auto write = std::make_unique<StatementList>(u"trial write"_s);
+    // SQLite would skip a single update that changes nothing.
+    write->add("UPDATE schema_version SET version = version + 1");
+    write->add("UPDATE schema_version SET version = version - 1");
+    return writers.wait(writers.submit(std::move(write)));
+}
+
+// Tasks, such as storing events, may use another connection, and are not retried if an outage has
+// left it unusable. A failure here gets it replaced.
+Result<void> runTrialTask(WriterPool &writers)
+{
+    return writers.write([](SqlConnection &connection) {
+        return connection.execute("UPDATE schema_version SET version = version");
+    });
+}
+
+} // namespace
+
+void StoreMonitor::start()
+{
+    m_prober = std::jthread([this](const std::stop_token &token) {
+        const ThreadName name(u"Store Probe Thread"_s);
+        for (auto pause = storeProbeInterval; sleepUnlessStopped(pause, token);)
+            pause = probe() ? storeProbeInterval : storeRecheckInterval;
+    });
+    m_watchdog = std::jthread([this](const std::stop_token &token) { watch(token); });
+}
+
+void StoreMonitor::stop()
+{
+    m_prober = {};
+    m_watchdog = {};
+}
+
+QString StoreMonitor::problem() const
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_failures > 1) // One lost connection is not an outage.
+        return u"The database cannot be written: "_s + m_lastError;
+    return m_successDue.hasExpired() ? u"The database does not answer."_s : QString();
+}
+
+bool StoreMonitor::probe()
+{
+    std::unique_lock lock(m_mutex);
+    const bool isRecovering = m_failures > 0;
+    if (!isRecovering)
+        m_successDue.setRemainingTime(storeProbeTimeout);
+    lock.unlock();
+    Result<void> written = commitTrialWrite(m_writers);
+    if (written && isRecovering)
+        written = runTrialTask(m_writers);
+    lock.lock();
+    if (written) {
+        m_failures = 0;
+        m_successDue = QDeadlineTimer(QDeadlineTimer::Forever);
+    } else {
+        ++m_failures;
+        m_lastError = Log::withoutPasswords(written.error().message);
+    }
+    return written.ok();
+}
+
+void StoreMonitor::watch(const std::stop_token &token)
+{
+    const ThreadName name(u"Store Watchdog Thread"_s);
+    for (bool isRunning = true, couldStore = true; isRunning;) {
+        isRunning = sleepUnlessStopped(storeRecheckInterval, token);
+        const QString reason = problem();
+        if (std::exchange(couldStore, reason.isEmpty()) != reason.isEmpty())
+            report(reason);
+    }
+}
+
+void StoreMonitor::report(const QString &reason) const
+{
+    if (reason.isEmpty()) {
+        Log::warning("engine", u"Database available"_s);
+        return m_events.publish(auditEvent(u"Database available"_s, {}, {}));
+    }
+    Log::error("engine", u"Database unavailable"_s, {{"reason", reason}});
+    m_events.publish(auditEvent(u"Database unavailable"_s, Error{ErrorCode::Io, reason}, {}));
+    for (const ChannelId &id : m_repository.ids()) {
+        const std::shared_ptr<Channel> channel = m_deployments.channel(id);
+        // A channel whose messages are waiting has told its alerts already.
+        if (channel && channel->state() == ChannelState::Started
+            && channel->parts().storeOutage->problem().isEmpty())
+            publishSourceError(channel->parts(), reason);
+    }
+}
+
+} // namespace millrace

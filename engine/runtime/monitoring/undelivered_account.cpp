@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/monitoring/undelivered_account.h"
+
+#include "engine/as4/transfer_store.h"
+#include "engine/base/literals.h"
+#include "engine/base/shared_promise.h"
+#include "engine/base/thread_name.h"
+#include "engine/broker/administration.h"
+#include "engine/db/sql_connection.h"
+#include "engine/publisher/document_store.h"
+#include "engine/runtime/messaging/embedded_broker.h"
+#include "engine/runtime/monitoring/status_reporter.h"
+#include "engine/store/sql_message_store.h"
+
+#include <algorithm>
+#include <future>
+
+namespace millrace {
+
+namespace {
+
+constexpr std::chrono::seconds undeliveredCountTimeout{3};
+
+// A destination that was deleted can leave queued messages behind.
+QString connectorQueueName(const ChannelSnapshot &channel, MetaDataId id)
+{
+    const auto connector = std::ranges::find(channel.connectors, id,
+                                             &ConnectorSnapshot::metaDataId);
+    return u"%1 / %2"_s.arg(
+        channel.name, connector == channel.connectors.end() ? u"#%1"_s.arg(id) : connector->name);
+}
+
+} // namespace
+
+// Reads the stores. It lives on the counting thread, to which its connections are tied.
+class UndeliveredAccount::Counter
+{
+public:
+    Counter(SqlMessageStore &store, EmbeddedBroker &broker) : m_store(store), m_broker(broker) {}
+
+    UndeliveredWork count(const std::vector<ChannelSnapshot> &channels)
+    {
+        UndeliveredWork work;
+        // A part that cannot be read keeps its last figures, and does not hide the others.
+        const auto add = [&](const QString &part, const Result<Items> &counted) {
+            Items &known = m_lastKnown[part];
+            if (counted)
+                known = *counted;
+            else
+                work.problem = counted.error().message;
+            std::ranges::copy_if(known, std::back_inserter(work.items),
+                                 [](const auto &item) { return item.waiting + item.failed > 0; });
+        };
+        const Result<void> connected = connect();
+        for (const ChannelSnapshot &channel : channels) {
+            add(u"source "_s + channel.id, sourceQueue(channel, connected));
+            add(u"destinations "_s + channel.id, destinationQueues(channel));
+        }
+        add(u"broker"_s, connected ? brokerDestinations() : connected.error());
+        add(u"publisher"_s,
+            connected ? publisher::DocumentStore::undelivered(*m_connection) : connected.error());
+        add(u"as4"_s,
+            connected ? as4::TransferStore::undelivered(*m_connection) : connected.error());
+        return work;
+    }
+
+private:
+    using Items = std::vector<UndeliveredItem>;
+
+    Result<void> connect()
+    {
+        if (m_connection && m_connection->execute("SELECT 1"))
+            return {};
+        m_reader.reset();
+        auto opened = SqlConnection::open(m_store.database(), DatabaseAccess::ReadOnly);
+        if (!opened)
+            return opened.error();
+        m_connection = std::move(*opened);
+        return {};
+    }
+
+    Result<Items> sourceQueue(const ChannelSnapshot &channel, const Result<void> &connected)
+    {
+        qint64 waiting = channel.connectors.front().statistics.current.queued;
+        // Only a running channel knows the size of its source queue.
+        if (channel.state == ChannelState::Undeployed || channel.state == ChannelState::Stopped) {
+            if (!connected)
+                return connected.error();
+            if (!m_reader)
+                m_reader = m_store.openReader();
+            const auto extent = m_reader->queueExtent(channel.id, sourceMetaDataId,
+                                                      MessageStatus::Received);
+            if (!extent && extent.error().code != ErrorCode::NotFound)
+                return extent.error();
+            waiting = extent ? extent->count : 0;
+        }
+        return Items{{UndeliveredStore::SourceQueue, connectorQueueName(channel, sourceMetaDataId),
+                      waiting, 0, channel.id, sourceMetaDataId}};
+    }
+
+    Items destinationQueues(const ChannelSnapshot &channel)
+    {
+        Items items;
+        const ChannelStatistics statistics = m_store.statistics(channel.id);
+        for (const auto &[id, connector] : statistics.connectors) {
+            if (id != sourceMetaDataId) {
+                items.push_back({UndeliveredStore::DestinationQueue,
+                                 connectorQueueName(channel, id), connector.current.queued, 0,
+                                 channel.id, id});
+            }
+        }
+        return items;
+    }
+
+    // Loads the broker only if it has messages, since most workspaces never use it.
+    Result<broker::Status> brokerStatus()
+    {
+        if (!m_broker.isLoaded()) {
+            Result<QSqlQuery> any = m_connection->query(u"SELECT 1 FROM broker_interest LIMIT 1"_s);
+            if (!any)
+                return any.error();
+            if (!any->next())
+                return broker::Status();
+        }
+        const Result<broker::Server *> server = m_broker.server();
+        if (!server)
+            return server.error();
+        const auto promise = std::make_shared<std::promise<broker::Status>>();
+        std::future<broker::Status> status = promise->get_future();
+        (*server)->post([promise](broker::Broker &running) {
+            promise->set_value(running.administration().status());
+        });
+        if (status.wait_for(undeliveredCountTimeout) != std::future_status::ready)
+            return Error{ErrorCode::Timeout, u"The broker does not answer."_s};
+        return status.get();
+    }
+
+    Result<Items> brokerDestinations()
+    {
+        const Result<broker::Status> status = brokerStatus();
+        if (!status)
+            return status.error();
+        Items items;
+        std::map<QString, qint64> waiting;
+        for (const broker::DestinationStatus &each : status->destinations) {
+            const QString name = reportedName(each.name, each.origin);
+            if (each.origin == broker::Origin::System)
+                items.push_back({UndeliveredStore::DeadMessageQueue, name, 0, each.messages});
+            else
+                waiting[name] += each.messages;
+        }
+        for (const auto &[name, messages] : waiting)
+            items.push_back({UndeliveredStore::Broker, name, messages});
+        return items;
+    }
+
+    SqlMessageStore &m_store;
+    EmbeddedBroker &m_broker;
+    std::unique_ptr<SqlConnection> m_connection;
+    std::unique_ptr<MessageReader> m_reader;
+    std::map<QString, Items> m_lastKnown;
+};
+
+QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()
+{
+    const auto deadline = std::chrono::steady_clock::now() + undeliveredCountTimeout;
+    qint64 request = 0;
+    {
+        const std::lock_guard lock(m_mutex);
+        request = ++m_lastRequest;
+        if (!m_thread.joinable())
+            m_thread = std::jthread([this](const std::stop_token &stop) { countOnRequest(stop); });
+    }
+    m_changed.notify_all();
+    const SharedPromise<Result<UndeliveredWork>> promise;
+    const std::future<void> waiter = m_waiters.run([this, request, deadline, promise] {
+        std::unique_lock lock(m_mutex);
+        const bool isAnswered = m_changed.wait_until(lock, deadline,
+                                                     [&] { return m_lastAnswered >= request; });
+        UndeliveredWork work = m_work;
+        lock.unlock();
+        if (!isAnswered)
+            work.problem = u"The database has not answered in time."_s;
+        promise(std::move(work));
+    });
+    if (!waiter.valid())
+        promise(UndeliveredWork{.problem = u"No thread is available for counting."_s});
+    return promise.future();
+}
+
+void UndeliveredAccount::countOnRequest(const std::stop_token &stop)
+{
+    const ThreadName name(u"Undelivered Count Thread"_s);
+    Counter counter(m_store, m_broker);
+    std::unique_lock lock(m_mutex);
+    while (m_changed.wait(lock, stop, [this] { return m_lastRequest > m_lastAnswered; })) {
+        const qint64 request = m_lastRequest;
+        lock.unlock();
+        UndeliveredWork work = counter.count(m_status.snapshots());
+        lock.lock();
+        m_work = std::move(work);
+        m_lastAnswered = request;
+        m_changed.notify_all();
+    }
+}
+
+} // namespace millrace

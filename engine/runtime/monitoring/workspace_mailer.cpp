@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/monitoring/workspace_mailer.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/spi/template_series.h"
+#include "engine/net/smtp.h"
+#include "engine/workspace/workspace_repository.h"
+
+namespace millrace {
+
+Result<void> WorkspaceMailer::send(const QString &to, const QString &subject,
+                                   const QByteArray &body) const
+{
+    const WorkspaceSettings settings = m_workspace.settings();
+    TemplateSeries templates = newTemplates();
+    return deliver(settings, templates,
+                   {.from = templates.expand(settings.smtpFrom),
+                    .to = templates.expand(to),
+                    .subject = subject,
+                    .body = {withMailLineBreaks(body)}});
+}
+
+Result<void> WorkspaceMailer::sendTest(const WorkspaceSettings &settings) const
+{
+    TemplateSeries templates = newTemplates();
+    const QString from = templates.expand(settings.smtpFrom);
+    return deliver(settings, templates, testMail(from, from));
+}
+
+void WorkspaceMailer::close()
+{
+    m_deadline = Clock::now() + std::chrono::seconds(5);
+}
+
+Result<QString> WorkspaceMailer::smtpSetting(const QString &name) const
+{
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        if (!setting.isSmtp() || setting.name != name)
+            continue;
+        const WorkspaceSettings settings = m_workspace.settings();
+        const bool isCredential = settings.smtpAuth
+            && (name == "smtpUsername"_L1 || name == "smtpPassword"_L1);
+        TemplateSeries templates = newTemplates();
+        const QString value = isCredential ? templates.expandCredential(setting.text(settings))
+                                           : templates.expand(setting.text(settings));
+        if (templates.error())
+            return *templates.error();
+        return value;
+    }
+    return QString();
+}
+
+TemplateSeries WorkspaceMailer::newTemplates() const
+{
+    ScriptMaps maps;
+    maps.global = &m_globalMap;
+    maps.configuration = m_workspace.configurationValues().current();
+    return TemplateSeries({&m_noMessage, maps});
+}
+
+Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, TemplateSeries &templates,
+                                      const Mail &mail) const
+{
+    const Result<SmtpServer> server = SmtpServer::from(
+        {.host = templates.expand(settings.smtpHost),
+         .port = templates.expand(settings.smtpPort),
+         .timeout = templates.expand(settings.smtpTimeout),
+         .security = settings.smtpSecure,
+         .authenticates = settings.smtpAuth,
+         .user = settings.smtpAuth ? templates.expandCredential(settings.smtpUsername) : QString(),
+         .password = settings.smtpAuth ? templates.expandCredential(settings.smtpPassword)
+                                       : QString()});
+    if (templates.error())
+        return Error{ErrorCode::Invalid,
+                     u"The email was not sent: "_s + templates.error()->message};
+    if (!server)
+        return Error{ErrorCode::Invalid, u"In the workspace settings, "_s + server.error().message};
+    const Cancellation cancellation{.poll = [this] { return Clock::now() > m_deadline.load(); }};
+    if (cancellation.isRequested())
+        return Error{ErrorCode::Stopped, u"The engine shut down before the email was sent"_s};
+    const Result<QByteArray> sent = sendMail(*server, mail, cancellation);
+    return sent ? Result<void>() : Result<void>(sent.error());
+}
+
+} // namespace millrace

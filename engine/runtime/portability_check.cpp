@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/portability_check.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/validation/channel_check.h"
+#include "engine/channel/validation/channel_scripts.h"
+#include "engine/connectors/connector_portability.h"
+#include "engine/datatype/data_type.h"
+#include "engine/script/analysis/element_check.h"
+#include "engine/script/portability/script_portability.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+using portability::Environment;
+using portability::ScriptRole;
+using portability::ValueType;
+
+// Collects the findings of scripts that may define built-ins for each other.
+class ScriptWarnings
+{
+public:
+    void add(const ChannelScript &script, Environment &environment,
+             ScriptRole role = ScriptRole::Other)
+    {
+        const portability::ScriptFindings found = portability::checkScript(
+            script.text.value_or(QByteArray()), environment, role);
+        m_provided += found.provided;
+        const bool hasLines = !script.element || hasOwnScript(*script.element);
+        for (const portability::Finding &finding : found.findings) {
+            ChannelProblem problem{ProblemSeverity::Warning, ProblemKind::Portability,
+                                   script.location, script.where, finding.text};
+            if (hasLines && finding.line > 0) {
+                problem.location.line = finding.line;
+                problem.where += u", line %1"_s.arg(finding.line);
+            }
+            m_warnings.emplace_back(std::move(problem), finding.missingName);
+        }
+    }
+
+    // Adds a script that shares no variables with others.
+    void addAlone(const ChannelScript &script, ScriptRole role = ScriptRole::Other)
+    {
+        Environment environment;
+        if (role == ScriptRole::Preprocessor)
+            environment.variables["message"] = {ValueType::String};
+        add(script, environment, role);
+    }
+
+    void addPolyfills(const QByteArray &code)
+    {
+        Environment environment;
+        m_provided += portability::checkScript(code, environment).provided;
+    }
+
+    bool mayNeedPolyfills() const
+    {
+        return std::ranges::any_of(m_warnings,
+                                   [](const auto &warning) { return !warning.second.isEmpty(); });
+    }
+
+    std::vector<ChannelProblem> problems() const
+    {
+        std::vector<ChannelProblem> problems;
+        for (const auto &[problem, missingName] : m_warnings) {
+            if (missingName.isEmpty() || !m_provided.contains(missingName))
+                problems.push_back(problem);
+        }
+        return problems;
+    }
+
+private:
+    std::vector<std::pair<ChannelProblem, QByteArray>> m_warnings;
+    QSet<QByteArray> m_provided;
+};
+
+Environment transformerEnvironment(const TransformerConfig &transformer,
+                                   const DataTypeRegistry &dataTypes)
+{
+    const auto typeOf = [&dataTypes](const DataTypeConfig &config, ValueType ofJson) {
+        const auto type = dataTypes.create(config.name, config.properties);
+        if (!type || (*type)->serializationKind() == SerializationKind::Raw)
+            return ValueType::Unknown;
+        return (*type)->serializationKind() == SerializationKind::Xml ? ValueType::Xml : ofJson;
+    };
+    Environment environment;
+    const bool hasTemplate = !transformer.outboundTemplate.trimmed().isEmpty();
+    environment.variables["msg"] = {
+        typeOf(transformer.inbound, hasTemplate ? ValueType::Object : ValueType::JsonOutput)};
+    if (hasTemplate)
+        environment.variables["tmp"] = {typeOf(transformer.outbound, ValueType::JsonOutput)};
+    return environment;
+}
+
+void addChannelScripts(const ChannelConfig &config, const ChannelServices &services,
+                       ScriptWarnings &warnings)
+{
+    std::map<const TransformerConfig *, Environment> environments;
+    for (const ChannelScript &script : scriptsOfChannel(config, services.connectors)) {
+        const ProblemLocation &location = script.location;
+        if (!script.element) {
+            warnings.addAlone(script,
+                              location.item == u"Preprocessor"_s ? ScriptRole::Preprocessor
+                                                                 : ScriptRole::Other);
+            continue;
+        }
+        const ConnectorConfig &connector = *config.connector(*location.connector);
+        const bool isResponse = location.part == ProblemPart::ResponseTransformer
+            && connector.responseTransformer;
+        const TransformerConfig &transformer = isResponse ? *connector.responseTransformer
+                                                          : connector.transformer;
+        if (!environments.contains(&transformer))
+            environments[&transformer] = transformerEnvironment(transformer, services.dataTypes);
+        Environment &environment = environments[&transformer];
+        warnings.add(script, environment);
+        if (location.part == ProblemPart::Filter) // Each rule is a function of its own.
+            environment = {environment.variables, {}, {}};
+    }
+    const PropertyTree &inbound = config.source.transformer.inbound.properties;
+    if (SourceSettings::from(config.source.properties).processBatch
+        && inbound.value("batchProperties/splitType").trimmed() == "JavaScript") {
+        warnings.addAlone({{sourceMetaDataId, ProblemPart::DataTypes},
+                           u"Batch script"_s,
+                           inbound.value("batchProperties/batchScript")});
+    }
+}
+
+} // namespace
+
+std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
+                                                    const ChannelServices &services)
+{
+    ScriptWarnings warnings;
+    addChannelScripts(config, services, warnings);
+    if (warnings.mayNeedPolyfills()) {
+        for (const CodeTemplate &codeTemplate : services.codeTemplates)
+            warnings.addPolyfills(codeTemplate.code);
+    }
+    std::vector<ChannelProblem> problems = warnings.problems();
+    for (const ConnectorConfig *connector : runningConnectors(config)) {
+        const ConnectorType *type = services.connectors.find(connector->transportName,
+                                                             connector->mode);
+        if (!type)
+            continue;
+        for (const SettingProblem &problem :
+             connectorPortabilityProblems(*type, connector->properties)) {
+            const ConnectorResource setting{{.key = problem.path}, connector, type};
+            problems.push_back({problem.severity, ProblemKind::Portability, setting.location(),
+                                setting.where(), problem.text});
+        }
+    }
+    return problems;
+}
+
+std::vector<ChannelProblem> checkSharedCodePortability(const std::vector<CodeTemplate> &templates,
+                                                       const ChannelScripts &globalScripts)
+{
+    ScriptWarnings warnings;
+    const auto add = [&warnings](const QString &where, const QByteArray &code,
+                                 ScriptRole role = ScriptRole::Other) {
+        if (!code.trimmed().isEmpty()) // OIE replaces a blank global script with its default.
+            warnings.addAlone({{{}, ProblemPart::Dependencies}, where, code}, role);
+    };
+    for (const CodeTemplate &codeTemplate : templates) {
+        if (!codeTemplate.contexts.empty())
+            add(u"Code template '%1'"_s.arg(codeTemplate.name), codeTemplate.code);
+    }
+    add(u"Global deploy script"_s, globalScripts.deploy.toUtf8());
+    add(u"Global undeploy script"_s, globalScripts.undeploy.toUtf8());
+    add(u"Global preprocessor"_s, globalScripts.preprocessing.toUtf8(), ScriptRole::Preprocessor);
+    add(u"Global postprocessor"_s, globalScripts.postprocessing.toUtf8());
+    return warnings.problems();
+}
+
+} // namespace millrace

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/preview/channel_preview.h"
+#include "engine/workspace/workspace_keys.h"
+
+namespace millrace {
+
+class ChannelCompiler;
+class ChannelDeployer;
+class WorkspaceRepository;
+
+/// Runs previews in the current workspace. The methods block, and their stop token interrupts them.
+/// What goes wrong is part of the results. Thread-safe.
+class PreviewRunner
+{
+public:
+    /// The arguments must outlive this object, and this object its previews.
+    PreviewRunner(const ChannelCompiler &compiler, const WorkspaceRepository &workspace,
+                  const ChannelDeployer &deployer, const WorkspaceKeys &keys)
+        : m_compiler(compiler), m_workspace(workspace), m_deployer(deployer), m_keys(keys)
+    {}
+
+    /// Compiles the channel and runs the deploy scripts, for many inputs to follow.
+    std::unique_ptr<ChannelPreview> open(const PreviewSetup &setup, std::stop_token stop) const;
+    /// Runs a whole preview. `debugger` may be null.
+    PreviewResult run(const PreviewRequest &request, std::stop_token stop,
+                      ScriptDebugger *debugger = nullptr) const;
+
+private:
+    ChannelPreview::Workspace workspaceFor(const PreviewSetup &setup) const;
+
+    const ChannelCompiler &m_compiler;
+    const WorkspaceRepository &m_workspace;
+    const ChannelDeployer &m_deployer;
+    mutable PreviewKeys m_keys;
+};
+
+} // namespace millrace

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/analysis/name_uses.h"
+
+#include "engine/script/analysis/script_tokens.h"
+#include "engine/script/script_reference.h"
+
+#include <QSet>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+namespace millrace {
+
+namespace {
+
+using In = NameUse::In;
+
+struct MapName
+{
+    const char *name;
+    std::optional<In> reads; // Empty if the map is also filled from outside the channel.
+};
+
+constexpr std::array<MapName, 7> mapObjects{{{"channelMap", In::ChannelMap},
+                                             {"connectorMap", In::ConnectorMap},
+                                             {"responseMap", In::ResponseMap},
+                                             {"globalMap", {}},
+                                             {"globalChannelMap", {}},
+                                             {"sourceMap", {}},
+                                             {"configurationMap", {}}}};
+constexpr std::array<MapName, 8> mapFunctions{{{"$", In::AllMaps},
+                                               {"$c", In::ChannelMap},
+                                               {"$co", In::ConnectorMap},
+                                               {"$r", In::ResponseMap},
+                                               {"$g", {}},
+                                               {"$gc", {}},
+                                               {"$s", {}},
+                                               {"$cfg", {}}}};
+constexpr std::array mapGetters{"getChannelMap", "getConnectorMap", "getResponseMap",
+                                "getSourceMap"};
+
+template<typename Table>
+const MapName *mapNamed(const Table &table, QByteArrayView name)
+{
+    const auto found = std::find_if(table.begin(), table.end(), [&](const MapName &row) {
+        return name == QByteArrayView(row.name);
+    });
+    return found == table.end() ? nullptr : &*found;
+}
+
+class NameFinder
+{
+public:
+    NameFinder(const QByteArray &script, const ScriptTokens &tokens)
+        : m_script(script), m_tokens(tokens)
+    {}
+
+    NameUses find()
+    {
+        for (size_t i = 0; i < m_tokens.size(); ++i) {
+            const e4x::Token &token = m_tokens[i];
+            m_line += int(m_script.sliced(m_lineAt, token.start - m_lineAt).count('\n'));
+            m_lineAt = token.start;
+            if (token.kind == e4x::TokenKind::Name)
+                name(i);
+        }
+        return std::move(m_names);
+    }
+
+private:
+    bool isMember(size_t i) const
+    {
+        return i > 0
+            && (m_tokens.is(i - 1, ".") || m_tokens.is(i - 1, "?.") || m_tokens.is(i - 1, "..")
+                || m_tokens.is(i - 1, "::") || m_tokens.is(i - 1, "@"));
+    }
+
+    void name(size_t i)
+    {
+        const QByteArrayView text = m_tokens[i].text;
+        if (isMember(i)) {
+            member(i);
+            return;
+        }
+        if (m_tokens.is(i, "with") || m_tokens.is(i, "eval") || m_tokens.is(i, "Function"))
+            m_names.mayPutAnything = m_names.mayDefineAnything = true;
+        if (ScriptTokens::isKeyword(text))
+            return;
+        if (const MapName *map = mapNamed(mapObjects, text))
+            mapObject(i + 1, map->reads);
+        else if (const MapName *function = mapNamed(mapFunctions, text))
+            mapFunction(i + 1, function->reads);
+        else if (m_tokens.is(i, "destinationSet"))
+            destinationSet(i + 1);
+        else if (!m_tokens.is(i + 1, "("))
+            m_names.mentioned.insert(QString::fromUtf8(text));
+        else
+            call(i);
+    }
+
+    // Handles `.get('key')` and `.put('key', value)` after a map. Any other use may put unknown
+    // keys.
+    void mapObject(size_t next, std::optional<In> reads)
+    {
+        if (m_tokens.is(next, "[")) {
+            if (const auto key = m_tokens.text(next + 1))
+                m_names.put.insert(*key);
+            else
+                m_names.mayPutAnything = true;
+            return;
+        }
+        if (!m_tokens.is(next, ".") || m_tokens[next + 1].kind != e4x::TokenKind::Name) {
+            m_names.mayPutAnything = true;
+            return;
+        }
+        const QByteArrayView method = m_tokens[next + 1].text;
+        if (!m_tokens.is(next + 2, "(")) { // channelMap.key = …
+            m_names.put.insert(QString::fromUtf8(method));
+            return;
+        }
+        const auto key = m_tokens.text(next + 3);
+        const bool isWhole = key && (m_tokens.is(next + 4, ")") || m_tokens.is(next + 4, ","));
+        if (method == "get") {
+            if (isWhole && reads)
+                use(*reads, *key);
+        } else if (method == "put" || method == "containsKey" || method == "putIfAbsent"
+                   || method == "getOrDefault") {
+            if (isWhole)
+                m_names.put.insert(*key);
+            else
+                m_names.mayPutAnything |= method.startsWith("put");
+        } else if (method.startsWith("put")) {
+            m_names.mayPutAnything = true;
+        }
+    }
+
+    // `$c('key')` reads, `$c('key', value)` puts.
+    void mapFunction(size_t open, std::optional<In> reads)
+    {
+        if (!m_tokens.is(open, "(")) {
+            m_names.mayPutAnything = true;
+            return;
+        }
+        const auto key = m_tokens.text(open + 1);
+        if (key && m_tokens.is(open + 2, ")")) {
+            if (reads)
+                use(*reads, *key);
+        } else if (key && m_tokens.is(open + 2, ",")) {
+            m_names.put.insert(*key);
+        } else if (hasTwoArguments(open)) {
+            m_names.mayPutAnything = true;
+        }
+    }
+
+    bool hasTwoArguments(size_t open) const
+    {
+        const size_t end = m_tokens.closing(open);
+        for (size_t i = open + 1; i < end; ++i) {
+            if (m_tokens.is(i, "(") || m_tokens.is(i, "[") || m_tokens.is(i, "{"))
+                i = m_tokens.closing(i);
+            else if (m_tokens.is(i, ","))
+                return true;
+        }
+        return false;
+    }
+
+    // remove('Lab'), removeAllExcept(['Lab', 'Archive'])
+    void destinationSet(size_t next)
+    {
+        if (!m_tokens.is(next, ".") || !m_tokens.is(next + 2, "("))
+            return;
+        const size_t end = m_tokens.closing(next + 2);
+        for (size_t i = next + 3; i < end; ++i) {
+            const auto destination = m_tokens.text(i);
+            const bool isAlone = (m_tokens.is(i - 1, "(") || m_tokens.is(i - 1, "[")
+                                  || m_tokens.is(i - 1, ","))
+                && (m_tokens.is(i + 1, ")") || m_tokens.is(i + 1, "]") || m_tokens.is(i + 1, ","));
+            if (destination && isAlone)
+                use(In::Destinations, *destination);
+        }
+    }
+
+    void member(size_t i)
+    {
+        const QByteArrayView text = m_tokens[i].text;
+        if (text == "put") {
+            if (const auto key = m_tokens.text(i + 2); key && m_tokens.is(i + 1, "("))
+                m_names.put.insert(*key); // The map is unknown.
+        } else if (std::any_of(mapGetters.begin(), mapGetters.end(), [&](const char *getter) {
+                       return text == QByteArrayView(getter);
+                   })) {
+            if (m_tokens.is(i + 1, "(") && m_tokens.is(i + 2, ")"))
+                mapObject(i + 3, {});
+        }
+    }
+
+    void call(size_t i)
+    {
+        const QString function = QString::fromUtf8(m_tokens[i].text);
+        const size_t close = m_tokens.closing(i + 1);
+        const bool declares = (i > 0
+                               && (m_tokens.is(i - 1, "function") || m_tokens.is(i - 1, "new")
+                                   || m_tokens.is(i - 1, "*")))
+            || (m_tokens.is(close + 1, "{"));
+        if (declares)
+            m_names.mentioned.insert(function);
+        else if (!isInXmlFilter(i))
+            use(In::Functions, function);
+    }
+
+    // In an E4X filter such as `list.(name() == 'x')`, XML methods look like global functions.
+    bool isInXmlFilter(size_t i)
+    {
+        for (; m_filterChecked < i; ++m_filterChecked) {
+            if (m_filterChecked > 0 && m_tokens.is(m_filterChecked, "(")
+                && m_tokens.is(m_filterChecked - 1, "."))
+                m_filterEnd = std::max(m_filterEnd, m_tokens.closing(m_filterChecked));
+        }
+        return i < m_filterEnd;
+    }
+
+    void use(In in, const QString &what) { m_names.uses.push_back({in, what, m_line}); }
+
+    const QByteArrayView m_script;
+    const ScriptTokens &m_tokens;
+    NameUses m_names;
+    int m_line = 1;
+    qsizetype m_lineAt = 0;
+    size_t m_filterChecked = 0;
+    size_t m_filterEnd = 0;
+};
+
+// Recognizes `$c('key'` and `someMap.get('key'` at the name token `i`.
+void addMapKey(const ScriptTokens &tokens, size_t i, ScriptSymbols &symbols)
+{
+    constexpr std::array methods{"get",    "put",          "containsKey",
+                                 "remove", "getOrDefault", "putIfAbsent"};
+    const QByteArrayView name = tokens[i].text;
+    const bool isMethod = name.endsWith("Map") && tokens.is(i + 1, ".")
+        && std::ranges::any_of(methods,
+                               [&](const char *method) { return tokens.is(i + 2, method); });
+    if (!isMethod && !mapNamed(mapFunctions, name))
+        return;
+    const size_t open = isMethod ? i + 3 : i + 1;
+    const std::optional<QString> key = tokens.text(open + 1);
+    if (!tokens.is(open, "(") || !key)
+        return;
+    symbols.mapKeys.insert(*key);
+    const bool canAssign = isMethod
+        ? mapNamed(mapObjects, name) && tokens[i + 2].text.startsWith("put")
+        : name != "$";
+    if (canAssign && tokens.is(open + 2, ","))
+        symbols.assignedMapKeys.insert(*key);
+}
+
+// Recognizes `function name(parameters)` at the keyword token `i`.
+void addDeclaredFunction(QByteArrayView script, const ScriptTokens &tokens, size_t i,
+                         ScriptSymbols &symbols)
+{
+    if (tokens[i + 1].kind != e4x::TokenKind::Name || !tokens.is(i + 2, "("))
+        return;
+    const auto textBetween = [&](qsizetype start, size_t token) {
+        return QString::fromUtf8(script.sliced(start, tokens[token].start - start));
+    };
+    ScriptSymbols::Function function;
+    function.name = QString::fromUtf8(tokens[i + 1].text);
+    const QString gap = textBetween(i == 0 ? 0 : tokens[i - 1].end, i).trimmed();
+    if (gap.endsWith(u"*/"))
+        function.comment = gap.mid(gap.lastIndexOf(u"/*"));
+    size_t separator = i + 2;
+    for (size_t at = separator + 1; at < tokens.size() && !tokens.is(at, "function"); ++at) {
+        if (!tokens.is(at, ",") && !tokens.is(at, ")"))
+            continue;
+        if (at > separator + 1)
+            function.parameters += textBetween(tokens[separator].end, at).simplified();
+        separator = at;
+        if (tokens.is(at, ")"))
+            break;
+    }
+    symbols.functions.push_back(std::move(function));
+}
+
+} // namespace
+
+void NameUses::add(const NameUses &other)
+{
+    put.insert(other.put.begin(), other.put.end());
+    mentioned.insert(other.mentioned.begin(), other.mentioned.end());
+    mayPutAnything |= other.mayPutAnything;
+    mayDefineAnything |= other.mayDefineAnything;
+}
+
+NameUses namesIn(const QByteArray &script)
+{
+    const ScriptTokens tokens(script);
+    if (!tokens.hasErrors())
+        return NameFinder(script, tokens).find();
+    NameUses unknown;
+    unknown.mayPutAnything = unknown.mayDefineAnything = true;
+    return unknown;
+}
+
+ScriptSymbols symbolsIn(const QByteArray &script)
+{
+    const ScriptTokens tokens(script);
+    ScriptSymbols symbols;
+    for (size_t i = 0; i < tokens.size(); ++i) {
+        if (tokens.is(i, "function"))
+            addDeclaredFunction(script, tokens, i, symbols);
+        else if (tokens[i].kind == e4x::TokenKind::Name)
+            addMapKey(tokens, i, symbols);
+    }
+    return symbols;
+}
+
+bool isKnownFunction(const QString &name)
+{
+    static const QSet<QString> known = [] {
+        QSet<QString> names;
+        for (const ScriptName &row : scriptNames())
+            names.insert(row.name.section(QLatin1Char('.'), 0, 0));
+        for (const char *builtIn : {"Object",      "Array",
+                                    "String",      "Number",
+                                    "Boolean",     "Date",
+                                    "RegExp",      "Error",
+                                    "TypeError",   "RangeError",
+                                    "SyntaxError", "ReferenceError",
+                                    "EvalError",   "URIError",
+                                    "Symbol",      "BigInt",
+                                    "Map",         "Set",
+                                    "WeakMap",     "WeakSet",
+                                    "Promise",     "Proxy",
+                                    "parseInt",    "parseFloat",
+                                    "isNaN",       "isFinite",
+                                    "encodeURI",   "encodeURIComponent",
+                                    "decodeURI",   "decodeURIComponent",
+                                    "escape",      "unescape",
+                                    "XML",         "XMLList",
+                                    "QName",       "Namespace",
+                                    "isXMLName",   "importPackage",
+                                    "importClass", "JavaImporter",
+                                    "JavaAdapter", "uneval",
+                                    "ArrayBuffer", "DataView",
+                                    "Int8Array",   "Uint8Array",
+                                    "Iterator",    "StopIteration",
+                                    "getClass"})
+            names.insert(QString::fromLatin1(builtIn));
+        return names;
+    }();
+    return known.contains(name) || name.startsWith(QLatin1String("__"));
+}
+
+} // namespace millrace

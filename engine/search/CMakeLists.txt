@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_search
+    DEPENDS
+        millrace_model
+    SOURCES
+        field_search.cpp
+)

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_settings
+    DEPENDS
+        millrace_model
+    SOURCES
+        as4_configuration.cpp
+        broker_settings.cpp
+        property_values.cpp
+        setting_schema.cpp
+)

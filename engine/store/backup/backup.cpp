@@ -1,0 +1,360 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/backup/backup.h"
+
+#include "engine/base/durable_file.h"
+#include "engine/base/folder_lock.h"
+#include "engine/base/literals.h"
+#include "engine/store/keys/key_location.h"
+#include "engine/store/schema.h"
+#include "engine/store/search/search_index.h"
+#include "engine/store/spool/spool.h"
+#include "engine/store/spool/spool_copy.h"
+#include "engine/store/sql_configuration_store.h"
+#include "engine/store/workspace_database.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFile>
+#include <QHash>
+
+namespace millrace {
+
+namespace {
+
+// Not the name that a workspace uses, because opening a backup as one would change it.
+constexpr QLatin1String backupFileName{"millrace-backup.db"};
+constexpr QLatin1String manifestName{"SHA256SUMS"};
+constexpr QLatin1String hostKeysName{"known_hosts"};
+
+// Copies all rows between two databases of either kind, from one snapshot into one transaction.
+class DatabaseCopier
+{
+public:
+    DatabaseCopier(SqlConnection &source, SqlConnection &target, const CancellationCheck &proceed)
+        : m_source(source), m_target(target), m_proceed(proceed)
+    {}
+
+    // Returns the number of messages.
+    Result<qint64> run()
+    {
+        SqlTransaction snapshot(m_source);
+        SqlTransaction transaction(m_target);
+        Result<void> state = snapshot.begin(SqlTransaction::Kind::Read);
+        if (state)
+            state = transaction.begin();
+        if (state)
+            state = requireVersion(m_source, oldestCopiedVersion, Schema::currentVersion,
+                                   u"has another schema version"_s);
+        if (state)
+            state = requireVersion(m_target, 0, 0, u"is not empty"_s);
+        if (state)
+            state = copyWorkspace();
+        if (state)
+            state = transaction.commit();
+        return state ? Result<qint64>(m_messages) : state.error();
+    }
+
+private:
+    // Later versions have only added optional columns and new tables, which a copy leaves empty.
+    static constexpr int oldestCopiedVersion = 2;
+    static constexpr int oldestIndexedVersion = 6;
+
+    static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
+                                       const QString &problem)
+    {
+        const Result<int> version = Schema::storedVersion(connection);
+        if (!version)
+            return version.error();
+        if (*version < lowest || *version > highest)
+            return Error{ErrorCode::Invalid, u"%1 %2"_s.arg(connection.name(), problem)};
+        return {};
+    }
+
+    Result<void> copyWorkspace()
+    {
+        const auto channels = Schema::localChannelIds(m_source);
+        if (!channels)
+            return channels.error();
+        const Result<int> version = Schema::storedVersion(m_source);
+        if (!version)
+            return version.error();
+        Result<void> state = Schema::createWorkspaceTables(m_target, {});
+        for (const QString &table : Schema::workspaceTableNames(*version)) {
+            // Removed channels are about to be dropped, and a search index is rebuilt.
+            if (state && table != u"removed_channels" && table != u"indexed_channels")
+                state = copyTable(table);
+        }
+        for (const auto &[id, local] : *channels) {
+            if (state)
+                state = copyChannel(id, local);
+            if (state && *version >= oldestIndexedVersion)
+                state = enableIndexLikeSource(local);
+        }
+        if (state)
+            state = m_target.execute("UPDATE schema_version SET version = "
+                                     + QByteArray::number(Schema::currentVersion));
+        return state ? clearEngineRun(m_target) : state;
+    }
+
+    Result<void> copyChannel(const ChannelId &id, LocalChannelId local)
+    {
+        if (const auto created = Schema::createChannelTables(m_target, id); !created)
+            return created.error();
+        Result<void> state = Schema::copyMetaDataColumns(m_source, m_target, local);
+        for (const QString &table : Schema::channelTableNames(local)) {
+            const qint64 rowsBefore = m_rows;
+            if (state)
+                state = copyTable(table);
+            if (table == u"d_m%1"_s.arg(local))
+                m_messages += m_rows - rowsBefore;
+        }
+        return state;
+    }
+
+    Result<void> enableIndexLikeSource(LocalChannelId local)
+    {
+        const Result<bool> isIndexed = SearchIndex::isEnabled(m_source, local);
+        if (!isIndexed || !*isIndexed)
+            return isIndexed ? Result<void>() : isIndexed.error();
+        const Result<void> created = SearchIndex::createTables(m_target, local);
+        return created ? SearchIndex::enable(m_target, local) : created;
+    }
+
+    Result<QByteArrayList> quotedColumnNames(const QString &table)
+    {
+        Result<QSqlQuery> columns = m_source.query(m_source.dialect().columnsOf.arg(table));
+        if (!columns)
+            return columns.error();
+        QByteArrayList names;
+        while (columns->next())
+            names << Schema::quoted(columns->value(0).toString());
+        return names;
+    }
+
+    Result<void> copyTable(const QString &table)
+    {
+        const Result<QByteArrayList> columns = quotedColumnNames(table);
+        if (!columns)
+            return columns.error();
+        const QByteArrayList &names = *columns;
+        QByteArrayList parameters;
+        for (qsizetype number = 1; number <= names.size(); ++number)
+            parameters << '?' + QByteArray::number(number);
+        // Some tables are created with a row.
+        if (const Result<void> cleared = m_target.execute("DELETE FROM " + table.toUtf8());
+            !cleared)
+            return cleared;
+        const auto insert = m_target.prepare("INSERT INTO " + table.toUtf8() + " ("
+                                             + names.join(',') + ") VALUES (" + parameters.join(',')
+                                             + ')');
+        if (!insert)
+            return insert.error();
+        const int rowsPerFetch = names.contains("\"content\"") ? 16 : 1000; // Content can be large.
+        return m_source.scan(
+            u"SELECT %1 FROM %2"_s.arg(QString::fromUtf8(names.join(',')), table), rowsPerFetch,
+            [&](const QSqlQuery &row) { return copyRow(row, int(names.size()), **insert); });
+    }
+
+    Result<void> copyRow(const QSqlQuery &row, int columnCount, SqlStatement &insert)
+    {
+        constexpr int rowsPerFlush = 256;
+        QByteArrayList bound; // bindBytes() does not copy.
+        for (int parameter = 1; parameter <= columnCount; ++parameter) {
+            const QVariant value = row.value(parameter - 1);
+            if (value.isNull())
+                insert.bindNull(parameter);
+            else if (value.typeId() == QMetaType::QByteArray)
+                insert.bindBytes(parameter, bound.emplace_back(value.toByteArray()));
+            else if (value.typeId() == QMetaType::QString)
+                insert.bindCopy(parameter, value.toString());
+            else if (value.typeId() == QMetaType::Double)
+                insert.bind(parameter, value.toDouble());
+            else
+                insert.bind(parameter, value.toLongLong());
+        }
+        Result<void> state = insert.post();
+        if (state && ++m_rows % rowsPerFlush == 0)
+            state = m_target.flush();
+        return state ? m_proceed() : state;
+    }
+
+    SqlConnection &m_source;
+    SqlConnection &m_target;
+    const CancellationCheck &m_proceed;
+    qint64 m_rows = 0;
+    qint64 m_messages = 0;
+};
+
+Result<qint64> copyDatabase(const QString &from, const QString &to,
+                            const CancellationCheck &proceed)
+{
+    const auto source = SqlConnection::open(from, DatabaseAccess::ReadOnly);
+    if (!source)
+        return source.error();
+    const auto target = SqlConnection::open(to, DatabaseAccess::ReadWrite);
+    if (!target)
+        return target.error();
+    if ((*target)->isSqlite()) { // A log would double the space, and a failed copy is discarded.
+        if (const Result<void> set = (*target)->execute("PRAGMA journal_mode = MEMORY"); !set)
+            return set.error();
+    }
+    return DatabaseCopier(**source, **target, proceed).run();
+}
+
+// The file gets its name only when it is complete.
+Result<qint64> copyDatabaseToFile(const QString &from, const QString &path,
+                                  const CancellationCheck &proceed)
+{
+    const QString partial = path + u".partial"_s;
+    if (const Result<void> created = writeFileAtomically(partial, "", FileAccess::OwnerOnly);
+        !created)
+        return created.error();
+    const Result<qint64> messages = copyDatabase(from, partial, proceed);
+    if (!messages)
+        return messages;
+    if (QFile file(partial); !file.rename(path))
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
+    const Result<void> synced = syncFile(path);
+    return synced ? messages : Result<qint64>(synced.error());
+}
+
+Result<void> copyKeyFiles(const QDir &from, const QDir &to)
+{
+    for (const QLatin1String name :
+         {KeyLocation::defaultFileName, KeyLocation::keyringMarkerName, hostKeysName}) {
+        QFile file(from.filePath(name));
+        const bool isKeptElsewhere = name != hostKeysName && !file.symLinkTarget().isEmpty();
+        if (!file.exists() || isKeptElsewhere)
+            continue;
+        if (!file.open(QIODevice::ReadOnly))
+            return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+        if (const Result<void> written = writeFileAtomically(to.filePath(name), file.readAll(),
+                                                             FileAccess::OwnerOnly);
+            !written)
+            return written;
+    }
+    return {};
+}
+
+// Uses the format of sha256sum. The key file is left out, so that it can be stored elsewhere.
+Result<QByteArray> manifestOf(const QDir &backup)
+{
+    QByteArray manifest;
+    QStringList names{backupFileName};
+    if (backup.exists(hostKeysName))
+        names << hostKeysName;
+    names += spoolFiles(backup);
+    QHash<QByteArray, QByteArray> checksums; // A file may have thousands of links.
+    for (const QString &name : std::as_const(names)) {
+        QFile file(backup.filePath(name));
+        const auto failure = [&file] {
+            return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+        };
+        if (!file.open(QIODevice::ReadOnly))
+            return failure();
+        QByteArray &checksum = checksums[fileIdentity(file.fileName())];
+        if (checksum.isEmpty()) {
+            QCryptographicHash hash(QCryptographicHash::Sha256);
+            if (!hash.addData(&file))
+                return failure();
+            checksum = hash.result().toHex();
+        }
+        manifest += checksum + "  " + QFile::encodeName(name) + '\n';
+    }
+    return manifest;
+}
+
+Result<void> verifyBackup(const QDir &backup)
+{
+    QFile file(backup.filePath(manifestName));
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Corrupt,
+                     u"%1 is not a complete backup: %2: %3"_s.arg(backup.path(), manifestName,
+                                                                  file.errorString())};
+    const Result<QByteArray> manifest = manifestOf(backup);
+    if (!manifest)
+        return manifest.error();
+    if (file.read(manifest->size() + 1) != *manifest)
+        return Error{ErrorCode::Corrupt,
+                     u"The backup %1 is damaged: its checksum does not match"_s.arg(backup.path())};
+    return {};
+}
+
+// Locks the empty folder `to`, copies the key files and calls `fill`, which counts the messages.
+Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
+                                     const std::function<Result<qint64>()> &fill)
+{
+    if (!to.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"%1 is not empty; choose a new or empty folder"_s.arg(to.path())};
+    if (const Result<void> created = createFolders(to.path(), FileAccess::OwnerOnly); !created)
+        return created.error();
+    const auto lock = FolderLock::take(to.path());
+    if (!lock)
+        return lock.error();
+    const Result<void> keys = copyKeyFiles(from, to);
+    const Result<qint64> messages = keys ? fill() : Result<qint64>(keys.error());
+    if (messages)
+        return BackupReport{*messages, to.exists(KeyLocation::defaultFileName)};
+    for (const QString &name :
+         to.entryList({u"millrace*"_s, u"database"_s, QString(hostKeysName)}, QDir::Files))
+        QFile::remove(to.filePath(name));
+    QDir(to.filePath(QLatin1String(Spool::folderName))).removeRecursively();
+    return messages.error();
+}
+
+} // namespace
+
+Result<BackupReport> writeBackup(const QString &workspace, const QString &database,
+                                 const QString &backup, const CancellationCheck &proceed)
+{
+    const QDir folder(backup);
+    auto report = fillEmptyFolder(QDir(workspace), folder, [&]() -> Result<qint64> {
+        // Taken first, so that all files that the snapshot refers to are still there.
+        Result<std::shared_ptr<void>> lock = lockSpool(QDir(workspace), proceed);
+        if (!lock)
+            return lock.error();
+        // A key rotation may have held the lock since the key was copied.
+        if (const Result<void> keys = copyKeyFiles(QDir(workspace), folder); !keys)
+            return keys.error();
+        const Result<qint64> messages = copyDatabaseToFile(
+            database, folder.filePath(backupFileName), proceed);
+        if (!messages)
+            return messages;
+        if (const Result<void> copied = copySpool(QDir(workspace), folder, proceed); !copied)
+            return copied.error();
+        lock->reset();
+        const Result<QByteArray> manifest = manifestOf(folder);
+        if (!manifest)
+            return manifest.error();
+        const Result<void> written = writeFileAtomically(folder.filePath(manifestName), *manifest,
+                                                         FileAccess::OwnerOnly);
+        return written ? messages : Result<qint64>(written.error());
+    });
+    if (report)
+        QFile::remove(folder.filePath(u"millrace.lock"_s));
+    return report;
+}
+
+Result<BackupReport> restoreBackup(const QString &backup, const QString &workspace,
+                                   const QString &database, const CancellationCheck &proceed)
+{
+    const QDir folder(backup);
+    if (const Result<void> verified = verifyBackup(folder); !verified)
+        return verified.error();
+    return fillEmptyFolder(folder, QDir(workspace), [&]() -> Result<qint64> {
+        const Result<QString> target = workspaceDatabase(workspace, database);
+        if (!target)
+            return target.error();
+        // Recorded first, so that an interrupted restore is reported as a missing database.
+        if (const Result<void> saved = saveWorkspaceDatabase(workspace, *target); !saved)
+            return saved.error();
+        if (const Result<void> copied = copySpool(folder, QDir(workspace), proceed); !copied)
+            return copied.error();
+        const QString source = folder.filePath(backupFileName);
+        return database.isEmpty() ? copyDatabaseToFile(source, *target, proceed)
+                                  : copyDatabase(source, *target, proceed);
+    });
+}
+
+} // namespace millrace

@@ -1,0 +1,463 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/journal/journal.h"
+
+#include "engine/base/budget.h"
+#include "engine/base/check.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/thread_name.h"
+#include "engine/db/vfs_file.h"
+#include "engine/db/writer_pool.h"
+#include "engine/store/batch_handler.h"
+
+#include <algorithm>
+#include <atomic>
+#include <unordered_map>
+
+namespace millrace {
+
+namespace {
+
+// Messages are in quick succession if they begin within this time of each other.
+constexpr std::chrono::milliseconds busyInterval{200};
+// A batch that nobody waits for is committed after one or two of these.
+constexpr std::chrono::milliseconds journalTick{5};
+constexpr std::chrono::milliseconds applyInterval{100};
+constexpr std::chrono::milliseconds applyRetryInterval{500};
+constexpr std::chrono::seconds idleFileLifetime{1};
+constexpr std::chrono::minutes pauseAfterFileFailure{1};
+constexpr qint64 maxRecordBytes = journalBytes / 8;
+
+// Encrypted custom metadata is encoded only when it is applied, so the file would expose it.
+bool canBeJournaled(const WriteBatch &batch)
+{
+    qint64 bytes = 0;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        const auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
+        if ((content && !content->isEncoded)
+            || (std::holds_alternative<WriteBatch::StoreMetaData>(operation)
+                && batch.settings().encryption.customMetaData))
+            return false;
+        bytes += content ? content->content.size() : 0;
+    }
+    return bytes <= maxRecordBytes && batch.series() && batch.isProgress();
+}
+
+bool removesContent(const WriteBatch &batch)
+{
+    return std::ranges::any_of(batch.operations(), [](const WriteBatch::Operation &operation) {
+        return std::holds_alternative<WriteBatch::RemoveContent>(operation);
+    });
+}
+
+bool beginsMessage(const WriteBatch &batch)
+{
+    return !batch.operations().empty()
+        && std::holds_alternative<WriteBatch::InsertMessage>(batch.operations().front());
+}
+
+} // namespace
+
+struct Journal::Entry final : CommitTicket::Commit
+{
+    Entry(Journal &owner, std::shared_ptr<OpenChannel> target, QByteArray bytes, Durability needed)
+        : journal(owner), channel(std::move(target)), record(std::move(bytes)), durability(needed)
+    {}
+    Result<void> wait() override { return journal.waitFor(*this); }
+
+    Journal &journal;
+    const std::shared_ptr<OpenChannel> channel;
+    QByteArray record;
+    const Durability durability;
+    std::optional<WriteBatch> batch;
+    qint64 start = 0;
+    qint64 end = 0;
+    qint64 needsSynced = 0; // The end of the last durable batch of its series, or its own.
+    Result<void> result; // Valid once isDone is set.
+    std::atomic<bool> isDone = false;
+};
+
+Journal::Suspension::Suspension(Journal &journal) : m_journal(journal)
+{
+    const Lock lock(journal.m_mutex);
+    ++journal.m_suspensions;
+    ++journal.m_epoch;
+}
+
+Journal::Suspension::~Suspension()
+{
+    const Lock lock(m_journal.m_mutex);
+    --m_journal.m_suspensions;
+}
+
+Journal::Journal(const QString &database, qint64 position, WriterPool &writers,
+                 int busyAfterMessages)
+    : m_path(journalPath(database)), m_writers(writers), m_busyAfterMessages(busyAfterMessages),
+      m_end(position), m_committedEnd(position), m_appliedEnd(position),
+      m_thread(&Journal::run, this)
+{}
+
+Journal::~Journal()
+{
+    {
+        const Lock lock(m_mutex);
+        m_isStopping = true;
+    }
+    m_changed.notify_one();
+    m_thread.join();
+    const Suspension closing(*this);
+    if (m_oldestNeeded)
+        (void)apply(); // After a failure, the file stays for the next start.
+}
+
+Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenChannel> &channel,
+                                                    WriteBatch &batch, Durability durability)
+{
+    BatchSeries *const series = batch.series();
+    Lock lock(m_mutex);
+    Channel &state = m_channels[channel->id];
+    if (admits(state, batch)) {
+        lock.unlock();
+        auto entry = std::make_shared<Entry>(*this, channel, batchToRecord(batch), durability);
+        lock.lock();
+        if (isOpenFor(*series) && append(entry)) {
+            if (durability == Durability::Durable)
+                series->durableEnd = entry->end;
+            entry->needsSynced = series->durableEnd;
+            entry->batch = std::move(batch);
+            state.end = entry->end;
+            return std::optional(CommitTicket(std::move(entry)));
+        }
+    }
+    const bool mustPurge = series && series->route == BatchSeries::Route::Journal
+        && removesContent(batch);
+    if (series && series->route != BatchSeries::Route::Failed)
+        series->route = BatchSeries::Route::Database;
+    if (state.end > m_appliedEnd || mustPurge) {
+        lock.unlock();
+        std::optional<Suspension> suspension;
+        if (mustPurge)
+            suspension.emplace(*this);
+        if (const Result<void> applied = apply(); !applied)
+            return applied.error();
+        suspension.reset();
+        lock.lock();
+    }
+    if (series && series->route == BatchSeries::Route::Failed)
+        return Error{ErrorCode::Io, u"an earlier commit that this one depends on failed"_s};
+    return std::optional<CommitTicket>();
+}
+
+void Journal::checkInvariants() const
+{
+    MILLRACE_CHECK(m_appliedEnd <= m_committedEnd && m_committedEnd <= m_end);
+    MILLRACE_CHECK((m_committedEnd == m_end) == (m_waiting.empty() && m_written.empty()));
+    // The file has every record that the database lacks.
+    MILLRACE_CHECK(m_oldestNeeded ? m_end - *m_oldestNeeded <= journalBytes
+                                  : m_appliedEnd == m_end);
+}
+
+// Alternating between the journal and the database is slower than either, so a batch that needs the
+// database ends the channel's streak.
+bool Journal::admits(Channel &channel, const WriteBatch &batch)
+{
+    BatchSeries *const series = batch.series();
+    const bool isFirst = series && series->route == BatchSeries::Route::Undecided;
+    if (!canBeJournaled(batch) || (isFirst && !beginsMessage(batch))) {
+        channel.streak = 0;
+        return false;
+    }
+    if (isFirst) {
+        const Clock::time_point now = Clock::now();
+        if (now - std::exchange(channel.lastMessage, now) > busyInterval)
+            channel.streak = 0;
+        if (channel.streak < m_busyAfterMessages) {
+            ++channel.streak;
+        } else if (!channel.wasRejected && now >= m_closedUntil) {
+            series->route = BatchSeries::Route::Journal;
+            series->journalEpoch = m_epoch;
+        }
+    }
+    return isOpenFor(*series);
+}
+
+bool Journal::isOpenFor(const BatchSeries &series) const
+{
+    return series.route == BatchSeries::Route::Journal && series.journalEpoch == m_epoch
+        && m_suspensions == 0 && !m_hasFileFailed && !m_hasApplyFailed;
+}
+
+// Returns false if the ring is full.
+bool Journal::append(const std::shared_ptr<Entry> &entry)
+{
+    const qint64 size = entry->record.size();
+    const qint64 offset = m_end % journalBytes;
+    const bool beginsLap = offset > 0 && (offset + size > journalBytes || !m_oldestNeeded);
+    entry->start = beginsLap ? m_end - offset + journalBytes : m_end;
+    entry->end = entry->start + size;
+    if (entry->end - m_oldestNeeded.value_or(entry->start) > journalBytes)
+        return false;
+    m_waiting.push_back(entry);
+    placeRecord(entry->record, std::exchange(m_end, entry->end));
+    if (!m_oldestNeeded) {
+        m_oldestNeeded = entry->start;
+        m_lastApplied = Clock::now();
+        m_changed.notify_one();
+    }
+    checkInvariants();
+    return true;
+}
+
+// A relaxed batch need not wait for the sync of other messages.
+Result<void> Journal::waitFor(const Entry &entry)
+{
+    if (entry.isDone)
+        return entry.result;
+    Lock lock(m_mutex);
+    if (!entry.isDone && entry.needsSynced <= m_committedEnd) {
+        writeWaiting();
+        // That may have committed the batch of the thread that was woken to sync next. It then
+        // returns without a sync, so another has to take its turn.
+        if (!m_isSyncing)
+            wakeSleepers(lock);
+    }
+    if (!entry.isDone)
+        commitUpTo(lock, entry.end);
+    return entry.result;
+}
+
+// Whichever thread finds no sync under way commits for all, so concurrent messages share a sync.
+// Each of the others is woken only when it is done or next in turn.
+void Journal::commitUpTo(Lock &lock, qint64 position)
+{
+    while (m_committedEnd < position) {
+        if (m_isSyncing) {
+            const auto woken = std::make_shared<std::condition_variable>();
+            const auto place = m_sleepers.emplace(position, woken);
+            woken->wait(lock);
+            m_sleepers.erase(place);
+        } else {
+            writeWaiting();
+            if (m_committedEnd < position)
+                syncWritten(lock);
+            wakeSleepers(lock);
+        }
+    }
+}
+
+// Going on without memory would lose track of what is in the file, whereas a restart reads it.
+void Journal::writeWaiting() noexcept
+{
+    if (m_waiting.empty())
+        return;
+    const Entries entries = std::exchange(m_waiting, {});
+    const Result<void> written = m_hasFileFailed
+        ? Error{ErrorCode::Io, u"an earlier write to the journal failed"_s}
+        : unlessOutOfMemory([&] { return write(entries); });
+    // A second sync could take the error that belongs to the one that earlier entries wait for.
+    if (!written && !m_hasFileFailed && invalidateFrom(*entries.front()) && m_written.empty())
+        (void)m_file->sync();
+    for (const std::shared_ptr<Entry> &entry : entries) {
+        m_written.push_back(entry);
+        if (!written)
+            finish(*entry, written);
+    }
+    advance(m_committedEnd);
+}
+
+void Journal::syncWritten(Lock &lock) noexcept
+{
+    MILLRACE_CHECK(!m_isSyncing && m_file && !m_written.empty());
+    const qint64 covered = m_written.back()->end;
+    m_isSyncing = true;
+    lock.unlock();
+    const Result<void> synced = m_file->sync();
+    lock.lock();
+    m_isSyncing = false;
+    if (synced) {
+        m_syncedEnd = covered;
+    } else {
+        if (invalidateFrom(*m_written.front()))
+            (void)m_file->sync();
+        for (const std::shared_ptr<Entry> &entry : m_written) {
+            if (!entry->isDone)
+                finish(*entry, synced);
+        }
+    }
+    advance(covered);
+}
+
+// The senders are about to be refused, so a restart must not find their messages intact.
+bool Journal::invalidateFrom(const Entry &entry)
+{
+    return m_file && m_file->write(entry.start % journalBytes, QByteArrayView(noRecord));
+}
+
+void Journal::finish(Entry &entry, const Result<void> &result)
+{
+    MILLRACE_CHECK(!entry.isDone);
+    if (result) {
+        MILLRACE_CHECK(entry.durability != Durability::Durable || entry.end <= m_syncedEnd);
+        const std::lock_guard countersLock(entry.channel->mutex);
+        countBatch(*entry.batch, entry.channel->statistics);
+    } else {
+        entry.result = result;
+        entry.batch->series()->route = BatchSeries::Route::Failed;
+        m_hasFileFailed = true;
+        m_closedUntil = Clock::now() + pauseAfterFileFailure;
+    }
+    entry.isDone = true;
+}
+
+// Commits the written entries up to the first durable one that lies beyond `syncedEnd`. Of those
+// behind it, the ones that depend on no sync are done too.
+void Journal::advance(qint64 syncedEnd)
+{
+    for (const std::shared_ptr<Entry> &entry : m_written) {
+        if (!entry->isDone && entry->needsSynced <= syncedEnd)
+            finish(*entry, {});
+    }
+    for (; !m_written.empty() && m_written.front()->isDone; m_written.pop_front()) {
+        const std::shared_ptr<Entry> &entry = m_written.front();
+        if (entry->result)
+            m_unapplied.push_back(entry);
+        MILLRACE_CHECK(entry->start >= m_committedEnd);
+        m_committedEnd = entry->end;
+    }
+    checkInvariants();
+}
+
+void Journal::wakeSleepers(Lock &lock)
+{
+    std::vector<std::shared_ptr<std::condition_variable>> woken;
+    for (const auto &[position, sleeper] : m_sleepers) {
+        woken.push_back(sleeper);
+        if (position > m_committedEnd)
+            break;
+    }
+    if (woken.empty())
+        return;
+    lock.unlock(); // They would only block on the mutex.
+    for (auto sleeper = woken.rbegin(); sleeper != woken.rend(); ++sleeper)
+        (*sleeper)->notify_one();
+    lock.lock();
+}
+
+Result<void> Journal::write(const Entries &entries)
+{
+    if (!m_file) {
+        auto opened = VfsFile::open(m_path);
+        if (!opened)
+            return opened.error();
+        m_file = std::move(*opened);
+    }
+    for (auto entry = entries.begin(); entry != entries.end();) {
+        const qint64 offset = (*entry)->start % journalBytes;
+        QByteArray bytes = std::exchange((*entry)->record, {});
+        while (++entry != entries.end() && (*entry)->start % journalBytes != 0)
+            bytes += std::exchange((*entry)->record, {});
+        if (const Result<void> written = m_file->write(offset, bytes); !written)
+            return written;
+    }
+    return {};
+}
+
+Result<void> Journal::apply()
+{
+    const Budget::Suspension suspension;
+    const Result<void> applied = m_writers.write(
+        [this](SqlConnection &connection) { return apply(connection); });
+    return applied ? applied : Error{ErrorCode::Io, applied.error().message};
+}
+
+Result<void> Journal::apply(const ChannelId &channelId)
+{
+    Lock lock(m_mutex);
+    const auto channel = m_channels.find(channelId);
+    const bool isBehind = channel != m_channels.end() && channel->second.end > m_appliedEnd;
+    lock.unlock();
+    return isBehind ? apply() : Result<void>();
+}
+
+// The stored position also passes the records whose write has failed. They may be in the file, and
+// must not come back after their batches have been submitted again.
+Result<void> Journal::apply(SqlConnection &connection)
+{
+    Lock lock(m_mutex);
+    commitUpTo(lock, m_end);
+    const qint64 position = m_committedEnd;
+    if (position > m_appliedEnd) {
+        const Entries entries = std::exchange(m_unapplied, {});
+        lock.unlock();
+        merge(entries);
+        const Result<std::set<ChannelId>> rejected = applyJournaled(connection, m_merged, position);
+        if (rejected)
+            m_merged.clear();
+        lock.lock();
+        m_lastApplied = Clock::now();
+        if (!std::exchange(m_hasApplyFailed, !rejected) && !rejected) {
+            Log::error("store", u"The journal can't be moved to the database"_s,
+                       {Log::reason(rejected.error())});
+        }
+        if (!rejected)
+            return Error{ErrorCode::Io,
+                         u"%1: %2"_s.arg(connection.name(), rejected.error().message)};
+        for (const ChannelId &channelId : *rejected)
+            m_channels[channelId].wasRejected = true;
+        m_oldestNeeded = m_appliedEnd = position;
+    }
+    const bool isUnwanted = m_suspensions > 0 || m_hasFileFailed
+        || Clock::now() - m_lastApplied >= idleFileLifetime;
+    if (m_oldestNeeded && m_appliedEnd == m_end && isUnwanted) {
+        MILLRACE_CHECK(!m_isSyncing && m_unapplied.empty() && m_merged.empty());
+        m_file.reset();
+        (void)VfsFile::remove(m_path); // If it stays, its records are all behind the position.
+        m_oldestNeeded.reset();
+        m_hasFileFailed = false;
+    }
+    checkInvariants();
+    return {};
+}
+
+void Journal::merge(const Entries &entries)
+{
+    std::unordered_map<const BatchSeries *, size_t> places;
+    for (const std::shared_ptr<Entry> &entry : entries) {
+        WriteBatch &batch = *entry->batch;
+        const auto [place, isNew] = places.try_emplace(batch.series(), m_merged.size());
+        if (isNew)
+            m_merged.push_back({entry->channel->tables, {batch.channelId(), batch.settings()}});
+        m_merged[place->second].batch.absorb(std::move(batch));
+        entry->batch.reset();
+    }
+}
+
+void Journal::run()
+{
+    const ThreadName name(u"Store Journal"_s);
+    Lock lock(m_mutex);
+    while (!m_isStopping) {
+        if (m_oldestNeeded)
+            maintain(lock);
+        else
+            m_changed.wait(lock);
+    }
+}
+
+void Journal::maintain(Lock &lock)
+{
+    const qint64 earlier = m_end;
+    m_changed.wait_for(lock, journalTick);
+    commitUpTo(lock, earlier);
+    const Clock::duration age = Clock::now() - m_lastApplied;
+    const bool isDue = m_hasApplyFailed ? age >= applyRetryInterval
+        : m_end == m_appliedEnd         ? age >= idleFileLifetime
+                                : age >= applyInterval || m_end - m_appliedEnd > journalBytes / 4;
+    if (!isDue)
+        return;
+    lock.unlock();
+    (void)apply(); // It logs a failure.
+    lock.lock();
+}
+
+} // namespace millrace

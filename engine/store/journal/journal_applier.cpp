@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/journal/journal_applier.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/db/vfs_file.h"
+#include "engine/store/batch_handler.h"
+#include "engine/store/journal/log_damage.h"
+
+#include <QFileInfo>
+
+namespace millrace {
+
+namespace {
+
+MessageId messageOf(const WriteBatch &batch)
+{
+    MessageId id = 0;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        std::visit(
+            [&id](const auto &each) {
+                if constexpr (requires { each.messageId; })
+                    id = each.messageId;
+            },
+            operation);
+    }
+    return id;
+}
+
+// Writes journaled batches within a transaction that the caller manages.
+class JournalApplier
+{
+public:
+    // Savepoints are slow, so they are used only once a batch has been rejected.
+    enum class OnRejection { Fail, SetAside };
+
+    JournalApplier(SqlConnection &connection, OnRejection onRejection)
+        : m_connection(connection), m_onRejection(onRejection)
+    {}
+
+    static bool isRejection(const Error &error)
+    {
+        return error.code != ErrorCode::Io && error.code != ErrorCode::Busy;
+    }
+
+    Result<void> apply(std::span<JournaledBatch> batches, qint64 position)
+    {
+        Result<void> state;
+        for (auto each = batches.begin(); state && each != batches.end(); ++each)
+            state = apply(*each);
+        for (auto &[local, channel] : m_channels) {
+            if (state)
+                state = updateTotals(channel);
+        }
+        return state ? m_connection.execute("UPDATE journal_position SET position = "
+                                            + QByteArray::number(position))
+                     : state;
+    }
+
+    std::set<ChannelId> rejectedChannels;
+
+private:
+    struct Channel
+    {
+        Channel(SqlConnection &connection, const std::shared_ptr<const ChannelTables> &tables)
+            : applier(connection, tables)
+        {}
+
+        BatchApplier applier;
+        ChannelStatistics counts;
+        MessageId nextId = 0;
+    };
+
+    // Runs `write`. If the database rejects it, undoes it and returns the result of `rejected`.
+    template<typename Write, typename Rejected>
+    Result<void> isolated(const Write &write, const Rejected &rejected)
+    {
+        const bool isolates = m_onRejection == OnRejection::SetAside;
+        Result<void> state = isolates ? m_connection.execute("SAVEPOINT batch") : Result<void>();
+        if (state)
+            state = write();
+        if (const Result<void> flushed = m_connection.flush(); state)
+            state = flushed;
+        if (state)
+            return isolates ? m_connection.execute("RELEASE batch") : state;
+        if (!isolates || !isRejection(state.error()) || !m_connection.inTransaction())
+            return state;
+        const Result<void> undone = m_connection.execute("ROLLBACK TO batch; RELEASE batch");
+        return undone ? rejected(state.error()) : undone;
+    }
+
+    Result<void> apply(JournaledBatch &item)
+    {
+        Channel &channel =
+            m_channels.try_emplace(item.tables->local, m_connection, item.tables).first->second;
+        channel.nextId = nextIdAfter(item.batch, channel.nextId);
+        bool isStored = true;
+        const Result<void> state = isolated([&] { return channel.applier.apply(item.batch); },
+                                            [&](const Error &reason) {
+                                                isStored = false;
+                                                report(item.batch.channelId(), reason);
+                                                return setAside(item);
+                                            });
+        if (isStored)
+            countBatch(item.batch, channel.counts);
+        return state;
+    }
+
+    Result<void> updateTotals(Channel &channel)
+    {
+        return isolated(
+            [&] { return channel.applier.updateTotals(channel.counts, channel.nextId); },
+            [&](const Error &reason) {
+                report(channel.applier.tables()->channelId, reason);
+                return Result<void>();
+            });
+    }
+
+    void report(const ChannelId &channelId, const Error &reason)
+    {
+        if (rejectedChannels.insert(channelId).second) {
+            Log::error("store", u"The database has rejected messages or statistics"_s,
+                       {{"channel", channelId}, Log::reason(reason)});
+        }
+    }
+
+    // A message that the database has is left for recovery, as after any rejected commit. Keeping
+    // its batch would overwrite the result of that recovery later.
+    Result<void> setAside(const JournaledBatch &item)
+    {
+        Result<QSqlQuery> row = m_connection.query(
+            u"SELECT 1 FROM d_m%1 WHERE id = ?"_s.arg(item.tables->local), {messageOf(item.batch)});
+        if (row && row->next())
+            return {};
+        const auto inserted = m_connection.query(
+            u"INSERT INTO journal_rejected (id, local_channel_id, content)"
+            " SELECT coalesce(max(id), 0) + 1, ?, ? FROM journal_rejected"_s,
+            {item.tables->local, batchToRecord(item.batch)});
+        return inserted ? Result<void>() : inserted.error();
+    }
+
+    SqlConnection &m_connection;
+    const OnRejection m_onRejection;
+    std::map<LocalChannelId, Channel> m_channels;
+};
+
+// Runs `prologue`, if there is one, in the same transaction.
+Result<std::set<ChannelId>> commitJournaled(SqlConnection &connection,
+                                            std::span<JournaledBatch> batches, qint64 position,
+                                            const QByteArray &prologue)
+{
+    using enum JournalApplier::OnRejection;
+    for (auto onRejection = Fail;; onRejection = SetAside) {
+        SqlTransaction transaction(connection);
+        JournalApplier applier(connection, onRejection);
+        Result<void> state = transaction.begin();
+        if (state && !prologue.isEmpty())
+            state = connection.execute(prologue);
+        if (state)
+            state = applier.apply(batches, position);
+        if (state)
+            state = transaction.commit();
+        if (state)
+            return applier.rejectedChannels;
+        if (onRejection == SetAside || !JournalApplier::isRejection(state.error()))
+            return state.error();
+    }
+}
+
+// Adds the statements that delete the returned records to `deletions`. Damaged ones stay.
+Result<std::vector<QByteArray>> rejectedRecords(SqlConnection &connection, QByteArray &deletions)
+{
+    Result<QSqlQuery> rows = connection.query(
+        u"SELECT id, content FROM journal_rejected ORDER BY id"_s);
+    if (!rows)
+        return rows.error();
+    std::vector<QByteArray> records;
+    while (rows->next()) {
+        if (!batchFromRecord(rows->value(1).toByteArray()))
+            continue;
+        records.push_back(rows->value(1).toByteArray());
+        deletions += "DELETE FROM journal_rejected WHERE id = "
+            + QByteArray::number(rows->value(0).toLongLong()) + ';';
+    }
+    return records;
+}
+
+// Leaves out the batches of channels that have been removed.
+Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
+                                              const std::vector<QByteArray> &records,
+                                              const QByteArray &serverId, const ContentCodec &codec)
+{
+    const auto channels = Schema::localChannelIds(connection);
+    if (!channels)
+        return channels.error();
+    std::map<ChannelId, std::shared_ptr<const ChannelTables>> tables;
+    std::vector<JournaledBatch> batches;
+    for (const QByteArray &record : records) {
+        Result<WriteBatch> batch = batchFromRecord(record);
+        if (!batch)
+            return batch.error();
+        const auto channel = channels->find(batch->channelId());
+        if (channel == channels->end())
+            continue;
+        const auto &[id, local] = *channel;
+        if (!tables.contains(id)) {
+            const auto loaded = ChannelTables::load(connection, local, serverId, id, codec);
+            if (!loaded)
+                return loaded.error();
+            tables[id] = *loaded;
+        }
+        batches.push_back({tables[id], std::move(*batch)});
+    }
+    return batches;
+}
+
+} // namespace
+
+Result<qint64> storedJournalPosition(SqlConnection &connection)
+{
+    Result<QSqlQuery> row = connection.query(u"SELECT position FROM journal_position"_s);
+    if (!row)
+        return row.error();
+    if (!row->next() || row->value(0).toLongLong() < 0)
+        return Error{ErrorCode::Corrupt,
+                     u"%1 lacks the position of its journal"_s.arg(connection.name())};
+    return row->value(0).toLongLong();
+}
+
+Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
+                                           std::span<JournaledBatch> batches, qint64 position)
+{
+    return commitJournaled(connection, batches, position, {});
+}
+
+Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serverId,
+                              const ContentCodec &codec)
+{
+    const bool hasFile = connection.isSqlite() && QFileInfo::exists(journalPath(connection.name()));
+    const Result<qint64> position = storedJournalPosition(connection);
+    QByteArray deletions;
+    Result<std::vector<QByteArray>> records = position ? rejectedRecords(connection, deletions)
+                                                       : position.error();
+    if (!records)
+        return records.error();
+    const Result<JournalTail> tail = hasFile ? readJournal(connection.name(), *position)
+                                             : JournalTail{{}, *position};
+    if (!tail)
+        return tail.error();
+    if (tail->isDamaged) {
+        if (auto kept = keepDamagedLog(connection.name(), journalPath(connection.name())); !kept)
+            return kept.error();
+    }
+    records->insert(records->end(), tail->records.begin(), tail->records.end());
+    if (!records->empty()) {
+        auto batches = batchesOf(connection, *records, serverId, codec);
+        const auto applied = batches ? commitJournaled(connection, *batches, tail->end, deletions)
+                                     : batches.error();
+        if (!applied)
+            return Error{applied.error().code,
+                         u"%1: the latest messages can't be stored: %2"_s.arg(
+                             connection.name(), applied.error().message)};
+    }
+    // Records may follow a torn one, and must never be taken for the successors of a new one.
+    const Result<void> removed = hasFile ? VfsFile::remove(journalPath(connection.name()))
+                                         : Result<void>();
+    return removed ? Result<qint64>(tail->end) : removed.error();
+}
+
+} // namespace millrace

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/message_query.h"
+#include "engine/search/field_search.h"
+
+#include <QRegularExpression>
+
+namespace millrace {
+
+/// Evaluates the conditions of a MessageQuery that SQL cannot: searches in (compressed) content,
+/// and metadata comparisons on which databases differ, such as regular expressions and non-ASCII
+/// case folding.
+///
+/// Immutable and thread-safe.
+class MessageMatcher
+{
+public:
+    /// Whether any of the channel's custom metadata is encrypted, which hides it from SQL.
+    enum class Columns { Plain, Encrypted };
+
+    /// Compiles the conditions. Fails with Invalid if a regular expression or a path is malformed.
+    static Result<MessageMatcher> of(const MessageQuery &query, Columns columns);
+    /// Returns true if the SQL query must evaluate `condition`; the matcher then skips it.
+    bool isEvaluatedInSql(const ColumnCondition &condition) const;
+
+    /// Returns true if messages must be checked with a ContentScan.
+    bool readsContents() const { return !m_contents.empty(); }
+    /// Returns true if messages must be checked with columnsMatch().
+    bool readsColumns() const { return !m_columns.empty(); }
+    /// Returns SQL that selects the content rows to scan, such as `" AND content_type IN (1, 4) AND
+    /// metadata_id IN (0)"`.
+    QString contentClause() const;
+    /// Tests one message, given its custom metadata per connector. Fails with Invalid if a regular
+    /// expression exceeds the matching limits.
+    Result<bool> columnsMatch(
+        const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const;
+
+    /// Tests one message's content, a row at a time. The matcher must outlive the scan.
+    class ContentScan
+    {
+    public:
+        explicit ContentScan(const MessageMatcher &matcher)
+            : m_matcher(matcher), m_found(matcher.m_contents.size(), false),
+              m_lastScanned(matcher.m_contents.size())
+        {}
+        /// Scans one uncompressed row. Fails like columnsMatch().
+        Result<void> take(ContentType type, const QByteArray &content);
+        /// Returns true if further rows cannot change matches().
+        bool isDecided() const;
+        bool matches() const;
+
+    private:
+        const MessageMatcher &m_matcher;
+        std::vector<bool> m_found;
+        std::vector<std::optional<QByteArray>> m_lastScanned;
+    };
+
+private:
+    struct Text
+    {
+        ContentCondition condition;
+        QByteArray lower; ///< The lowercase search text if it is ASCII, otherwise empty.
+        QRegularExpression pattern;
+        std::optional<FieldSelector> field = {};
+
+        Result<bool> isIn(ContentType type, const QByteArray &content) const;
+        Result<bool> isInField(const QByteArray &content) const;
+    };
+    struct Column
+    {
+        ColumnCondition condition;
+        QRegularExpression pattern;
+
+        Result<bool> isMet(const Value &value) const;
+    };
+
+    Columns m_columnStorage = Columns::Plain;
+    std::vector<Text> m_contents;
+    std::vector<Column> m_columns;
+    std::vector<MetaDataId> m_connectors;
+};
+
+/// Converts a pattern with `*` wildcards to a SQL LIKE pattern with backslash escapes.
+QString likePattern(const QString &wildcards);
+
+} // namespace millrace

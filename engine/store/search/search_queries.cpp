@@ -1,0 +1,474 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/search/search_queries.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/store/load_queries.h"
+#include "engine/store/message_removal.h"
+#include "engine/store/message_rows.h"
+#include "engine/store/schema.h"
+#include "engine/store/search/message_matcher.h"
+#include "engine/store/search/search_index.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace millrace::SearchQueries {
+
+namespace {
+
+constexpr int searchSlice = 64; // Candidates fetched per query when a matcher filters them.
+
+QString statusList(const std::vector<MessageStatus> &statuses)
+{
+    QStringList letters;
+    for (const MessageStatus status : statuses)
+        letters += u"'%1'"_s.arg(QLatin1Char(char(status)));
+    return letters.join(u',');
+}
+
+QString connectorClause(const QString &column, const std::vector<MetaDataId> &connectors)
+{
+    if (connectors.empty())
+        return {};
+    QStringList ids;
+    for (const MetaDataId id : connectors)
+        ids += QString::number(id);
+    return u" AND %1 IN (%2)"_s.arg(column, ids.join(u','));
+}
+
+bool areAllOf(std::initializer_list<MessageStatus> some, const std::vector<MessageStatus> &statuses)
+{
+    return !statuses.empty()
+        && std::all_of(statuses.begin(), statuses.end(), [&some](MessageStatus status) {
+               return std::find(some.begin(), some.end(), status) != some.end();
+           });
+}
+
+void addRange(QStringList &clauses, QVariantList &values, const QString &column,
+              const NumberRange &range)
+{
+    if (range.from) {
+        clauses += column + u" >= ?"_s;
+        values += *range.from;
+    }
+    if (range.to) {
+        clauses += column + u" <= ?"_s;
+        values += *range.to;
+    }
+}
+
+// Returns the conditions on the message row, aliased m.
+QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVariantList &values)
+{
+    QStringList clauses;
+    // The unary + stops SQLite from using the date index, which would require a sort.
+    if (query.receivedFrom) {
+        clauses += u"+m.received_date >= ?"_s;
+        values += *query.receivedFrom;
+    }
+    if (query.receivedBefore) {
+        clauses += u"+m.received_date < ?"_s;
+        values += *query.receivedBefore;
+    }
+    addRange(clauses, values, u"m.original_id"_s, query.originalId);
+    addRange(clauses, values, u"m.import_id"_s, query.importId);
+    if (query.routedFrom) {
+        clauses += u"m.origin_message_id = ? AND m.origin_channel_id = ?"_s;
+        values << query.routedFrom->messageId << query.routedFrom->channelId;
+    }
+    if (query.isProcessed)
+        clauses += *query.isProcessed ? u"m.processed = TRUE"_s : u"m.processed = FALSE"_s;
+    const auto add = [&](const char *table, const QString &where, bool exists) {
+        clauses += u"%1 (SELECT 1 FROM %2%3 x WHERE x.message_id = m.id%4)"_s.arg(
+            exists ? u"EXISTS"_s : u"NOT EXISTS"_s, QLatin1String(table), QString::number(local),
+            where);
+    };
+    const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
+    if (query.hasAttachment)
+        add("d_ma", {}, *query.hasAttachment);
+    if (query.hasWarning)
+        add("d_mc",
+            u" AND x.content_type = %1"_s.arg(int(ContentType::Warnings))
+                + connectorClause(u"x.metadata_id"_s, query.connectors),
+            *query.hasWarning);
+    if (query.hasError && !*query.hasError)
+        add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, false);
+    if (!query.withoutStatuses.empty())
+        add("d_mm",
+            u" AND x.status IN (%1)"_s.arg(statusList(query.withoutStatuses)) + atConnectors,
+            false);
+    return clauses;
+}
+
+// Returns the conditions on a connector message row, aliased c.
+QStringList connectorMessageClauses(const MessageQuery &query, QVariantList &values)
+{
+    QStringList clauses;
+    if (!query.statuses.empty())
+        clauses += u"c.status IN (%1)"_s.arg(statusList(query.statuses));
+    addRange(clauses, values, u"c.send_attempts"_s, query.attempts);
+    if (query.hasError.value_or(false))
+        clauses += u"c.error_code <> 0"_s;
+    if (!query.connectors.empty())
+        clauses += connectorClause(u"c.id"_s, query.connectors).sliced(5);
+    return clauses;
+}
+
+QVariant sqlValue(const Value &value)
+{
+    if (const DateValue *date = value.get<DateValue>())
+        return date->time;
+    if (const double *number = value.get<double>())
+        return *number;
+    if (const bool *truth = value.get<bool>())
+        return *truth;
+    return value.toText();
+}
+
+// Returns the condition on a custom metadata row, aliased x.
+QString comparisonClause(const ColumnCondition &condition, const QString &column,
+                         QVariantList &values)
+{
+    using enum ColumnCondition::Comparison;
+    const QString *text = condition.value.get<QString>();
+    if (condition.comparison == HasValue)
+        return text ? u"%1 IS NOT NULL AND %1 <> ''"_s.arg(column)
+                    : u"%1 IS NOT NULL"_s.arg(column);
+    const bool anyCase = text && condition.letters == Qt::CaseInsensitive
+        && text->toLower() != text->toUpper();
+    if (condition.comparison == Wildcards) {
+        values += likePattern(text->toLower());
+        return u"lower(%1) LIKE ? ESCAPE '\\'"_s.arg(column);
+    }
+    values += anyCase && condition.comparison == Equal ? QVariant(text->toLower())
+                                                       : sqlValue(condition.value);
+    switch (condition.comparison) {
+    case Less: return column + u" < ?"_s;
+    case LessOrEqual: return column + u" <= ?"_s;
+    case Greater: return column + u" > ?"_s;
+    case GreaterOrEqual: return column + u" >= ?"_s;
+    case Within: values += sqlValue(condition.end); return u"%1 >= ? AND %1 < ?"_s.arg(column);
+    default: break;
+    }
+    return anyCase ? u"lower(%1) = ?"_s.arg(column) : column + u" = ?"_s;
+}
+
+// Keeps the IDs that match. A damaged message never matches, so that it is not deleted or
+// reprocessed by mistake. Any other error ends the search.
+Result<void> filterIds(const ChannelRows &channel, std::vector<MessageId> &ids,
+                       const std::function<Result<bool>(MessageId)> &matches)
+{
+    std::vector<MessageId> kept;
+    for (const MessageId id : ids) {
+        const Result<bool> doesMatch = matches(id);
+        if (!doesMatch && doesMatch.error().code == ErrorCode::Corrupt) {
+            Log::warning("store", u"A search skipped a damaged message"_s,
+                         {{"channel", channel.id}, {"message", QString::number(id)}});
+            continue;
+        }
+        if (!doesMatch)
+            return Error{doesMatch.error().code,
+                         u"Message %1: %2"_s.arg(id).arg(doesMatch.error().message)};
+        if (*doesMatch)
+            kept.push_back(id);
+    }
+    ids = std::move(kept);
+    return {};
+}
+
+// Narrows the ID range to the dates of the query. Returns false if no message falls in them.
+Result<bool> boundByDates(const ChannelRows &channel, MessageQuery &query, MessageId &lowestId)
+{
+    const bool hasDates = query.receivedFrom || query.receivedBefore;
+    const bool isBounded = (query.since || !query.receivedFrom)
+        && (query.before || !query.receivedBefore);
+    if (!hasDates || isBounded || !query.ids.empty()) // A paging caller supplies the bounds.
+        return true;
+    const auto range = idsReceived(channel, query.receivedFrom, query.receivedBefore);
+    if (!range)
+        return range.error();
+    if (!range->has_value())
+        return false;
+    query.since = std::max(query.since.value_or(0), (*range)->lowest);
+    query.before = std::min(query.before.value_or((*range)->highest + 1), (*range)->highest + 1);
+    lowestId = *query.since;
+    return true;
+}
+
+Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery &query,
+                                  const MessageMatcher &matcher, QVariantList &values)
+{
+    QStringList clauses;
+    if (query.columns.empty())
+        return clauses;
+    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(channel.connection,
+                                                                                channel.local);
+    if (!columns)
+        return columns.error();
+    for (const ColumnCondition &condition : query.columns) {
+        if (!matcher.isEvaluatedInSql(condition))
+            continue;
+        const QString name = condition.column.toUpper();
+        const bool exists = std::any_of(
+            columns->begin(), columns->end(),
+            [&name](const MetaDataColumn &column) { return column.name == name; });
+        if (!exists) { // The column is created at the next deployment and has no values yet.
+            clauses += condition.wanted == Wanted::Present ? u"FALSE"_s : u"TRUE"_s;
+            continue;
+        }
+        const QString column = u"x."_s + QString::fromUtf8(Schema::quoted(name));
+        const QString comparison = comparisonClause(condition, column, values);
+        clauses += u"%1 (SELECT 1 FROM d_mcm%2 x WHERE x.message_id = m.id"_s.arg(
+                       condition.wanted == Wanted::Present ? u"EXISTS"_s : u"NOT EXISTS"_s,
+                       QString::number(channel.local))
+            + connectorClause(u"x.metadata_id"_s, query.connectors) + u" AND "_s + comparison
+            + u')';
+    }
+    return clauses;
+}
+
+// Returns the IDs that pass the conditions that SQL can evaluate, newest first.
+Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const MessageQuery &query,
+                                          const MessageMatcher &matcher, int limit)
+{
+    using enum MessageStatus;
+    const bool hasIndex = areAllOf({Error, Filtered, Pending, Queued}, query.statuses);
+    const QString id = hasIndex ? u"c.message_id"_s : u"m.id"_s;
+    QVariantList values;
+    const QString atConnector = connectorMessageClauses(query, values).join(u" AND "_s);
+    QString sql;
+    if (hasIndex) // The query must repeat the partial index's condition.
+        sql = u"SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status IN ('E', "
+              "'F', 'P', 'Q') AND %2"_s.arg(QString::number(channel.local), atConnector);
+    else if (atConnector.isEmpty())
+        sql = u"SELECT m.id FROM d_m%1 m WHERE TRUE"_s.arg(channel.local);
+    else
+        sql = u"SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE "
+              "c.message_id = m.id AND %2)"_s.arg(QString::number(channel.local), atConnector);
+    if (areAllOf({Received}, query.statuses)) // Uses the index of unprocessed messages.
+        sql += u" AND m.processed = FALSE"_s;
+    if (query.before) {
+        sql += u" AND %1 < ?"_s.arg(id);
+        values += *query.before;
+    }
+    if (query.since) {
+        sql += u" AND %1 >= ?"_s.arg(id);
+        values += *query.since;
+    }
+    if (!query.ids.empty()) {
+        QStringList ids;
+        for (const MessageId wanted : query.ids)
+            ids += QString::number(wanted);
+        sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
+    }
+    QStringList ofMessage = messageClauses(channel.local, query, values);
+    const Result<QStringList> ofColumns = columnClauses(channel, query, matcher, values);
+    if (!ofColumns)
+        return ofColumns.error();
+    ofMessage += *ofColumns;
+    if (!ofMessage.isEmpty()) {
+        const QString clauses = ofMessage.join(u" AND "_s);
+        sql += hasIndex
+            ? u" AND EXISTS (SELECT 1 FROM d_m%1 m WHERE m.id = c.message_id AND %2)"_s.arg(
+                  QString::number(channel.local), clauses)
+            : u" AND "_s + clauses;
+    }
+    sql += u" ORDER BY %1 DESC LIMIT ?"_s.arg(id);
+    values += limit;
+    return channel.idList(sql, values);
+}
+
+Result<bool> contentsMatch(const ChannelRows &channel, MessageId messageId,
+                           const MessageMatcher &matcher)
+{
+    Result<QSqlQuery> rows = channel.connection.query(
+        u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local)
+            + matcher.contentClause(),
+        {messageId});
+    if (!rows)
+        return rows.error();
+    MessageMatcher::ContentScan scan(matcher);
+    while (!scan.isDecided() && rows->next()) {
+        const Result<QByteArray> content = contentOf(channel, *rows);
+        if (!content)
+            return content.error();
+        if (const Result<void> taken = scan.take(ContentType(rows->value(2).toInt()), *content);
+            !taken)
+            return taken.error();
+    }
+    return scan.matches();
+}
+
+Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matcher,
+                          std::vector<MessageId> &ids)
+{
+    if (matcher.readsColumns() && !ids.empty()) {
+        QStringList list;
+        for (const MessageId id : ids)
+            list += QString::number(id);
+        const Result<MetaDataRows> columns = channel.metaData(list.join(u','));
+        if (!columns)
+            return columns.error();
+        const auto columnsMatch = [&](MessageId id) -> Result<bool> {
+            std::vector<std::pair<MetaDataId, const ValueMap *>> rows;
+            for (auto row = columns->lower_bound({id, 0});
+                 row != columns->end() && row->first.first == id; ++row) {
+                if (!row->second)
+                    return row->second.error();
+                rows.emplace_back(row->first.second, &*row->second);
+            }
+            return matcher.columnsMatch(rows);
+        };
+        if (const Result<void> kept = filterIds(channel, ids, columnsMatch); !kept)
+            return kept;
+    }
+    return matcher.readsContents()
+        ? filterIds(channel, ids, [&](MessageId id) { return contentsMatch(channel, id, matcher); })
+        : Result<void>();
+}
+
+// Appends the newest matches until `found` has `limit` of them.
+Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
+                        const MessageMatcher &matcher, size_t limit, std::vector<MessageId> &found)
+{
+    const size_t slice = matcher.readsContents() || matcher.readsColumns() ? size_t(searchSlice)
+                                                                           : limit;
+    for (bool atEnd = false; !atEnd && found.size() < limit;) {
+        Result<std::vector<MessageId>> ids = candidates(channel, query, matcher, int(slice));
+        if (!ids)
+            return ids.error();
+        atEnd = ids->size() < slice;
+        if (!ids->empty())
+            query.before = ids->back();
+        if (const Result<void> kept = keepMatching(channel, matcher, *ids); !kept)
+            return kept;
+        found.insert(found.end(), ids->begin(),
+                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
+    }
+    return {};
+}
+
+Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery query,
+                                        size_t limit)
+{
+    const Result<qint64> lastEncrypted = query.columns.empty()
+        ? Result<qint64>(0)
+        : channel.number(
+              u"SELECT max(message_id) FROM d_mcm%1 WHERE millrace_encrypted IS NOT NULL"_s.arg(
+                  channel.local));
+    if (!lastEncrypted)
+        return lastEncrypted.error();
+    using Columns = MessageMatcher::Columns;
+    const Result<MessageMatcher> matcher = MessageMatcher::of(
+        query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
+    if (!matcher)
+        return matcher.error();
+    constexpr MessageId unlimited = std::numeric_limits<MessageId>::max() / 2;
+    IdRange rest{std::max<MessageId>(0, query.since.value_or(0)),
+                 std::clamp<MessageId>(query.before.value_or(unlimited), 0, unlimited) - 1};
+    std::vector<MessageId> found;
+    while (found.size() < limit) {
+        const std::vector<IdRange> ranges = SearchIndex::candidates(channel, query, rest);
+        if (ranges.empty())
+            break;
+        for (const IdRange &range : ranges) {
+            // A needless bound could make the database prefer the primary key to a better index.
+            if (range.lowest > 0)
+                query.since = range.lowest;
+            else
+                query.since.reset();
+            if (range.highest + 1 < unlimited)
+                query.before = range.highest + 1;
+            if (const Result<void> added = addMatches(channel, query, *matcher, limit, found);
+                !added)
+                return added.error();
+        }
+        rest.highest = ranges.back().lowest - 1;
+    }
+    return found;
+}
+
+} // namespace
+
+Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
+{
+    MessageQuery query = wanted;
+    MessagePage page;
+    const Result<std::vector<MessageId>> newest = channel.idList(
+        u"SELECT coalesce(max(id), 0) FROM d_m%1"_s.arg(channel.local), {});
+    if (!newest)
+        return newest.error();
+    page.newestId = newest->front();
+    const Result<bool> bounded = boundByDates(channel, query, page.lowestId);
+    if (!bounded)
+        return bounded.error();
+    if (!*bounded)
+        return page;
+    const size_t limit = size_t(std::max(1, query.limit));
+    Result<std::vector<MessageId>> found = foundIds(channel, query, limit + 1);
+    if (!found)
+        return found.error();
+    page.more = found->size() > limit;
+    if (page.more)
+        found->pop_back();
+    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, *found);
+    if (!rows)
+        return rows.error();
+    page.messages = std::move(rows).value();
+    return page;
+}
+
+Result<std::vector<MessageId>> findIds(const ChannelRows &channel, const MessageQuery &wanted)
+{
+    MessageQuery query = wanted;
+    MessageId lowestId = 0;
+    const Result<bool> bounded = boundByDates(channel, query, lowestId);
+    if (!bounded)
+        return bounded.error();
+    return *bounded ? foundIds(channel, query, size_t(std::max(1, query.limit)))
+                    : std::vector<MessageId>();
+}
+
+Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,
+                                           std::optional<Timestamp> from,
+                                           std::optional<Timestamp> before)
+{
+    QString sql = u"SELECT min(id), max(id) FROM d_m%1 WHERE TRUE"_s.arg(channel.local);
+    QVariantList values;
+    if (from) {
+        sql += u" AND received_date >= ?"_s;
+        values += *from;
+    }
+    if (before) {
+        sql += u" AND received_date < ?"_s;
+        values += *before;
+    }
+    Result<QSqlQuery> row = channel.connection.query(sql, values);
+    if (!row)
+        return row.error();
+    if (!row->next() || row->isNull(0))
+        return std::optional<IdRange>();
+    return std::optional(IdRange{row->value(0).toLongLong(), row->value(1).toLongLong()});
+}
+
+Result<std::vector<MessageId>> removableIds(const ChannelRows &channel,
+                                            const MessageRemoval &removal, MessageId after,
+                                            MessageId upTo)
+{
+    QString sql = u"SELECT m.id FROM d_m%1 m WHERE m.id > ? AND m.id <= ?"_s.arg(channel.local)
+        + removableCondition(channel.local, removal);
+    QVariantList values{after, upTo};
+    // Most old messages may have no content left.
+    if (removal.part == MessageRemoval::Part::Contents) {
+        sql +=
+            u" AND m.id IN (SELECT message_id FROM d_mc%1 WHERE message_id > ? AND "
+            "message_id <= ?"
+            " UNION SELECT message_id FROM d_ma%1 WHERE message_id > ? AND message_id <= ?)"_s.arg(
+                channel.local);
+        values << after << upTo << after << upTo;
+    }
+    return channel.idList(sql + u" ORDER BY m.id"_s, values);
+}
+
+} // namespace millrace::SearchQueries

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_workspace
+    DEPENDS
+        millrace_events
+        millrace_net
+        millrace_channel_xml
+        millrace_script
+        millrace_store
+        millrace_settings
+    PRIVATE_DEPENDS
+        PkgConfig::libcrypto
+    SOURCES
+        as4_configuration_store.cpp
+        certificate_store.cpp
+        channel_repository.cpp
+        event_log.cpp
+        reserved_files.cpp
+        revision_log.cpp
+        shared_code.cpp
+        test_repository.cpp
+        workspace_keys.cpp
+        workspace_repository.cpp
+)

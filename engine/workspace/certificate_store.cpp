@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/workspace/certificate_store.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/stoppable_sleep.h"
+#include "engine/base/thread_name.h"
+#include "engine/net/certificates.h"
+#include "engine/net/key_store.h"
+#include "engine/store/configuration_store.h"
+#include "engine/workspace/event_log.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+namespace millrace {
+
+namespace {
+
+const QString certificateCategory = u"certificates"_s;
+
+QString bundleToSetting(const CertificateBundle &bundle)
+{
+    const QJsonObject object{{u"certificates"_s, QString::fromLatin1(bundle.certificates)},
+                             {u"privateKey"_s, QString::fromLatin1(bundle.privateKey)},
+                             {u"trusted"_s, QString::fromLatin1(bundle.trusted)}};
+    return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
+}
+
+CertificateBundle bundleFromSetting(const QString &setting)
+{
+    const QJsonObject object = QJsonDocument::fromJson(setting.toUtf8()).object();
+    const auto pem = [&object](const QString &key) {
+        return object.value(key).toString().toLatin1();
+    };
+    return {pem(u"certificates"_s), pem(u"privateKey"_s), pem(u"trusted"_s)};
+}
+
+QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time)
+{
+    switch (certificate.validityAt(time)) {
+    case CertificateInfo::Validity::ExpiresSoon: return u"Certificate expires soon"_s;
+    case CertificateInfo::Validity::Expired: return u"Certificate expired"_s;
+    case CertificateInfo::Validity::NotYetValid: return u"Certificate not yet valid"_s;
+    case CertificateInfo::Validity::Valid: break;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> CertificateStore::load()
+{
+    const auto stored = m_settings.settings(certificateCategory);
+    if (!stored)
+        return stored.error();
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[alias, setting] : *stored) {
+        const CertificateBundle bundle = bundleFromSetting(setting);
+        const Result<CertificateInfo> info = describeCertificates(alias, bundle);
+        if (!info)
+            return Error{
+                ErrorCode::Corrupt,
+                u"The stored certificate \"%1\" is damaged: %2"_s.arg(alias, info.error().message)};
+        m_entries[alias] = {*info, bundle};
+    }
+    return {};
+}
+
+void CertificateStore::startWatching()
+{
+    m_watcher = std::jthread([this](const std::stop_token &stop) {
+        const ThreadName name(u"Certificate Expiry Thread"_s);
+        do {
+            for (const CertificateInfo &certificate : list())
+                reportExpiry(certificate);
+        } while (sleepUnlessStopped(std::chrono::hours(24), stop));
+    });
+}
+
+void CertificateStore::reportExpiry(const CertificateInfo &certificate) const
+{
+    const QString warning = expiryWarning(certificate, QDateTime::currentDateTimeUtc());
+    if (warning.isEmpty())
+        return;
+    const QString end = certificate.validUntil.toString(Qt::ISODate);
+    Log::warning("engine", warning, {{"alias", certificate.alias}, {"validUntil", end}});
+    ServerEvent event = auditEvent(warning, {},
+                                   {{u"alias"_s, certificate.alias}, {u"validUntil"_s, end}});
+    event.level = EventLevel::Warning;
+    m_events.publish(std::move(event));
+}
+
+std::vector<CertificateInfo> CertificateStore::list() const
+{
+    const std::lock_guard lock(m_mutex);
+    std::vector<CertificateInfo> certificates;
+    for (const auto &[alias, entry] : m_entries)
+        certificates.push_back(entry.info);
+    return certificates;
+}
+
+Result<CertificateBundle> CertificateStore::find(const QString &alias) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_entries.find(alias);
+    if (found == m_entries.end())
+        return Error{ErrorCode::NotFound,
+                     u"the workspace has no certificate with the alias \"%1\""_s.arg(alias)};
+    return found->second.bundle;
+}
+
+Result<void> CertificateStore::add(const CertificateImport &request)
+{
+    static const QRegularExpression oneLine(uR"(\A\P{C}{1,200}\z)"_s);
+    const QString alias = request.alias.trimmed();
+    if (!oneLine.match(alias).hasMatch())
+        return Error{ErrorCode::Invalid, u"an alias must be one line of 1 to 200 characters"_s};
+    for (const QByteArray &file : request.files) {
+        if (request.files.size() > 1 && !file.contains("-----BEGIN "))
+            return Error{ErrorCode::Invalid, u"only PEM files can be imported together"_s};
+    }
+    const Result<CertificateBundle> bundle = parseKeyStore(request.files.join('\n'),
+                                                           request.access);
+    if (!bundle)
+        return bundle.error();
+    const Result<CertificateInfo> info = describeCertificates(alias, *bundle);
+    if (!info)
+        return info.error();
+    if (const Result<CertificateBundle> existing = find(alias)) {
+        if (!request.replaces)
+            return Error{ErrorCode::Invalid, u"the alias \"%1\" is already in use"_s.arg(alias)};
+        if (!existing->privateKey.isEmpty() && !info->hasPrivateKey)
+            return Error{
+                ErrorCode::Invalid,
+                u"the file has no private key, so that of \"%1\" would be lost"_s.arg(alias)};
+    }
+    if (auto saved = m_settings.saveSetting(certificateCategory, alias, bundleToSetting(*bundle));
+        !saved)
+        return saved;
+    reportExpiry(*info);
+    const std::lock_guard lock(m_mutex);
+    m_entries[alias] = {*info, *bundle};
+    ++m_version;
+    return {};
+}
+
+Result<void> CertificateStore::createSelfSigned(const QString &alias, const QStringList &hosts)
+{
+    const auto bundle = createSelfSignedCertificate(hosts, QDateTime::currentDateTimeUtc());
+    if (!bundle)
+        return bundle.error();
+    return add({alias, {bundle->certificates, bundle->privateKey}});
+}
+
+Result<void> CertificateStore::remove(const QString &alias)
+{
+    if (const Result<CertificateBundle> existing = find(alias); !existing)
+        return existing.error();
+    if (auto removed = m_settings.removeSetting(certificateCategory, alias); !removed)
+        return removed;
+    const std::lock_guard lock(m_mutex);
+    m_entries.erase(alias);
+    ++m_version;
+    return {};
+}
+
+} // namespace millrace

@@ -1,0 +1,370 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/workspace/channel_repository.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/channel_xml/channel_reader.h"
+#include "engine/channel_xml/channel_writer.h"
+#include "engine/channel_xml/revision.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/workspace/test_repository.h"
+#include "engine/workspace/workspace_repository.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// One setting per channel that needs review. The value is the XML of its trusted version.
+const QString unreviewedCategory = u"unreviewedChannels"_s;
+const QString noTrustedVersion = u"none"_s;
+// The time of each channel's last change. In the document, it would make equal channels differ.
+const QString modifiedCategory = u"channelModified"_s;
+
+} // namespace
+
+Error noSuchChannel(const ChannelId &id)
+{
+    return {ErrorCode::NotFound, u"There is no channel with the id %1"_s.arg(id)};
+}
+
+Result<void> ChannelRepository::load()
+{
+    const auto stored = m_store.channels();
+    if (!stored)
+        return stored.error();
+    auto modified = m_store.settings(modifiedCategory);
+    if (!modified)
+        return modified.error();
+    for (const StoredChannel &row : *stored) {
+        auto file = readChannels(row.xml);
+        if (!file || file->channels.size() != 1) {
+            const QString reason = file ? u"It holds %1 channels"_s.arg(file->channels.size())
+                                        : file.error().message;
+            Log::error("engine",
+                       u"A stored channel can't be read; it is preserved but not used. "_s + reason,
+                       {{"channel", row.name}});
+            continue;
+        }
+        ChannelConfig &config = file->channels.front();
+        config.lastModified = (*modified)[row.id].toLongLong();
+        Result<QStringList> warnings = migrate(config, row);
+        if (!warnings)
+            warnings = QStringList(u"Code templates and tags stay with the channel: "_s
+                                   + warnings.error().message);
+        for (const QString &warning : *warnings)
+            Log::warning("engine", warning, {{"channel", row.name}});
+        const std::lock_guard lock(m_mutex);
+        m_channels[row.id] = std::make_shared<const ChannelConfig>(std::move(config));
+    }
+    return loadReviewMarks();
+}
+
+Result<void> ChannelRepository::loadReviewMarks()
+{
+    const auto marks = m_store.settings(unreviewedCategory);
+    if (!marks)
+        return marks.error();
+    for (const auto &[id, xml] : *marks) {
+        ConfigPtr replaced;
+        if (auto file = readChannels(xml.toUtf8()); file && file->channels.size() == 1)
+            replaced = std::make_shared<const ChannelConfig>(std::move(file->channels.front()));
+        const std::lock_guard lock(m_mutex);
+        m_unreviewed[id] = replaced;
+    }
+    return {};
+}
+
+// Earlier versions stored code templates and tags with each channel.
+Result<QStringList> ChannelRepository::migrate(ChannelConfig &config, const StoredChannel &row)
+{
+    const PropertyTree original = config.document;
+    auto warnings = unbundle(config);
+    if (!warnings || config.document == original)
+        return warnings;
+    if (auto saved = m_store.saveChannel({row.id, row.name, row.revision, writeChannel(config)});
+        !saved)
+        return saved.error();
+    return warnings;
+}
+
+// Moves libraries and tags to the workspace. `config` changes only after they are stored there.
+Result<QStringList> ChannelRepository::unbundle(ChannelConfig &config)
+{
+    ChannelConfig stripped = config;
+    const BundledParts bundled = takeBundledParts(stripped);
+    QStringList warnings = bundled.unread;
+    if (!bundled.libraries.empty()) {
+        const auto merged = m_workspace.importBundledLibraries(bundled.libraries);
+        if (!merged)
+            return merged;
+        warnings += *merged;
+    }
+    if (!bundled.tags.empty()) {
+        if (auto merged = m_workspace.importTags(bundled.tags); !merged)
+            return merged.error();
+    }
+    config = std::move(stripped);
+    return warnings;
+}
+
+std::vector<ChannelRepository::ConfigPtr> ChannelRepository::all() const
+{
+    std::vector<ConfigPtr> channels;
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[id, channel] : m_channels)
+        channels.push_back(channel);
+    return channels;
+}
+
+ChannelRepository::ConfigPtr ChannelRepository::find(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_channels.find(id);
+    return found == m_channels.end() ? nullptr : found->second;
+}
+
+Result<ChannelConfig> ChannelRepository::config(const ChannelId &id) const
+{
+    if (const ConfigPtr channel = find(id))
+        return *channel;
+    return noSuchChannel(id);
+}
+
+ChannelId ChannelRepository::idByName(const QString &name) const
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[id, channel] : m_channels) {
+        if (channel->name == name)
+            return id;
+    }
+    // A version that an import renamed may still be running, and scripts route to it by name.
+    for (const auto &[id, channel] : m_unreviewed) {
+        if (channel && channel->name == name)
+            return id;
+    }
+    return {};
+}
+
+std::vector<ChannelId> ChannelRepository::ids() const
+{
+    std::vector<ChannelId> result;
+    for (const ConfigPtr &channel : all())
+        result.push_back(channel->id);
+    return result;
+}
+
+std::vector<ChannelId> ChannelRepository::enabledIds() const
+{
+    std::vector<ChannelId> result;
+    for (const ConfigPtr &channel : all()) {
+        if (channel->enabled)
+            result.push_back(channel->id);
+    }
+    return result;
+}
+
+ChannelDependencies ChannelRepository::dependencies() const
+{
+    ChannelDependencies graph;
+    for (const ConfigPtr &channel : all())
+        graph.add(*channel);
+    return graph;
+}
+
+bool ChannelRepository::needsReview(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_unreviewed.contains(id);
+}
+
+ChannelRepository::ConfigPtr ChannelRepository::trusted(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto &versions = m_unreviewed.contains(id) ? m_unreviewed : m_channels;
+    const auto found = versions.find(id);
+    return found == versions.end() ? nullptr : found->second;
+}
+
+ChannelDependencies ChannelRepository::trustedDependencies() const
+{
+    ChannelDependencies graph;
+    for (const ChannelId &id : ids()) {
+        if (const ConfigPtr channel = trusted(id))
+            graph.add(*channel);
+    }
+    return graph;
+}
+
+Result<void> ChannelRepository::approve(const ChannelConfig &config)
+{
+    const std::lock_guard saving(m_saveMutex);
+    const ConfigPtr saved = find(config.id);
+    return saved && saved->document == config.document ? clearReviewMark(config.id)
+                                                       : Result<void>();
+}
+
+Result<void> ChannelRepository::distrust(const ChannelId &id)
+{
+    const std::lock_guard saving(m_saveMutex);
+    return markForReview(id, nullptr);
+}
+
+// Requires m_saveMutex.
+Result<void> ChannelRepository::markForReview(const ChannelId &id, const ConfigPtr &replaced)
+{
+    const QString xml = replaced ? QString::fromUtf8(writeChannel(*replaced)) : noTrustedVersion;
+    if (auto saved = m_store.saveSetting(unreviewedCategory, id, xml); !saved)
+        return saved;
+    const std::lock_guard lock(m_mutex);
+    m_unreviewed[id] = replaced;
+    return {};
+}
+
+// Requires m_saveMutex.
+Result<void> ChannelRepository::clearReviewMark(const ChannelId &id)
+{
+    if (!needsReview(id))
+        return {};
+    if (auto removed = m_store.removeSetting(unreviewedCategory, id); !removed)
+        return removed;
+    const std::lock_guard lock(m_mutex);
+    m_unreviewed.erase(id);
+    return {};
+}
+
+Result<QStringList> ChannelRepository::save(ChannelConfig config, Origin origin)
+{
+    const std::lock_guard saving(m_saveMutex);
+    return saveRevision(
+        std::move(config), origin,
+        {origin == Origin::User ? RevisionCause::Kind::Saved : RevisionCause::Kind::Imported});
+}
+
+Result<void> ChannelRepository::replace(const ConfigPtr &expected, ChannelConfig config,
+                                        Origin origin, RevisionCause cause)
+{
+    const std::lock_guard saving(m_saveMutex);
+    if (find(config.id) != expected)
+        return Error{ErrorCode::Busy, u"Channel \"%1\" has just been changed"_s.arg(config.name)};
+    const Result<QStringList> saved = saveRevision(std::move(config), origin, cause);
+    return saved ? Result<void>() : saved.error();
+}
+
+RevisionLog::Version ChannelRepository::versionOf(const ChannelConfig &config) const
+{
+    return {{HistorySubject::Kind::Channel, config.id},
+            config.name,
+            config.document,
+            needsReview(config.id)};
+}
+
+// Requires m_saveMutex.
+Result<QStringList> ChannelRepository::saveRevision(ChannelConfig config, Origin origin,
+                                                    RevisionCause cause)
+{
+    if (const ChannelId other = idByName(config.name); !other.isEmpty() && other != config.id)
+        return Error{ErrorCode::Invalid,
+                     u"There is already a channel named \"%1\" (id %2)"_s.arg(config.name, other)};
+    if (const QString cycle = describeDependencyCycle(config, all()); !cycle.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"Channel \"%1\": the channels would depend on each other: %2"_s.arg(
+                         config.name, cycle)};
+    auto warnings = unbundle(config);
+    if (!warnings)
+        return warnings;
+    std::optional<RevisionLog::Version> before;
+    if (const ConfigPtr old = find(config.id)) {
+        before = versionOf(*old);
+        setNextMetaDataId(config, std::max(config.nextMetaDataId, old->nextMetaDataId));
+        setRevision(config, old->revision);
+        if (config.document == old->document)
+            return warnings;
+        setRevision(config, nextRevision(old->revision));
+    } else if (const auto last = m_log.lastNumber({HistorySubject::Kind::Channel, config.id});
+               last && *last >= config.revision) { // Continue the history of a deleted channel.
+        setRevision(config, int(std::min<qint64>(*last + 1, std::numeric_limits<int>::max())));
+    }
+    // The mark comes first, so that a crash cannot leave an imported channel trusted.
+    if (origin == Origin::UntrustedFile) {
+        if (auto marked = markForReview(config.id, trusted(config.id)); !marked)
+            return marked.error();
+    }
+    StoredSettings history;
+    if (auto added = m_log.add(before, versionOf(config), cause, history); !added)
+        return added.error();
+    if (auto stored = store(std::move(config), history); !stored)
+        return stored.error();
+    return warnings;
+}
+
+Result<void> ChannelRepository::setEnabled(const ChannelId &id, bool enabled)
+{
+    const std::lock_guard saving(m_saveMutex);
+    Result<ChannelConfig> channel = config(id);
+    if (!channel)
+        return channel.error();
+    // The trusted version decides whether the channel is restored at startup.
+    if (const ConfigPtr previous = trusted(id); previous && needsReview(id)) {
+        const auto updated = std::make_shared<ChannelConfig>(*previous);
+        millrace::setEnabled(*updated, enabled);
+        if (auto marked = markForReview(id, updated); !marked)
+            return marked;
+    }
+    if (channel->enabled == enabled)
+        return {};
+    millrace::setEnabled(*channel, enabled);
+    return store(std::move(*channel));
+}
+
+// Requires m_saveMutex.
+Result<void> ChannelRepository::store(ChannelConfig config, const StoredSettings &history)
+{
+    if (auto saved = m_store.saveChannel(
+            {config.id, config.name, config.revision, writeChannel(config)}, history);
+        !saved)
+        return saved;
+    config.lastModified = QDateTime::currentMSecsSinceEpoch();
+    if (const auto saved = m_store.saveSetting(modifiedCategory, config.id,
+                                               QString::number(config.lastModified));
+        !saved)
+        Log::warning("engine", u"The modification time was not saved"_s,
+                     {{"channel", config.name}});
+    const auto channel = std::make_shared<const ChannelConfig>(std::move(config));
+    const std::lock_guard lock(m_mutex);
+    m_channels[channel->id] = channel;
+    ++m_version;
+    return {};
+}
+
+Result<void> ChannelRepository::remove(const ChannelId &id)
+{
+    const std::lock_guard saving(m_saveMutex);
+    if (const ConfigPtr channel = find(id)) {
+        StoredSettings history;
+        Result<void> kept = m_log.preserve(versionOf(*channel), history);
+        if (kept)
+            kept = m_store.saveSettings(history);
+        if (!kept)
+            return kept;
+    }
+    if (auto removed = TestRepository::removeChannel(m_store, id); !removed)
+        return removed;
+    if (auto removed = m_store.removeStoredChannel(id); !removed)
+        return removed;
+    if (auto removed = m_workspace.removeChannel(id); !removed)
+        return removed;
+    {
+        const std::lock_guard lock(m_mutex);
+        m_channels.erase(id);
+        ++m_version;
+    }
+    if (auto removed = m_store.removeSetting(modifiedCategory, id); !removed)
+        return removed;
+    return clearReviewMark(id);
+}
+
+} // namespace millrace

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_workspace_files
+    DEPENDS
+        millrace_messages
+    SOURCES
+        folder_items.cpp
+        folder_layout.cpp
+        folder_sync.cpp
+        folder_tree.cpp
+        import_screen.cpp
+        script_secrets.cpp
+        workspace_files.cpp
+)

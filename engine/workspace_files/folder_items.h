@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/workspace/revision_log.h"
+#include "engine/workspace_files/folder_layout.h"
+
+namespace millrace {
+
+class AlertManager;
+class ChannelRepository;
+class ChannelService;
+class GlobalScripts;
+class TestRepository;
+class WorkspaceFiles;
+class WorkspaceRepository;
+struct Alert;
+
+/// Presents the contents of a workspace as the items of a folder, and stores items from one under
+/// the trust rules of an import. Deploys and runs nothing.
+///
+/// Methods block, are thread-safe, and fail with the errors of the repositories.
+class FolderItems
+{
+public:
+    /// The objects referred to must outlive this one.
+    struct Sources
+    {
+        ConfigurationStore &store;
+        ChannelRepository &channels;
+        TestRepository &tests;
+        WorkspaceRepository &workspace;
+        GlobalScripts &globalScripts;
+        AlertManager &alerts;
+        WorkspaceFiles &imports;
+        ChannelService &channelService;
+    };
+    /// Whether the user has agreed to a change that can affect trusted channels.
+    enum class Consent { None, Given };
+    enum class Outcome { Stored, HeldForReview };
+
+    explicit FolderItems(const Sources &sources) : m_sources(sources) {}
+
+    /// Returns a counter that increases whenever an item may have changed.
+    int version() const;
+    /// Returns the keys of all channels and of the other kinds.
+    std::vector<FolderKey> keys() const;
+    /// Returns an item, including its secrets, or nothing if it does not exist or is empty.
+    Result<std::optional<FolderItem>> find(const FolderKey &key) const;
+
+    /// Replaces `current`, which is a result of find(), with `proposed`, and updates it, also after
+    /// a partial failure. A changed channel needs review, and keeps the secrets that `proposed`
+    /// lacks. Fails with Busy if `current` is outdated, or with Invalid.
+    Result<Outcome> store(const FolderKey &key, const FolderItem &proposed, Consent consent,
+                          std::optional<FolderItem> &current);
+    /// Deletes an item. A channel is undeployed and loses its messages.
+    Result<void> remove(const FolderKey &key);
+
+private:
+    PropertyTree sharedDocument(FolderItemKind kind) const;
+    Result<void> storeChannel(const ChannelId &id, PropertyTree document,
+                              std::optional<FolderItem> &current);
+    void restoreSecretsFromHistory(const ChannelId &id, PropertyTree &document) const;
+    Result<Outcome> storeShared(FolderItemKind kind, const PropertyTree &document, Consent consent);
+    Result<void> replaceAlerts(const std::vector<Alert> &alerts);
+
+    const Sources m_sources;
+};
+
+} // namespace millrace

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/workspace_files/folder_items.h"
+#include "engine/workspace_files/folder_tree.h"
+
+#include <set>
+
+namespace millrace {
+
+class EventBus;
+
+/// Synchronizes a workspace with one folder. It remembers the digests of both sides of each item
+/// when they last agreed, and copies a side only over one that has not changed since.
+///
+/// Methods block. Not thread-safe.
+class FolderSync
+{
+public:
+    /// WriteOnly leaves changes in the files for later.
+    enum class Direction { Both, WriteOnly };
+
+    /// The objects referred to must outlive this one.
+    FolderSync(const QString &folder, FolderItems &items, ConfigurationStore &store,
+               EventBus &events);
+
+    /// Returns the changes that make a workspace forget the last agreed state. Fails with Io.
+    static Result<StoredSettings> resetChanges(ConfigurationStore &store);
+
+    const FolderTree &tree() const { return m_tree; }
+    /// Copies the changes of each side and returns what is left.
+    FolderStatus synchronize(Direction direction);
+    /// Replaces the other side of an issue's item with `side`. Fails with Busy if either side has
+    /// changed since, and otherwise as FolderService::resolve() documents.
+    Result<void> resolve(const FolderIssue &issue, FolderSide side);
+
+private:
+    /// An item when both sides last agreed. A side that did not exist has an empty digest.
+    struct Agreed
+    {
+        QString folder;
+        QString name;
+        QByteArray workspace;
+        QMap<QString, QByteArray> files; ///< Only these files are ever deleted.
+
+        bool operator==(const Agreed &) const = default;
+    };
+    /// Both sides of an item as they are now.
+    struct Pair
+    {
+        std::optional<FolderItem> workspace;
+        std::optional<FoundItem> found;
+        Agreed agreed;
+        Agreed stored; ///< `agreed` as it is in the database.
+    };
+    using Pairs = std::map<FolderKey, Pair>;
+    /// Whether the user has chosen to overwrite changed files.
+    enum class Overwrite { Unchanged, Changed };
+
+    Result<Pairs> readPairs(std::vector<FolderIssue> &strays) const;
+    Result<void> saveAgreed(const Pairs &pairs);
+    std::optional<FolderIssue> reconcile(const FolderKey &key, Pair &pair, Direction direction);
+    Result<FolderItems::Outcome> takeFiles(const FolderKey &key, Pair &pair,
+                                           FolderItems::Consent consent);
+    Result<void> writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite);
+    Result<QString> prepareFolder(const FolderKey &key, Pair &pair) const;
+    static void markAgreed(const FolderKey &key, Pair &pair);
+    static FolderIssue describe(const FolderKey &key, const Pair &pair, FolderIssue::Kind kind,
+                                const QString &error = {});
+
+    const FolderTree m_tree;
+    FolderItems &m_items;
+    ConfigurationStore &m_store;
+    EventBus &m_events;
+    /// The items that the workspace has had in this run. Any other may be damaged, not deleted.
+    std::set<FolderKey> m_seen;
+};
+
+} // namespace millrace

@@ -1,7 +1,0 @@
-# SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module_tests(connectors_tests
-    DEPENDS
-        millrace_connectors
-)
-
-add_dependencies(connectors_tests millrace-render)

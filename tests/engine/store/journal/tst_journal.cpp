@@ -1,0 +1,590 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the journal in front of SQLite. While a BusyWriter exists, nothing can reach the database,
+// so whatever is committed then is only in the journal.
+#include "engine/base/durable_file.h"
+#include "engine/base/folder_lock.h"
+#include "engine/db/sql_connection.h"
+#include "engine/store/backup/database_check.h"
+#include "engine/store/journal/journal_record.h"
+#include "engine/store/journal/log_damage.h"
+#include "engine/store/keys/key_rotation.h"
+#include "tests/engine/store/store_samples.h"
+#include "tests/support/need.h"
+#include "tests/support/power_loss_vfs.h"
+#include "tests/support/test_main.h"
+#include "tests/support/wait.h"
+
+#include <QSqlRecord>
+#include <QTemporaryDir>
+
+#include <random>
+#include <thread>
+
+namespace tst_journal {
+
+using namespace millrace;
+using namespace millrace::test;
+using Lost = PowerLossVfs::Lost;
+
+constexpr int never = std::numeric_limits<int>::max();
+const std::vector<MetaDataColumn> columns{{u"WARD"_s, MetaDataColumnType::String, {}}};
+
+QByteArray rawOf(MessageId id, qsizetype size = 100)
+{
+    std::mt19937 random{unsigned(id)};
+    QByteArray raw = "patient " + QByteArray::number(id) + ' ';
+    while (raw.size() < size)
+        raw += char(random());
+    return raw;
+}
+
+// Returns the batches of a message with one destination, which fails for every third.
+std::vector<WriteBatch> batchesOf(MessageId id, qsizetype size = 100,
+                                  const StorageSettings &settings = {})
+{
+    std::vector<WriteBatch> batches(4, WriteBatch(channelA, settings));
+    ConnectorMessage source = connectorMessage(id, 0);
+    ConnectorMessage destination = connectorMessage(id, 1);
+    source.sourceMap = {{u"port"_s, qint32(6661)}};
+    batches[0].insertMessage(id, someTime, 77, MessageOrigin{channelB, 5, 2});
+    batches[0].insertConnectorMessage(source);
+    batches[0].storeSourceMap(source);
+    batches[0].storeContent(source, ContentType::Raw, rawOf(id, size), u"RAW"_s);
+
+    source.status = MessageStatus::Transformed;
+    source.metaData = {{u"WARD"_s, u"Süd"_s}};
+    source.channelMap = destination.channelMap = {{u"step"_s, u"source"_s}};
+    batches[1].updateStatus(source, MessageStatus::Received);
+    batches[1].storeMetaData(source);
+    batches[1].storeMaps(source);
+    batches[1].insertConnectorMessage(destination);
+    batches[1].storeMaps(destination);
+
+    destination.status = id % 3 == 0 ? MessageStatus::Error : MessageStatus::Sent;
+    destination.processingError = id % 3 == 0 ? u"refused"_s : QString();
+    destination.sendAttempts = 2;
+    destination.sendDate = someTime + 5;
+    destination.channelMap.clear();
+    batches[2].updateSend(destination);
+    batches[2].storeErrors(destination);
+    batches[2].storeMaps(destination);
+    batches[2].updateStatus(destination, MessageStatus::Received);
+
+    source.channelMap = {{u"step"_s, u"postprocessor"_s}};
+    batches[3].storeMaps(source);
+    batches[3].markProcessed(id);
+    batches[3].storeBatchPosition({1, int(id), false, u"input"_s, 10 * id});
+
+    const auto series = std::make_shared<BatchSeries>();
+    for (WriteBatch &batch : batches)
+        batch.setSeries(series);
+    return batches;
+}
+
+struct Workspace
+{
+    explicit Workspace(int journalAfterMessages = 0) { open(journalAfterMessages); }
+    Workspace(const PowerLossVfs &disk, const Workspace &crashed, Lost lost, quint32 seed = 0)
+    {
+        if (!disk.saveAfterPowerLoss(crashed.folder.path(), folder.path(), lost, seed))
+            qFatal("the disk was not saved");
+    }
+
+    void open(int journalAfterMessages = 0, DatabaseAccess access = DatabaseAccess::ReadWrite)
+    {
+        store.reset();
+        store = need(SqlMessageStore::open({database, access, {}, journalAfterMessages}));
+        if (access == DatabaseAccess::ReadWrite)
+            need(store->openChannel(channelA, columns));
+    }
+    Result<void> commit(std::vector<WriteBatch> batches,
+                        Durability durability = Durability::Durable) const
+    {
+        CommitTicket last;
+        for (WriteBatch &batch : batches)
+            last = store->submit(std::move(batch), durability);
+        return store->wait(last);
+    }
+    Result<void> execute(const QByteArray &sql) const
+    {
+        return need(SqlConnection::open(database, DatabaseAccess::ReadWrite))->execute(sql);
+    }
+    std::vector<MessageId> ids() const { return need(store->openReader()->ids(channelA, 0, 9999)); }
+    Message load(MessageId id) const { return need(store->openReader()->load(channelA, id)); }
+    Counters totals() const { return store->statistics(channelA).channel.lifetime; }
+
+    // Checks that the messages are the first `count`, or more, and that they agree with the totals.
+    bool isConsistent(qint64 count) const
+    {
+        Counters counted;
+        for (const MessageId id : ids()) {
+            const Message message = load(id);
+            const QByteArray &raw = message.connectorMessages.front().raw->data;
+            if (id != ++counted.received || raw != rawOf(id, raw.size())
+                || (id <= count && !message.processed))
+                return false;
+            counted.sent += message.connectorMessages.back().status == MessageStatus::Sent;
+            counted.error += message.connectorMessages.back().status == MessageStatus::Error;
+        }
+        return counted.received >= count && counted == totals()
+            && need(store->nextMessageId(channelA)) > counted.received;
+    }
+
+    QTemporaryDir folder;
+    const QString database = folder.filePath(u"millrace.db"_s);
+    std::unique_ptr<SqlMessageStore> store;
+};
+
+QByteArray contentOf(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+QStringList rowsOf(const Workspace &workspace)
+{
+    const auto connection = need(SqlConnection::open(workspace.database, DatabaseAccess::ReadOnly));
+    QStringList rows;
+    for (const QString &table : {u"d_m1"_s, u"d_mm1"_s, u"d_mc1"_s, u"d_mcm1"_s, u"d_ms1"_s,
+                                 u"d_msq1"_s, u"batch_position"_s}) {
+        QSqlQuery row = need(connection->query(u"SELECT * FROM "_s + table));
+        while (row.next()) {
+            QString text = table;
+            for (int i = 0; i < row.record().count(); ++i) {
+                if (row.record().fieldName(i) != u"server_id")
+                    text += u' ' + QString::fromLatin1(row.value(i).toByteArray().toHex());
+            }
+            rows << text;
+        }
+    }
+    rows.sort();
+    return rows;
+}
+
+class TestJournal : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void givesTheSameRowsAsTheDatabase()
+    {
+        PowerLossVfs disk;
+        Workspace direct(never);
+        Workspace journaled;
+        BusyWriter busy(*journaled.store);
+        for (MessageId id = 1; id <= 6; ++id) {
+            QVERIFY_OK(direct.commit(batchesOf(id)));
+            QVERIFY_OK(journaled.commit(batchesOf(id)));
+        }
+        QVERIFY(!QFile::exists(journalPath(direct.database)));
+        QCOMPARE(journaled.store->statistics(channelA), direct.store->statistics(channelA));
+        Workspace recovered(disk, journaled, Lost::EverythingUnsynced);
+        recovered.open();
+        QCOMPARE(rowsOf(recovered), rowsOf(direct));
+
+        busy.release();
+        QVERIFY_OK(journaled.store->applyJournal());
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+        QCOMPARE(journaled.store->statistics(channelA), direct.store->statistics(channelA));
+        journaled.store.reset();
+        QVERIFY(!QFile::exists(journalPath(journaled.database)));
+    }
+
+    void readersSeeEachCommit()
+    {
+        Workspace workspace;
+        const auto reader = workspace.store->openReader();
+        std::vector<WriteBatch> batches = batchesOf(need(workspace.store->nextMessageId(channelA)));
+        QVERIFY_OK(workspace.commit({batches[0], batches[1]}, Durability::Relaxed));
+        QVERIFY(workspace.store->mayNeedRecovery(channelA));
+        QCOMPARE(need(reader->unfinishedIds(channelA, 0, 9, 9)), std::vector<MessageId>{1});
+        QVERIFY_OK(workspace.commit({batches[2], batches[3]}, Durability::Relaxed));
+        QCOMPARE(need(reader->batchPosition(channelA, u"input"_s))->bytes, 10);
+        QVERIFY(!workspace.store->mayNeedRecovery(channelA));
+        QVERIFY(workspace.isConsistent(1));
+    }
+
+    // The messages fill the ring several times.
+    void survivesPowerLossInEveryLap()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        MessageId id = 0;
+        for (quint32 round = 0; round < 12; ++round) {
+            QVERIFY_OK(workspace.store->applyJournal());
+            const BusyWriter busy(*workspace.store);
+            for (int i = 0; i < 3; ++i)
+                QVERIFY_OK(workspace.commit(batchesOf(++id, 300'000)));
+            const MessageId durable = id;
+            for (WriteBatch &batch : batchesOf(++id, 100'000))
+                QVERIFY_OK(workspace.store->commit(std::move(batch), Durability::Relaxed));
+            const Lost lost = round % 3 == 0 ? Lost::Nothing : Lost::RandomPart;
+            Workspace recovered(disk, workspace, lost, round);
+            recovered.open();
+            QVERIFY(recovered.isConsistent(lost == Lost::Nothing ? id : durable));
+        }
+        QVERIFY(contentOf(journalPath(workspace.database)).size() <= journalBytes);
+    }
+
+    void aFullRingSendsBatchesToTheDatabase()
+    {
+        Workspace workspace;
+        std::vector<CommitTicket> tickets;
+        for (MessageId id = 1; id <= 30; ++id) {
+            for (WriteBatch &batch : batchesOf(id, id == 20 ? 5'000'000 : 500'000))
+                tickets.push_back(workspace.store->submit(std::move(batch), Durability::Relaxed));
+        }
+        for (const CommitTicket &ticket : tickets)
+            QVERIFY_OK(workspace.store->wait(ticket));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(30));
+    }
+
+    void aTornRecordEndsTheJournal()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const BusyWriter busy(*workspace.store);
+        for (MessageId id = 1; id <= 3; ++id)
+            QVERIFY_OK(workspace.commit(batchesOf(id)));
+        const QByteArray whole = contentOf(journalPath(workspace.database));
+        const std::vector<QByteArray> records = need(readJournal(workspace.database, 0)).records;
+        QCOMPARE(records.size(), 12u);
+
+        Workspace torn(disk, workspace, Lost::Nothing);
+        const auto replaceJournal = [&torn](const QByteArray &bytes) {
+            QFile file(journalPath(torn.database));
+            return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
+        };
+        qsizetype at = 0;
+        QByteArray damaged;
+        for (size_t intact = 0; intact < 5; ++intact) {
+            for (const qsizetype end = at + records[intact].size(); at < end; ++at) {
+                damaged = whole;
+                damaged[at] = char(damaged[at] ^ 0x10);
+                QVERIFY(replaceJournal(at % 2 == 0 ? damaged : whole.first(at)));
+                const JournalTail tail = need(readJournal(torn.database, 0));
+                QCOMPARE(tail.records.size(), intact);
+                QCOMPARE(tail.isDamaged, at % 2 == 0);
+            }
+        }
+        // The intact records behind the torn one must not join those of the next run.
+        QVERIFY(replaceJournal(damaged));
+        torn.open();
+        QCOMPARE(torn.ids(), std::vector<MessageId>{1});
+        const BusyWriter busyAgain(*torn.store);
+        QVERIFY_OK(torn.commit({batchesOf(2).front()}));
+        Workspace again(disk, torn, Lost::Nothing);
+        again.open();
+        QCOMPARE(again.ids(), (std::vector<MessageId>{1, 2}));
+        QCOMPARE(again.load(2).connectorMessages.size(), 1u);
+    }
+
+    void aDamagedLogIsKeptAndReported_data()
+    {
+        QTest::addColumn<QString>("suffix");
+        QTest::addColumn<int>("offset"); // From where the messages begin.
+        QTest::addColumn<bool>("isReadOnly");
+        for (const bool isReadOnly : {false, true}) {
+            QTest::addRow("journal %d", isReadOnly) << u"-redo"_s << 40 << isReadOnly;
+            QTest::addRow("salt %d", isReadOnly) << u"-wal"_s << 9 << isReadOnly;
+            QTest::addRow("checksum %d", isReadOnly) << u"-wal"_s << 17 << isReadOnly;
+            QTest::addRow("page %d", isReadOnly) << u"-wal"_s << 900 << isReadOnly;
+        }
+    }
+
+    void aDamagedLogIsKeptAndReported()
+    {
+        QFETCH(QString, suffix);
+        QFETCH(int, offset);
+        QFETCH(bool, isReadOnly);
+        const bool usesJournal = suffix == u"-redo";
+        PowerLossVfs disk;
+        Workspace workspace(usesJournal ? 0 : never);
+        std::optional<BusyWriter> busy;
+        if (usesJournal)
+            busy.emplace(*workspace.store);
+        const qsizetype at = contentOf(workspace.database + suffix).size() + offset;
+        for (MessageId id = 1; id <= 3; ++id)
+            QVERIFY_OK(workspace.commit({batchesOf(id).front()}));
+        const auto problemsWith = [&](Workspace &crashed, const QByteArray &log) {
+            need(writeFileAtomically(crashed.database + suffix, log, FileAccess::Default));
+            crashed.open(0, isReadOnly ? DatabaseAccess::ReadOnly : DatabaseAccess::ReadWrite);
+            return need(checkDatabase(crashed.database, crashed.store->key(),
+                                      crashed.store->spool(), [] { return Result<void>(); }))
+                .problems;
+        };
+        QByteArray log = contentOf(workspace.database + suffix);
+
+        Workspace torn(disk, workspace, Lost::Nothing);
+        QCOMPARE(problemsWith(torn, log.first(at)), QStringList());
+
+        log[at] = char(log[at] ^ 1);
+        Workspace damaged(disk, workspace, Lost::Nothing);
+        QCOMPARE(problemsWith(damaged, log).filter(u"may be missing"_s).size(), 1);
+        const QDir copies(damagedLogsFolder(damaged.database));
+        QCOMPARE(contentOf(copies.filePath(copies.entryList(QDir::Files).first())), log);
+        const auto events = need(damaged.store->eventStore().events({EventLevel::Error}));
+        QCOMPARE(events.size(), 1u);
+        QCOMPARE(events.front().name, u"Messages may be lost"_s);
+    }
+
+    void readOnlyAccessRecoversOrWaits()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const auto lock = need(FolderLock::take(workspace.folder.path()));
+        BusyWriter busy(*workspace.store);
+        QVERIFY_OK(workspace.commit(batchesOf(1)));
+        Workspace crashed(disk, workspace, Lost::EverythingUnsynced);
+        QVERIFY(QFile::copy(workspace.folder.filePath(u"millrace.lock"_s),
+                            crashed.folder.filePath(u"millrace.lock"_s)));
+        crashed.open(0, DatabaseAccess::ReadOnly);
+        QVERIFY(need(FolderLock::take(crashed.folder.path()))->wasAbandoned());
+        QVERIFY(crashed.load(1).processed);
+
+        auto count = std::async(std::launch::async, [&workspace] {
+            const auto store = need(
+                SqlMessageStore::open({workspace.database, DatabaseAccess::ReadOnly}));
+            return need(store->openReader()->count(channelA));
+        });
+        // A slow machine makes this check weaker, but cannot make it fail.
+        const bool hasWaited = count.wait_for(std::chrono::milliseconds(100))
+            == std::future_status::timeout;
+        busy.release();
+        QVERIFY(hasWaited);
+        QCOMPARE(count.get(), 1);
+    }
+
+    void aFailedWriteStoresNothingTwice_data()
+    {
+        QTest::addColumn<PowerLossVfs::Fault>("fault");
+        QTest::newRow("full") << PowerLossVfs::Fault::DiskFull;
+        QTest::newRow("sync") << PowerLossVfs::Fault::SyncFails;
+    }
+    void aFailedWriteStoresNothingTwice()
+    {
+        QFETCH(PowerLossVfs::Fault, fault);
+        PowerLossVfs disk;
+        Workspace workspace;
+        std::vector<WriteBatch> failing = batchesOf(2);
+        {
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit(batchesOf(1)));
+            disk.setFault(fault);
+            QCOMPARE(workspace.commit({failing[0]}).error().code, ErrorCode::Io);
+        }
+        QCOMPARE(workspace.commit(batchesOf(3)).error().code, ErrorCode::Io);
+        QVERIFY(!workspace.store->openReader()->unfinishedIds(channelA, 0, 9, 9));
+        QVERIFY(!workspace.store->openReader()->highestId(channelA));
+        QVERIFY(workspace.store->openReader()->count(channelA));
+        disk.setFault(PowerLossVfs::Fault::None);
+        QCOMPARE(workspace.commit({failing[1]}).error().code, ErrorCode::Io);
+        QCOMPARE(workspace.totals().received, 1);
+
+        QVERIFY_OK(workspace.commit(batchesOf(2)));
+        Workspace recovered(disk, workspace, Lost::Nothing);
+        recovered.open();
+        QCOMPARE(rowsOf(recovered), rowsOf(workspace));
+        QVERIFY(recovered.isConsistent(2));
+    }
+
+    void aRelaxedCommitWaitsOnlyForItsOwnMessage_data()
+    {
+        QTest::addColumn<bool>("syncSucceeds");
+        QTest::newRow("synced") << true;
+        QTest::newRow("failed") << false;
+    }
+    void aRelaxedCommitWaitsOnlyForItsOwnMessage()
+    {
+        QFETCH(bool, syncSucceeds);
+        PowerLossVfs disk;
+        Workspace workspace;
+        BusyWriter busy(*workspace.store);
+        Waitable<int> stage;
+        disk.beforeNextSync([&stage] {
+            stage = 1;
+            (void)stage.waitFor(2);
+        });
+        std::vector<WriteBatch> first = batchesOf(1);
+        auto durable = std::async(std::launch::async, [&] { return workspace.commit({first[0]}); });
+        QVERIFY(stage.waitFor(1));
+        const CommitTicket dependent = workspace.store->submit(first[1], Durability::Relaxed);
+        QVERIFY_OK(workspace.commit(batchesOf(2), Durability::Relaxed));
+        QCOMPARE(workspace.totals().received, 1);
+        Workspace killed(disk, workspace, Lost::Nothing);
+
+        disk.setFault(syncSucceeds ? PowerLossVfs::Fault::None : PowerLossVfs::Fault::SyncFails);
+        stage = 2;
+        QCOMPARE(durable.get().ok(), syncSucceeds);
+        QCOMPARE(workspace.store->wait(dependent).ok(), syncSucceeds);
+        disk.setFault(PowerLossVfs::Fault::None);
+        busy.release();
+        QCOMPARE(workspace.ids(),
+                 (syncSucceeds ? std::vector<MessageId>{1, 2} : std::vector<MessageId>{2}));
+        QVERIFY(workspace.load(2).processed);
+        killed.open();
+        QVERIFY(killed.load(2).processed);
+    }
+
+    void aDurableCommitNeedsASyncThatBeginsAfterIt()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const BusyWriter busy(*workspace.store);
+        CommitTicket later;
+        Waitable<int> written;
+        const std::uint64_t before = disk.syncs();
+        disk.beforeNextSync([&] {
+            later = workspace.store->submit(batchesOf(2).front(), Durability::Durable);
+            need(workspace.commit(batchesOf(3), Durability::Relaxed)); // Writes both.
+            written = 1;
+        });
+        QVERIFY_OK(workspace.commit({batchesOf(1).front()}));
+        QVERIFY(written.waitFor(1));
+        QVERIFY_OK(workspace.store->wait(later));
+        QCOMPARE(disk.syncs() - before, 2u);
+    }
+
+    void aRefusedMessageDoesNotComeBack()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const BusyWriter busy(*workspace.store);
+        QVERIFY_OK(workspace.commit(batchesOf(1)));
+        disk.setFault(PowerLossVfs::Fault::SyncFails);
+        QVERIFY(!workspace.commit(batchesOf(2)));
+        disk.setFault(PowerLossVfs::Fault::None);
+        Workspace recovered(disk, workspace, Lost::Nothing);
+        recovered.open();
+        QCOMPARE(recovered.ids(), std::vector<MessageId>{1});
+    }
+
+    void rejectedStatisticsOrProgressStopNothing()
+    {
+        Workspace workspace;
+        std::vector<WriteBatch> batches = batchesOf(1);
+        QVERIFY_OK(workspace.commit({batches[0], batches[1]}));
+        QVERIFY_OK(workspace.store->applyJournal());
+        for (const QByteArray table : {"d_ms1", "d_mm1"})
+            QVERIFY_OK(workspace.execute("CREATE TRIGGER refuse_" + table + " BEFORE UPDATE ON "
+                                         + table + " BEGIN SELECT RAISE(ABORT, 'no'); END"));
+        {
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit({batches[2], batches[3]}));
+            QVERIFY_OK(workspace.commit(batchesOf(2)));
+        }
+        QVERIFY(workspace.load(2).processed);
+        QVERIFY_OK(workspace.execute("DROP TRIGGER refuse_d_ms1; DROP TRIGGER refuse_d_mm1"));
+        workspace.open();
+        QVERIFY(!workspace.load(1).processed); // It is left for recovery.
+    }
+
+    void removedContentLeavesTheFile()
+    {
+        Workspace workspace;
+        std::vector<WriteBatch> batches = batchesOf(1);
+        batches.back().removeContent(1, WriteBatch::RemovalScope::All);
+        QVERIFY_OK(workspace.commit(batches));
+        QVERIFY(!QFile::exists(journalPath(workspace.database)));
+    }
+
+    void keepsWhatTheDatabaseRejects()
+    {
+        Workspace workspace;
+        QVERIFY_OK(
+            workspace.execute("CREATE TRIGGER refuse BEFORE INSERT ON d_m1 WHEN new.id % 2 = 0"
+                              " BEGIN SELECT RAISE(ABORT, 'no'); END"));
+        {
+            const BusyWriter busy(*workspace.store);
+            for (MessageId id = 1; id <= 3; ++id)
+                QVERIFY_OK(workspace.commit(batchesOf(id)));
+        }
+        QCOMPARE(workspace.ids(), (std::vector<MessageId>{1, 3}));
+        QVERIFY(!workspace.commit(batchesOf(4)));
+        workspace.open();
+        const auto problems = [&workspace] {
+            return need(checkDatabase(workspace.database, workspace.store->key(),
+                                      workspace.store->spool(), [] { return Result<void>(); }))
+                .problemCount;
+        };
+        QCOMPARE(problems(), 1);
+        QVERIFY_OK(workspace.execute("DROP TRIGGER refuse"));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(3));
+        QCOMPARE(problems(), 0);
+    }
+
+    void rejectedMessagesSurviveAKeyRotation()
+    {
+        Workspace workspace;
+        QVERIFY_OK(workspace.execute(
+            "CREATE TRIGGER refuse BEFORE INSERT ON d_m1 BEGIN SELECT RAISE(ABORT, 'no'); END"));
+        {
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit(batchesOf(1, 100, {.encryption = {.content = true}})));
+        }
+        QVERIFY(workspace.ids().empty());
+        workspace.store.reset();
+        QVERIFY_OK(rotateKey(workspace.database, {workspace.folder.path()}));
+        QVERIFY_OK(workspace.execute("DROP TRIGGER refuse"));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(1));
+    }
+
+    void aDeletedMessageStaysDeleted()
+    {
+        Workspace workspace;
+        std::vector<WriteBatch> batches = batchesOf(1);
+        QVERIFY_OK(workspace.commit({batches[0], batches[1]}));
+        QVERIFY(contentOf(journalPath(workspace.database)).contains("patient 1"));
+        QCOMPARE(need(workspace.store->removeMessages({channelA, {1}})).messages, 1);
+        QVERIFY(!QFile::exists(journalPath(workspace.database)));
+        QCOMPARE(workspace.commit({batches[2]}).error().code, ErrorCode::NotFound);
+    }
+
+    void exposesNothingThatIsEncrypted()
+    {
+        Workspace workspace;
+        const QString path = journalPath(workspace.database);
+        QVERIFY_OK(workspace.commit(
+            batchesOf(1, 100, {.encryption = {.content = true, .customMetaData = true}})));
+        const QByteArray journal = contentOf(path);
+        QVERIFY(journal.contains("Source"));
+        QVERIFY(!journal.contains("patient") && !journal.contains("Süd"));
+        QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
+        QCOMPARE(workspace.load(1).connectorMessages.front().raw->data, rawOf(1));
+    }
+
+    void concurrentMessagesReadersAndDeletions()
+    {
+        Workspace workspace;
+        std::atomic<int> failures = 0;
+        const auto work = [&] {
+            const auto reader = workspace.store->openReader();
+            for (int i = 0; i < 50; ++i) {
+                const MessageId id = need(workspace.store->nextMessageId(channelA));
+                for (WriteBatch &batch : batchesOf(id))
+                    failures += !workspace.store->commit(std::move(batch), Durability::Relaxed);
+                if (id % 11 == 0)
+                    failures += !need(reader->load(channelA, id)).processed;
+                if (id % 37 == 0)
+                    failures += !workspace.store->removeMessages({channelA, {9999}});
+            }
+        };
+        {
+            const std::jthread threads[] = {std::jthread(work), std::jthread(work),
+                                            std::jthread(work), std::jthread(work)};
+        }
+        QCOMPARE(failures, 0);
+        QVERIFY(workspace.isConsistent(200));
+        workspace.open();
+        QVERIFY(workspace.isConsistent(200));
+    }
+};
+
+MILLRACE_TEST(TestJournal)
+
+} // namespace tst_journal
+
+#include "tst_journal.moc"

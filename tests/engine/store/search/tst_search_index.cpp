@@ -1,0 +1,360 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the search index on each database. Channel A has one, and channel B gets the same messages
+// without one, so any difference between their results is a defect.
+#include "engine/db/writer_pool.h"
+#include "engine/store/backup/backup.h"
+#include "engine/store/backup/database_check.h"
+#include "engine/store/schema.h"
+#include "engine/store/search/search_index.h"
+#include "tests/engine/store/test_database.h"
+#include "tests/support/need.h"
+#include "tests/support/test_main.h"
+#include "tests/support/wait.h"
+
+#include <random>
+#include <set>
+
+namespace tst_search_index {
+
+using namespace millrace;
+using namespace millrace::test;
+using Ids = std::vector<MessageId>;
+using Comparison = ColumnCondition::Comparison;
+
+constexpr LocalChannelId localA = 1;
+const std::vector<MetaDataColumn> columns{{u"MRN"_s, MetaDataColumnType::String, {}},
+                                          {u"DOSE"_s, MetaDataColumnType::Number, {}}};
+
+MessageQuery withText(const QString &text, const QString &field = {})
+{
+    MessageQuery query = everythingOf(channelA);
+    query.contents.push_back({.text = text, .field = field});
+    return query;
+}
+
+MessageQuery withColumn(const QString &name, const Value &value,
+                        Comparison comparison = Comparison::Equal)
+{
+    MessageQuery query = everythingOf(channelA);
+    query.columns.push_back({name, comparison, value});
+    return query;
+}
+
+QByteArray patient(MessageId id)
+{
+    return "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\rPID|1||"
+        + QByteArray::number(70'000'000 + id * 1111) + "^^^H\r";
+}
+
+class TestSearchIndex : public QObject
+{
+    Q_OBJECT
+
+    void open()
+    {
+        m_store.reset();
+        m_store = need(SqlMessageStore::open(m_databases.options()));
+        for (const ChannelId &channel : {channelA, channelB})
+            need(m_store->openChannel(channel, columns));
+    }
+    void inBoth(const std::function<void(WriteBatch &)> &fill, const StorageSettings &settings = {})
+    {
+        for (const ChannelId &channel : {channelA, channelB}) {
+            WriteBatch batch(channel, settings);
+            fill(batch);
+            need(m_store->commit(std::move(batch), Durability::Relaxed));
+        }
+    }
+    void add(MessageId id, const QByteArray &raw, const ValueMap &metaData = {},
+             const StorageSettings &settings = {})
+    {
+        ConnectorMessage source = connectorMessage(id, 0);
+        source.metaData = metaData;
+        inBoth(
+            [&](WriteBatch &batch) {
+                batch.insertMessage(id, someTime);
+                batch.insertConnectorMessage(source);
+                batch.storeContent(source, ContentType::Raw, raw, u"RAW"_s);
+                batch.storeMetaData(source);
+                batch.markProcessed(id);
+            },
+            settings);
+    }
+    void addPatients(MessageId count)
+    {
+        for (MessageId id = 1; id <= count; ++id)
+            add(id, patient(id), {{u"MRN"_s, u"m%1"_s.arg(id)}, {u"DOSE"_s, double(id) / 4}});
+    }
+    void index()
+    {
+        need(m_store->enableSearchIndex(channelA));
+        need(m_store->updateSearchIndexes());
+    }
+    Ids found(MessageQuery query, const ChannelId &channel = channelA)
+    {
+        query.channelId = channel;
+        return need(m_store->openReader()->findIds(query));
+    }
+    // Returns how many of the first 1,000 IDs a search has to look at.
+    qint64 scanned(const MessageQuery &query)
+    {
+        const auto reader = openConnection();
+        const LocalChannelId local = *need(Schema::localChannelId(*reader, channelA));
+        qint64 count = 0;
+        for (const IdRange &range : SearchIndex::candidates(
+                 {*reader, m_store->codec(), channelA, local, {}}, query, {1, 1000}))
+            count += range.highest - range.lowest + 1;
+        return count;
+    }
+    std::unique_ptr<SqlConnection> openConnection() const
+    {
+        return need(SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly));
+    }
+
+    TestDatabases m_databases;
+    std::unique_ptr<SqlMessageStore> m_store;
+
+private Q_SLOTS:
+    void initTestCase_data() { TestDatabases::addRows(); }
+    void init()
+    {
+        NEW_DATABASE(m_databases);
+        open();
+    }
+    void cleanup() { m_store.reset(); }
+
+    void narrowsASearchToTheBlocksThatCanMatch()
+    {
+        addPatients(60);
+        QCOMPARE(scanned(withText(u"70022220"_s)), 1000);
+        index();
+        QCOMPARE(need(m_store->searchIndexes()), (std::map<ChannelId, qint64>{{channelA, 0}}));
+        for (const MessageQuery &query :
+             {withText(u"70022220"_s), withText(u"022220"_s), withText(u"|70022220^^^h"_s),
+              withText(u"70022220"_s, u"PID-3.1"_s), withText(u"*022220"_s, u"PID-3.1"_s),
+              withColumn(u"mrn"_s, u"M20"_s), withColumn(u"DOSE"_s, 5.0)}) {
+            QCOMPARE(found(query), Ids{20});
+            QCOMPARE(scanned(query), SearchIndex::blockMessages);
+        }
+        QCOMPARE(scanned(withText(u"nobody"_s)), 0);
+        QCOMPARE(found(withText(u"22220"_s)), Ids{20}); // Too short for the index.
+
+        need(m_store->disableSearchIndex(channelA));
+        add(61, "newcomer");
+        QCOMPARE(found(withText(u"newcomer"_s)), Ids{61});
+        QVERIFY(need(m_store->searchIndexes()).empty());
+    }
+
+    void findsWhatAScanFinds()
+    {
+        const struct
+        {
+            QByteArray content;
+            MessageQuery query;
+        } rows[] = {
+            {"Frau MÜLLER-LÜDENSCHEID", withText(u"müller-lüden"_s)},
+            {"ПЕТРОВ", withText(u"петров"_s)},
+            {"\u212Aelvin Größe", withText(u"kelvin grö"_s)},
+            {"\xff\xc3"
+             "broken\xe2",
+             withText(u"BROKEN"_s)},
+            {"<a id='&#49;234567'/>", withText(u"1234567"_s, u"/a/@id"_s)},
+            {"<a id='first\nsecond'/>", withText(u"first second"_s, u"/a/@id"_s)},
+            {"<a>mix<b/>ture<![CDATA[s]]></a>", withText(u"mixtures"_s, u"/a"_s)},
+            {R"({"name":"Z\u00fcrichsee"})", withText(u"zürichsee"_s, u"$.name"_s)},
+            {R"({"name":"lone\ud800half"})", withText(u"lone*half"_s, u"$.name"_s)},
+            {R"({"ref":"Patient\/4711"})", withText(u"Patient/4711"_s, u"$.ref"_s)},
+            {QByteArray(5 << 20, ' ') + "enormous", withText(u"enormous"_s)},
+        };
+        MessageId id = 0;
+        for (const auto &row : rows)
+            add(id += SearchIndex::blockMessages, row.content);
+        index();
+        id = 0;
+        for (const auto &row : rows) {
+            id += SearchIndex::blockMessages;
+            QCOMPARE(found(row.query, channelB), Ids{id});
+            QCOMPARE(found(row.query), Ids{id});
+        }
+        MessageQuery negated = withText(u"enormous"_s);
+        negated.contents.front().wanted = Wanted::Absent;
+        QCOMPARE(found(negated).size(), std::size(rows) - 1);
+    }
+
+    void findsTheValuesOfARestoredColumn()
+    {
+        add(1, "raw", {{u"MRN"_s, u"4711"_s}});
+        need(m_store->openChannel(channelA, {}));
+        index();
+        need(m_store->openChannel(channelA, columns));
+        QCOMPARE(found(withColumn(u"MRN"_s, u"4711"_s)), Ids{1});
+    }
+
+    void followsRandomChanges()
+    {
+        std::mt19937 random(20261226);
+        const auto word = [&random] { return "Word" + QByteArray::number(random() % 12) + "text"; };
+        need(m_store->enableSearchIndex(channelA));
+        std::set<MessageId> ids;
+        for (MessageId step = 1; step <= 120; ++step) {
+            const MessageId id = ids.empty() ? 0 : *std::next(ids.begin(), random() % ids.size());
+            ConnectorMessage source = connectorMessage(id, 0);
+            const QByteArray text = word();
+            switch (id == 0 ? 0 : random() % 8) {
+            case 1:
+                inBoth([&](WriteBatch &batch) {
+                    batch.storeContent(source, ContentType::Encoded, text);
+                });
+                break;
+            case 2:
+                source.metaData = {{u"MRN"_s, QString::fromLatin1(text)}};
+                inBoth([&](WriteBatch &batch) { batch.storeMetaData(source); });
+                break;
+            case 3:
+                for (const ChannelId &channel : {channelA, channelB})
+                    need(m_store->removeMessages({channel, {id}}));
+                ids.erase(id);
+                break;
+            case 4: need(m_store->updateSearchIndexes()); break;
+            default: add(step, text); ids.insert(step);
+            }
+            for (MessageQuery query :
+                 {withText(QString::fromLatin1(text)),
+                  withColumn(u"MRN"_s, QString::fromLatin1(text)),
+                  withColumn(u"MRN"_s, QString::fromLatin1(text.chopped(1) + '*'),
+                             Comparison::Wildcards)}) {
+                if (random() % 3 == 0) {
+                    query.since = random() % step;
+                    query.before = *query.since + random() % 40;
+                    query.limit = 1 + int(random() % 3);
+                }
+                QCOMPARE(found(query), found(query, channelB));
+            }
+        }
+        need(m_store->removeMessages({channelA, {ids.begin(), ids.end()}}));
+        need(m_store->updateSearchIndexes());
+        QCOMPARE(m_databases.number(u"SELECT count(*) FROM d_mx1"_s), 0);
+        for (int number = 0; number < 12; ++number)
+            QCOMPARE(scanned(withText(u"word%1text"_s.arg(number))), 0);
+    }
+
+    void aBlockThatChangesWhileItIsReadStaysPending()
+    {
+        add(9, "earlier");
+        // Unlike enableSearchIndex(), this starts no indexer.
+        need(m_store->writers().write([](SqlConnection &writer) {
+            need(SearchIndex::createTables(writer, localA));
+            return SearchIndex::enable(writer, localA);
+        }));
+        need(m_store->openChannel(channelA, columns));
+        const auto reader = openConnection();
+        std::optional<SqlTransaction> snapshot(*reader);
+        need(snapshot->begin(SqlTransaction::Kind::Read));
+        const auto update = need(
+            SearchIndex::readPending({*reader, m_store->codec(), channelA, localA, {}}));
+        snapshot.reset();
+        add(10, "meanwhile");
+        need(m_store->writers().write(
+            [&](SqlConnection &writer) { return SearchIndex::store(writer, localA, update); }));
+        QCOMPARE(found(withText(u"meanwhile"_s)), Ids{10});
+        QCOMPARE(need(m_store->searchIndexes()).at(channelA), SearchIndex::blockMessages);
+
+        open(); // The indexer resumes by itself.
+        QTRY_COMPARE_WITH_TIMEOUT(need(m_store->searchIndexes()).at(channelA), 0, pollTimeoutMs);
+        QCOMPARE(found(withText(u"meanwhile"_s)), Ids{10});
+    }
+
+    void journaledMessagesAreIndexed()
+    {
+        m_store.reset();
+        SqlStoreOptions options = m_databases.options();
+        options.journalAfterMessages = 0;
+        m_store = need(SqlMessageStore::open(options));
+        need(m_store->openChannel(channelA, columns));
+        index();
+        WriteBatch batch = received(20, patient(20));
+        batch.setSeries(std::make_shared<BatchSeries>());
+        need(m_store->commit(std::move(batch), Durability::Durable));
+        need(m_store->updateSearchIndexes());
+        QCOMPARE(found(withText(u"70022220"_s)), Ids{20});
+    }
+
+    void encryptedMessagesAreScannedInstead()
+    {
+        StorageSettings content;
+        content.encryption.content = true;
+        StorageSettings metaData;
+        metaData.encryption.customMetaData = true;
+        add(8, "confidential", {}, content);
+        add(24, "x", {{u"MRN"_s, u"classified"_s}}, metaData);
+        index();
+        QCOMPARE(found(withText(u"confidential"_s)), Ids{8});
+        QCOMPARE(found(withColumn(u"MRN"_s, u"classified"_s)), Ids{24});
+        // Each block has only the term that says so.
+        QCOMPARE(m_databases.number(m_databases.isPostgres()
+                                        ? u"SELECT sum(cardinality(terms)) FROM d_mx1"_s
+                                        : u"SELECT sum(length(terms)) / 4 FROM d_mx1"_s),
+                 2);
+    }
+
+    void aDamagedOrHalfDeletedIndexHidesNothing()
+    {
+        addPatients(40);
+        index();
+        const auto write = [this](const SqlTask &task) { need(m_store->writers().write(task)); };
+        write([](SqlConnection &writer) { return SearchIndex::disable(writer, localA); });
+        open();
+        add(41, "newcomer");
+        index();
+        QCOMPARE(found(withText(u"newcomer"_s)), Ids{41});
+        QCOMPARE(scanned(withText(u"newcomer"_s)), SearchIndex::blockMessages);
+
+        write([](SqlConnection &writer) {
+            return writer.execute(writer.isSqlite() ? "DROP TABLE d_mxf1" : "DROP TABLE d_mx1");
+        });
+        QCOMPARE(found(withText(u"70022220"_s)), Ids{20});
+    }
+
+    void termsDependOnTheKey()
+    {
+        MessageTerms terms;
+        terms.addContent("70022220");
+        QVERIFY(need(terms.hashed(m_store->key())) != need(terms.hashed(SecretKey::generate())));
+    }
+
+    void survivesRemovingAllMessagesAndABackup()
+    {
+        addPatients(20);
+        index();
+        const QTemporaryDir folder;
+        const auto proceed = [] { return Result<void>(); };
+        need(writeBackup(m_databases.folder().path(), m_databases.current(),
+                         folder.filePath(u"backup"_s), proceed));
+        need(restoreBackup(folder.filePath(u"backup"_s), folder.filePath(u"copy"_s), {}, proceed));
+        const auto copy = need(SqlMessageStore::open({folder.filePath(u"copy/millrace.db"_s)}));
+        need(copy->updateSearchIndexes());
+        QCOMPARE(need(copy->searchIndexes()), (std::map<ChannelId, qint64>{{channelA, 0}}));
+        QCOMPARE(need(copy->openReader()->findIds(withText(u"70022220"_s))), Ids{20});
+        QCOMPARE(
+            need(checkDatabase(m_databases.current(), m_store->key(), m_store->spool(), proceed))
+                .problemCount,
+            0);
+
+        need(m_store->removeAllMessages(channelA));
+        add(40, "afterwards");
+        need(m_store->updateSearchIndexes());
+        QCOMPARE(found(withText(u"afterwards"_s)), Ids{40});
+        QCOMPARE(scanned(withText(u"70022220"_s)), 0);
+        need(m_store->removeChannel(channelA));
+        const QString indexTables =
+            SqlConnection::dialectOf(m_databases.current()).tableCountLike.arg(u"d\\_mx%"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_databases.number(indexTables), 0, pollTimeoutMs);
+        QCOMPARE(m_databases.number(u"SELECT count(*) FROM indexed_channels"_s), 0);
+    }
+};
+
+MILLRACE_TEST(TestSearchIndex)
+
+} // namespace tst_search_index
+
+#include "tst_search_index.moc"
