@@ -102,11 +102,9 @@ struct ActionTable
     template<typename Service>
     ActionAnswer answer(Service &service, const QJsonObject &request) const
     {
-        const Result<const Action *> action = find(ActionArguments::of(request));
-        if (!action)
-            return action.error();
+        ASSIGN_OR_RETURN(const Action *const action, find(ActionArguments::of(request)));
         Call call(service, request);
-        return (*action)->run(call);
+        return action->run(call);
     }
     Result<const Action *> find(const QStringList &arguments) const
     {

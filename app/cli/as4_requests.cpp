@@ -108,13 +108,11 @@ public:
     ActionAnswer call(QFuture<Result<T>> (As4Service::*method)(Parameters...),
                       const Arguments &...arguments)
     {
-        const Result<T> result = await(m_service, method, arguments...);
-        if (!result)
-            return result.error();
+        ASSIGN_OR_RETURN(const T result, await(m_service, method, arguments...));
         if constexpr (std::is_void_v<T>)
             return QJsonValue();
         else
-            return as4Json(*result);
+            return as4Json(result);
     }
 
 private:
@@ -161,10 +159,8 @@ ActionAnswer printAs4Receipt(As4Call &c)
 
 ActionAnswer resubmitFailedAs4Transfers(As4Call &c)
 {
-    const Result<qint64> count = c.resultOf(&As4Service::resubmitFailed, c.text());
-    if (!count)
-        return count.error();
-    return QJsonValue(QJsonObject{{u"resubmitted"_s, *count}});
+    ASSIGN_OR_RETURN(const qint64 count, c.resultOf(&As4Service::resubmitFailed, c.text()));
+    return QJsonValue(QJsonObject{{u"resubmitted"_s, count}});
 }
 
 const ActionTable<As4Call> &as4Actions()

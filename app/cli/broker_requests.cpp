@@ -65,18 +65,16 @@ public:
     ActionAnswer call(QFuture<Result<T>> (BrokerService::*method)(Parameters...),
                       const Arguments &...arguments)
     {
-        const Result<T> result = await(m_service, method, arguments...);
-        if (!result)
-            return result.error();
+        ASSIGN_OR_RETURN(const T result, await(m_service, method, arguments...));
         if constexpr (std::is_void_v<T>)
             return QJsonValue();
         else if constexpr (std::is_same_v<T, qint64>)
-            return QJsonValue(QJsonObject{{u"done"_s, *result}});
+            return QJsonValue(QJsonObject{{u"done"_s, result}});
         else if constexpr (std::is_same_v<T, broker::Settings>)
-            return QJsonValue(QJsonObject{{u"settings"_s, brokerJson(broker::toValues(*result))},
-                                          {u"users"_s, QJsonArray::fromStringList(result->users)}});
+            return QJsonValue(QJsonObject{{u"settings"_s, brokerJson(broker::toValues(result))},
+                                          {u"users"_s, QJsonArray::fromStringList(result.users)}});
         else
-            return QJsonValue(brokerJson(*result));
+            return QJsonValue(brokerJson(result));
     }
 
 private:

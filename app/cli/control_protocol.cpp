@@ -77,10 +77,8 @@ Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
 Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request,
                                               const std::function<void(int, int)> &onProgress)
 {
-    const auto transport = connectToEngine(dataDir);
-    if (!transport)
-        return transport.error();
-    const int socket = (*transport)->descriptor();
+    ASSIGN_OR_RETURN(const auto transport, connectToEngine(dataDir));
+    const int socket = transport->descriptor();
     constexpr int commandId = 2;
     QByteArray output = rpc::requestLine(1, u"session.open"_s, QJsonArray{rpc::protocolVersion})
         + rpc::requestLine(commandId, u"command"_s, request);

@@ -18,11 +18,9 @@ public:
 
     ActionAnswer list()
     {
-        const auto channels = m_service.searchIndexes().result();
-        if (!channels)
-            return channels.error();
+        ASSIGN_OR_RETURN(const auto channels, m_service.searchIndexes().result());
         QJsonArray rows;
-        for (const SearchIndexStatus &channel : *channels) {
+        for (const SearchIndexStatus &channel : channels) {
             rows.append(QJsonObject{{u"channelId"_s, channel.channelId},
                                     {u"name"_s, channel.channelName},
                                     {u"enabled"_s, channel.indexing == Indexing::Enabled},
@@ -34,11 +32,9 @@ public:
     ActionAnswer set(Indexing indexing)
     {
         const QString name = text();
-        const auto channels = m_service.searchIndexes().result();
-        if (!channels)
-            return channels.error();
-        const auto channel = std::ranges::find(*channels, name, &SearchIndexStatus::channelName);
-        if (channel == channels->end())
+        ASSIGN_OR_RETURN(const auto channels, m_service.searchIndexes().result());
+        const auto channel = std::ranges::find(channels, name, &SearchIndexStatus::channelName);
+        if (channel == channels.end())
             return Error{ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)};
         const Result<void> changed = m_service.setIndexing(channel->channelId, indexing).result();
         return changed ? ActionAnswer(QJsonValue()) : changed.error();

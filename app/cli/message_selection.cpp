@@ -132,14 +132,12 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
         return connectors ? statuses.error() : connectors.error();
     if (!from || !before)
         return from ? before.error() : from.error();
-    const auto fields = fieldConditions(line);
-    if (!fields)
-        return fields.error();
+    ASSIGN_OR_RETURN(const auto fields, fieldConditions(line));
 
     MessageSelection selection;
     MessageQuery &query = selection.query;
     query.statuses = *statuses;
-    query.contents = *fields;
+    query.contents = fields;
     query.receivedFrom = *from;
     query.receivedBefore = *before;
     if (const QString text = line.value(u"--text"_s); !text.isEmpty())
@@ -177,16 +175,14 @@ Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine
     if (!type)
         return badValue(u"--content"_s, u"raw, encoded, sent … as `messages` prints them"_s,
                         line.value(u"--content"_s));
-    const auto connectors = connectorNumbers(line, u"--connector"_s);
-    if (!connectors)
-        return connectors.error();
-    if (connectors->size() > 1)
+    ASSIGN_OR_RETURN(const auto connectors, connectorNumbers(line, u"--connector"_s));
+    if (connectors.size() > 1)
         return Error{ErrorCode::Invalid,
                      u"--content goes with one --connector: a file holds one content"_s};
     ExportRequest::SingleContent content;
     content.type = *type;
-    if (!connectors->empty())
-        content.connector = connectors->front();
+    if (!connectors.empty())
+        content.connector = connectors.front();
     if (line.has(u"--name"_s))
         content.fileName = line.value(u"--name"_s);
     return std::optional(std::move(content));

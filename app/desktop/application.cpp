@@ -143,8 +143,7 @@ Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
     const QString localFolder = QStandardPaths::writableLocation(
                                     QStandardPaths::AppLocalDataLocation)
         + u"/remote/"_s + QString::fromLatin1(name.toHex().left(16));
-    if (const Result<void> created = createFolders(localFolder, FileAccess::OwnerOnly); !created)
-        return created;
+    RETURN_IF_ERROR(createFolders(localFolder, FileAccess::OwnerOnly));
     return attach(sshDialer(address.host, address.dataDir, address.program), address.host,
                   localFolder);
 }

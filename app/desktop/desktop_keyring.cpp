@@ -68,10 +68,9 @@ Result<SecretKey> DesktopKeyring::find(const QString &id)
 {
     if (!hasSessionBus())
         return Error{ErrorCode::Io, u"it is in a keyring, which needs a desktop session"_s};
-    const Result<QString> text = runKeyringJob(new QKeychain::ReadPasswordJob(keyringService), id);
-    if (!text)
-        return text.error();
-    return SecretKey::fromText(text->toLatin1());
+    ASSIGN_OR_RETURN(const QString text,
+                     runKeyringJob(new QKeychain::ReadPasswordJob(keyringService), id));
+    return SecretKey::fromText(text.toLatin1());
 }
 
 } // namespace millrace

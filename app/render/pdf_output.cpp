@@ -44,8 +44,7 @@ Result<void> checkGlyphs(const QTextDocument &document)
 
 Result<QByteArray> toPdf(QTextDocument &document, QSizeF page, QMarginsF margins)
 {
-    if (const Result<void> checked = checkGlyphs(document); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(checkGlyphs(document));
 
     QSizeF area = page.shrunkBy(margins) * pixelsPerPoint;
     document.setPageSize(area);

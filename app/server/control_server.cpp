@@ -192,8 +192,7 @@ Result<void> ControlServer::listen()
         return Error{ErrorCode::Io,
                      u"There is no private folder for the control socket (set XDG_RUNTIME_DIR)"_s};
     m_path = controlSocketPath(folder, m_services.dataDir);
-    if (const Result<void> listening = m_server.listen(m_path); !listening)
-        return listening;
+    RETURN_IF_ERROR(m_server.listen(m_path));
     m_socketCheck.start(controlSocketCheckInterval);
     return FolderLock::publishAddress(m_services.dataDir, folder);
 }

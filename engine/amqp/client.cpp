@@ -208,19 +208,16 @@ public:
     {
         Lock lock(m_mutex);
         const broker::DestinationName &destination = options.destination;
-        const auto address = m_product.addressOf(destination, BrokerProduct::Use::Sending);
-        if (!address)
-            return address.error();
+        ASSIGN_OR_RETURN(const auto address,
+                         m_product.addressOf(destination, BrokerProduct::Use::Sending));
         if (m_product.acceptsForMissingQueues
             && destination.kind == broker::DestinationKind::Queue) {
-            if (const auto found = checkQueueExists(lock, *address, stop); !found)
-                return found.error();
+            RETURN_IF_ERROR(checkQueueExists(lock, address, stop));
         }
         pn_link_t *link = pn_sender(m_session, newLinkName().constData());
-        setDestination(pn_link_target(link), *address, destination.kind);
+        setDestination(pn_link_target(link), address, destination.kind);
         setSenderProperties(link, options);
-        if (const auto attached = attach(lock, link, stop); !attached)
-            return attached.error();
+        RETURN_IF_ERROR(attach(lock, link, stop));
         const LinkId id = addLink(link, destination.kind);
         m_links.at(id).creditTimeout = options.creditTimeout;
         m_links.at(id).sendsSingly = options.isOrdered && !m_product.stopsAfterRefusal;
@@ -268,10 +265,8 @@ public:
                                m_product.name
                                    + u" does not support durable subscriptions. Receive from a "
                                      "durable queue that is bound to the topic."_s};
-        const auto address = m_product.addressOf(options.destination,
-                                                 BrokerProduct::Use::Receiving);
-        if (!address)
-            return address.error();
+        ASSIGN_OR_RETURN(const auto address,
+                         m_product.addressOf(options.destination, BrokerProduct::Use::Receiving));
         if (isDurable && kind != broker::DestinationKind::Topic)
             return Error{ErrorCode::Invalid, u"Only a topic has durable subscriptions."_s};
         if (hasSelector && !m_product.hasSelectors)
@@ -282,7 +277,7 @@ public:
         const QByteArray name = isDurable ? options.durableName.toUtf8() : newLinkName();
         pn_link_t *link = pn_receiver(m_session, name.constData());
         pn_terminus_t *source = pn_link_source(link);
-        setDestination(source, *address, kind);
+        setDestination(source, address, kind);
         if (hasSelector)
             setSelector(source, options.selector);
         if (isDurable) {
@@ -291,8 +286,7 @@ public:
         }
         if (m_product.confirmsSettlement)
             pn_link_set_rcv_settle_mode(link, PN_RCV_SECOND);
-        if (const auto attached = attach(lock, link, stop); !attached)
-            return attached.error();
+        RETURN_IF_ERROR(attach(lock, link, stop));
 
         // The broker answers with what is really in effect (section 3.5.3).
         pn_terminus_t *granted = pn_link_remote_source(link);
@@ -706,8 +700,7 @@ Result<std::unique_ptr<Client>> openClient(const ClientOptions &options, Result<
     if (!socket)
         return socket.error();
     auto client = std::make_unique<ProtonClient>(options, std::move(*socket), tls, host);
-    if (const Result<void> opened = client->open(stop); !opened)
-        return opened.error();
+    RETURN_IF_ERROR(client->open(stop));
     return std::unique_ptr<Client>(std::move(client));
 }
 
@@ -735,21 +728,19 @@ Result<std::unique_ptr<Client>> Client::connect(const ClientOptions &options,
             return Error{ErrorCode::Io, u"The embedded broker is not available here."_s};
         return openClient(options, options.connectLocally(), {}, {}, stop);
     }
-    const Result<BrokerAddress> address = BrokerAddress::parse(options.url);
-    if (!address)
-        return address.error();
-    if (options.tls && !address->usesTls) {
+    ASSIGN_OR_RETURN(const BrokerAddress address, BrokerAddress::parse(options.url));
+    if (options.tls && !address.usesTls) {
         return Error{ErrorCode::Invalid,
                      u"TLS is enabled, but the URL does not start with amqps://"_s};
     }
-    const Result<SharedTls> tls = address->usesTls && !options.tls
+    const Result<SharedTls> tls = address.usesTls && !options.tls
         ? TlsContext::create({}, TlsRole::Client)
         : options.tls;
     if (!tls)
         return tls.error();
     StopSignal signal;
     const std::stop_callback wake(stop, [&signal] { signal.raise(); });
-    const SocketAddress &peer = address->socket;
+    const SocketAddress &peer = address.socket;
     Result<Socket> socket = Socket::connectTo(peer.host, peer.port, {}, 0, options.timeout, signal);
     if (!socket) {
         return Error{socket.error().code,

@@ -85,8 +85,7 @@ Result<QByteArrayView> FrameFilter::next(QByteArrayView &input, quint32 maxFrame
             return frameError(u"A frame has an invalid size of %1 bytes"_s.arg(size));
         if (!fill(input, size))
             return QByteArrayView();
-        if (const Result<void> valid = check(m_frame); !valid)
-            return valid.error();
+        RETURN_IF_ERROR(check(m_frame));
     }
     m_isFrameComplete = true;
     return QByteArrayView(m_frame);

@@ -362,50 +362,41 @@ Result<QByteArray> encodeMessage(const AmqpMessage &message)
 
 Result<AmqpMessage> decodeMessage(QByteArrayView encoded, Sections sections)
 {
-    const auto layout = layoutOf(encoded);
-    if (!layout)
-        return layout.error();
+    ASSIGN_OR_RETURN(const auto layout, layoutOf(encoded));
     AmqpMessage message;
-    if (const auto read = readRouting(*layout, message); !read)
-        return read.error();
+    RETURN_IF_ERROR(readRouting(layout, message));
     if (sections == Sections::Routing)
         return message;
 
     for (const auto &[kind, map] : {std::pair(MessageAnnotationsSection, &message.annotations),
                                     std::pair(ApplicationPropertiesSection, &message.properties)}) {
-        const auto value = decodeValue(layout->first[kind]);
+        const auto value = decodeValue(layout.first[kind]);
         if (!value)
             return malformedSection(kind);
         *map = value->toMap();
     }
-    message.bodyKind = bodyKindOf(*layout);
+    message.bodyKind = bodyKindOf(layout);
     if (sections == Sections::All) {
-        const auto body = bodyOf(*layout, message.bodyKind);
-        if (!body)
-            return body.error();
-        message.body = *body;
+        ASSIGN_OR_RETURN(const auto body, bodyOf(layout, message.bodyKind));
+        message.body = body;
     }
     return message;
 }
 
 Result<QByteArray> withHeader(QByteArrayView encoded, const AmqpHeader &header)
 {
-    auto layout = layoutOf(encoded);
-    if (!layout)
-        return layout.error();
+    ASSIGN_OR_RETURN(auto layout, layoutOf(encoded));
     const QByteArray section = headerSection(header);
-    layout->bytes[HeaderSection] = section;
-    layout->bytes[DeliveryAnnotationsSection] = {};
-    return layout->joined();
+    layout.bytes[HeaderSection] = section;
+    layout.bytes[DeliveryAnnotationsSection] = {};
+    return layout.joined();
 }
 
 Result<QByteArray> withProperties(QByteArrayView encoded, const QVariantMap &added,
                                   const QStringList &removed)
 {
-    auto layout = layoutOf(encoded);
-    if (!layout)
-        return layout.error();
-    const auto items = itemsOf(layout->first[ApplicationPropertiesSection]);
+    ASSIGN_OR_RETURN(auto layout, layoutOf(encoded));
+    const auto items = itemsOf(layout.first[ApplicationPropertiesSection]);
     if (!items)
         return malformedSection(ApplicationPropertiesSection);
     QByteArrayList kept;
@@ -415,19 +406,15 @@ Result<QByteArray> withProperties(QByteArrayView encoded, const QVariantMap &add
         if (!added.contains(name) && !removed.contains(name))
             kept << key.bytes.toByteArray() << (*items)[i + 1].bytes.toByteArray();
     }
-    const auto section = mapSection(ApplicationPropertiesSection, added, kept);
-    if (!section)
-        return section.error();
-    layout->bytes[ApplicationPropertiesSection] = *section;
-    return layout->joined();
+    ASSIGN_OR_RETURN(const auto section, mapSection(ApplicationPropertiesSection, added, kept));
+    layout.bytes[ApplicationPropertiesSection] = section;
+    return layout.joined();
 }
 
 Result<QByteArray> withoutExpiryTime(QByteArrayView encoded)
 {
-    auto layout = layoutOf(encoded);
-    if (!layout)
-        return layout.error();
-    const auto items = itemsOf(layout->first[PropertiesSection]);
+    ASSIGN_OR_RETURN(auto layout, layoutOf(encoded));
+    const auto items = itemsOf(layout.first[PropertiesSection]);
     if (!items)
         return malformedSection(PropertiesSection);
     if (items->size() <= ExpiryTimeField || (*items)[ExpiryTimeField].isNull())
@@ -437,20 +424,18 @@ Result<QByteArray> withoutExpiryTime(QByteArrayView encoded)
         fields.append(item.bytes.toByteArray());
     fields[ExpiryTimeField] = encodeNull();
     const QByteArray section = listSection(PropertiesSection, fields);
-    layout->bytes[PropertiesSection] = section;
-    return layout->joined();
+    layout.bytes[PropertiesSection] = section;
+    return layout.joined();
 }
 
 Result<QByteArray> withoutBody(QByteArrayView encoded)
 {
-    auto layout = layoutOf(encoded);
-    if (!layout)
-        return layout.error();
+    ASSIGN_OR_RETURN(auto layout, layoutOf(encoded));
     const QByteArray section = sectionOf(ValueSection, encodeNull());
-    layout->bytes[DataSection] = {};
-    layout->bytes[SequenceSection] = {};
-    layout->bytes[ValueSection] = section;
-    return layout->joined();
+    layout.bytes[DataSection] = {};
+    layout.bytes[SequenceSection] = {};
+    layout.bytes[ValueSection] = section;
+    return layout.joined();
 }
 
 } // namespace millrace::amqp

@@ -87,10 +87,8 @@ Result<Protection> Agreement::protection(const MshOptions &options, Purpose purp
          {std::pair(&profile.ownCertificates, &result.own),
           std::pair(&profile.partnerCertificates, &result.partner)}) {
         for (const QString &alias : *aliases) {
-            Result<CertificateBundle> bundle = options.findCertificate(alias);
-            if (!bundle)
-                return bundle.error();
-            bundles->push_back(std::move(*bundle));
+            ASSIGN_OR_RETURN(CertificateBundle bundle, options.findCertificate(alias));
+            bundles->push_back(std::move(bundle));
         }
     }
     return result;

@@ -143,8 +143,7 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
     if (owesReceipt)
         m_inbound.queueReceipt(change);
     change.finish(TransferState::Delivered, agreement, m_options);
-    if (const Result<void> stored = m_table.commit(std::move(change)); !stored)
-        return stored;
+    RETURN_IF_ERROR(m_table.commit(std::move(change)));
     lock.unlock();
     consumer.forget(record.token);
     return {};

@@ -43,25 +43,23 @@ Result<void> Joiner::expire(TransferId id)
 // Nothing else changes a transfer in the state Joining.
 Result<void> Joiner::join(const Record &record, const std::stop_token &stop)
 {
-    const Result<Agreement> agreement = Agreement::named(m_options, record.profile,
-                                                         Direction::Inbound);
-    if (!agreement)
-        return agreement.error();
+    ASSIGN_OR_RETURN(const Agreement agreement,
+                     Agreement::named(m_options, record.profile, Direction::Inbound));
     Change change{record};
     change.note("JOIN_STARTED");
-    const Result<Joined, Fault> joined = unpackSource(record, *agreement, stop);
+    const Result<Joined, Fault> joined = unpackSource(record, agreement, stop);
 
     const TransferTable::Lock lock = m_table.lock();
-    const Result<void> stored = joined ? store(change, *joined, *agreement) : Error(joined.error());
+    const Result<void> stored = joined ? store(change, *joined, agreement) : Error(joined.error());
     if (stored)
         return {};
     const ErrorCode code = stored.error().code;
     // Space may become free. Without a receipt to wait for, the sender has no copy any more.
-    const bool staysFull = code == ErrorCode::Exhausted && agreement->wantsReceipt(record.groupId)
-        && m_options.now() >= record.created + 2 * agreement->joinTimeout();
+    const bool staysFull = code == ErrorCode::Exhausted && agreement.wantsReceipt(record.groupId)
+        && m_options.now() >= record.created + 2 * agreement.joinTimeout();
     if (code != ErrorCode::Invalid && code != ErrorCode::Corrupt && !staysFull)
         return stored;
-    m_inbound.reject(change, *agreement, joined ? Fault(stored.error()) : joined.error(),
+    m_inbound.reject(change, agreement, joined ? Fault(stored.error()) : joined.error(),
                      Inbound::Reporting::Push);
     return m_table.commit(std::move(change));
 }
@@ -109,13 +107,10 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
         return Fault(protection.error());
     // The certificates need only have been valid when the transfer began.
     const Resources resources{m_options.spool, record.created, stop};
-    const Result<Blob, Fault> body = concatenate(record, agreement.policy, resources);
-    if (!body)
-        return body.error();
-    const auto parsed = Incoming::parse({contentTypeOf(*header.mime), *body}, resources);
-    if (!parsed)
-        return parsed.error();
-    Incoming &source = **parsed;
+    ASSIGN_OR_RETURN(const auto body, concatenate(record, agreement.policy, resources));
+    ASSIGN_OR_RETURN(const auto parsed,
+                     Incoming::parse({contentTypeOf(*header.mime), body}, resources));
+    Incoming &source = *parsed;
     const Message &unverified = source.header();
     if (!unverified.user || unverified.fragment
         || !hasSameRouting(*unverified.user, *record.group->user))
@@ -127,8 +122,8 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
         : verified.error();
     if (!message)
         return message.error();
-    const Result<SourceDigests> digests = SourceDigests::of(
-        message->user->id, *body, source.parts(), verified->references, stop);
+    const Result<SourceDigests> digests = SourceDigests::of(message->user->id, body, source.parts(),
+                                                            verified->references, stop);
     if (!digests)
         return Fault(digests.error());
     return Joined{*message->user, source.envelope(), *digests};
@@ -150,15 +145,13 @@ Result<void> Joiner::store(Change change, const Joined &joined, const Agreement 
         Inbound::noteDuplicate(original);
         if (original.record.isFinished() && agreement.wantsReceipt(record.groupId))
             m_inbound.queueReceipt(original);
-        if (const Result<void> stored = m_table.commit(std::move(original)); !stored)
-            return stored;
+        RETURN_IF_ERROR(m_table.commit(std::move(original)));
         record.messageId = joined.message.id;
         change.note("DUPLICATE_RECEIVED", u"Transfer %1 has this message"_s.arg((*earlier)->id));
         change.finish(TransferState::Duplicate, agreement, m_options);
         return m_table.commit(std::move(change));
     }
-    if (const Result<void> kept = record.keepMessage(m_options.spool, joined.message); !kept)
-        return kept;
+    RETURN_IF_ERROR(record.keepMessage(m_options.spool, joined.message));
     record.state = TransferState::WaitingForChannel;
     record.messageKey = key;
     record.references = {joined.digests.references};

@@ -12,6 +12,8 @@
 #include "engine/base/worker_pool.h"
 #include "engine/store/spool/spool.h"
 
+#include <variant>
+
 namespace millrace::as4 {
 
 struct Msh::Components
@@ -110,8 +112,7 @@ struct Msh::Components
             return pullResponder.respond(incoming, consumer, request);
         Package response;
         if (header.signal) {
-            if (const auto accepted = outbound.acceptSignal(incoming, consumer); !accepted)
-                return accepted;
+            RETURN_IF_ERROR(outbound.acceptSignal(incoming, consumer));
         } else {
             const std::vector<Agreement> agreements = pushProfilesOf(consumer);
             const auto agreement = std::ranges::find_if(
@@ -120,11 +121,8 @@ struct Msh::Components
                 return Fault(EbmsCode::ProcessingModeMismatch,
                              u"No exchange profile has these parties, this service, action, "
                              "agreement and message partition channel"_s);
-            const Result<Inbound::Accepted, Fault> accepted = inbound.accept(incoming, *agreement,
-                                                                             consumer);
-            if (!accepted)
-                return accepted.error();
-            response = accepted->response;
+            ASSIGN_OR_RETURN(const auto accepted, inbound.accept(incoming, *agreement, consumer));
+            response = accepted.response;
         }
         // If this fails, the partner repeats its request.
         (void)request.respond({response.body.size() > 0 ? 200 : 202, response});
@@ -243,9 +241,7 @@ Result<std::vector<Transfer>> Msh::transfers(const TransferQuery &query) const
 Result<TransferDetail> Msh::transfer(TransferId id) const
 {
     TransferTable::Lock lock = d->table.lock();
-    const Result<Record> record = d->table.get(id);
-    if (!record)
-        return record.error();
+    ASSIGN_OR_RETURN(const Record record, d->table.get(id));
     const TransferTable::Active *active = d->table.active(id);
     const Result<Fragments> fragments = active ? active->fragments : d->table.store().fragments(id);
     lock.unlock();
@@ -253,24 +249,24 @@ Result<TransferDetail> Msh::transfer(TransferId id) const
     if (!events)
         return events.error();
 
-    TransferDetail detail{.transfer = *record,
+    TransferDetail detail{.transfer = record,
                           .events = std::move(*events),
-                          .sourceDigest = record->sourceDigest.toHex(),
-                          .receiptEvent = record->receiptEvent,
-                          .hasSourceMessage = !record->sourceType.isEmpty()};
-    for (size_t i = 0; i < record->payloadSizes.size(); ++i) {
-        const Payload &payload = record->header.payloads.at(i);
-        detail.payloads.push_back({payload.contentId, payload.mimeType, record->payloadSizes[i]});
+                          .sourceDigest = record.sourceDigest.toHex(),
+                          .receiptEvent = record.receiptEvent,
+                          .hasSourceMessage = !record.sourceType.isEmpty()};
+    for (size_t i = 0; i < record.payloadSizes.size(); ++i) {
+        const Payload &payload = record.header.payloads.at(i);
+        detail.payloads.push_back({payload.contentId, payload.mimeType, record.payloadSizes[i]});
     }
     // The rows of a complete transfer have been deleted.
-    const FragmentState usual = record->fragmentsDone < record->fragmentCount
-            || record->fragmentCount == 0
+    const FragmentState usual = record.fragmentsDone < record.fragmentCount
+            || record.fragmentCount == 0
         ? FragmentState::Missing
-        : record->direction == Direction::Outbound ? FragmentState::Sent
-                                                   : FragmentState::Received;
-    detail.fragments.assign(size_t(std::max(record->fragmentCount,
-                                            fragments->empty() ? 0 : fragments->rbegin()->first)),
-                            usual);
+        : record.direction == Direction::Outbound ? FragmentState::Sent
+                                                  : FragmentState::Received;
+    detail.fragments.assign(
+        size_t(std::max(record.fragmentCount, fragments->empty() ? 0 : fragments->rbegin()->first)),
+        usual);
     for (const auto &[number, fragment] : *fragments) {
         detail.fragments[size_t(number - 1)] = fragment.claimedUntil > d->options.now()
             ? FragmentState::InTransit
@@ -328,16 +324,12 @@ void Msh::retryNow()
 Result<Package> Msh::sourceMessage(TransferId id) const
 {
     const TransferTable::Lock lock = d->table.lock();
-    const Result<Record> record = d->table.get(id);
-    if (!record)
-        return record.error();
-    if (record->sourceType.isEmpty())
+    ASSIGN_OR_RETURN(const Record record, d->table.get(id));
+    if (record.sourceType.isEmpty())
         return Error{ErrorCode::NotFound,
                      u"The source message of transfer %1 was not kept"_s.arg(id)};
-    const Result<Blob> body = d->options.spool.open(record->sourceName());
-    if (!body)
-        return body.error();
-    return Package{record->sourceType, *body};
+    ASSIGN_OR_RETURN(const Blob body, d->options.spool.open(record.sourceName()));
+    return Package{record.sourceType, body};
 }
 
 bool Msh::hasUnfinishedTransfers(const QString &profile) const

@@ -6,6 +6,8 @@
 #include "engine/base/log.h"
 #include "engine/store/spool/spool.h"
 
+#include <variant>
+
 namespace millrace::as4 {
 
 namespace {
@@ -47,23 +49,18 @@ bool haveSameDigests(const std::vector<Reference> &a, const std::vector<Referenc
 
 Result<TransferId> Outbound::submit(const Submission &submission)
 {
-    const Result<Agreement> agreement = Agreement::named(m_options, submission.profile,
-                                                         Direction::Outbound);
-    if (!agreement)
-        return agreement.error();
-    const UserMessage message = userMessageOf(submission, agreement->profile, m_options.now());
+    ASSIGN_OR_RETURN(const Agreement agreement,
+                     Agreement::named(m_options, submission.profile, Direction::Outbound));
+    const UserMessage message = userMessageOf(submission, agreement.profile, m_options.now());
     // What could not be read back would be stored for nothing.
-    const Result<QByteArray> envelope = writeEnvelope({.user = message});
-    if (!envelope)
-        return envelope.error();
-    if (const Result<Message, Fault> readable = readEnvelope(*envelope); !readable)
+    ASSIGN_OR_RETURN(const QByteArray envelope, writeEnvelope({.user = message}));
+    if (const Result<Message, Fault> readable = readEnvelope(envelope); !readable)
         return Error(readable.error());
 
     const TransferTable::Lock lock = m_table.lock();
-    const auto earlier = m_table.find(TransferStore::Key::Message, outboundKey(message.id));
-    if (!earlier)
-        return earlier.error();
-    if (const std::optional<Record> &record = *earlier) {
+    ASSIGN_OR_RETURN(const auto earlier,
+                     m_table.find(TransferStore::Key::Message, outboundKey(message.id)));
+    if (const std::optional<Record> &record = earlier) {
         if (record->profile == submission.profile && record->channelId == submission.channelId
             && record->channelMessageId == submission.channelMessageId)
             return record->id;
@@ -78,8 +75,8 @@ Result<TransferId> Outbound::submit(const Submission &submission)
     if (state) {
         change.note("SUBMITTED", u"%1 bytes"_s.arg(change.record.size));
         change.note("PROFILE_RESOLVED",
-                    u"%1, with the policy %2"_s.arg(submission.profile, agreement->policy.name));
-        begin(change, *agreement);
+                    u"%1, with the policy %2"_s.arg(submission.profile, agreement.policy.name));
+        begin(change, agreement);
         state = m_table.commit(std::move(change));
     }
     if (state)
@@ -133,18 +130,15 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
         return named.error();
     // It is held throughout, so that no newer message is sent between two of these.
     const TransferTable::Lock lock = m_table.lock();
-    Result<std::vector<Transfer>> failed = m_table.store().transfers(
-        {.state = TransferState::Failed,
-         .profile = profile,
-         .limit = std::numeric_limits<int>::max()});
-    if (!failed)
-        return failed.error();
-    std::erase_if(*failed,
-                  [](const Transfer &each) { return each.error == canceledTransferError; });
-    std::ranges::sort(*failed, {}, &Transfer::id);
+    ASSIGN_OR_RETURN(std::vector<Transfer> failed,
+                     m_table.store().transfers({.state = TransferState::Failed,
+                                                .profile = profile,
+                                                .limit = std::numeric_limits<int>::max()}));
+    std::erase_if(failed, [](const Transfer &each) { return each.error == canceledTransferError; });
+    std::ranges::sort(failed, {}, &Transfer::id);
     qint64 count = 0;
     std::map<QString, Error> problems; // By profile.
-    for (const Transfer &transfer : *failed) {
+    for (const Transfer &transfer : failed) {
         if (problems.contains(transfer.profile))
             continue;
         if (const Result<void> started = restart(transfer.id, Resubmission::SameMessageId))
@@ -160,7 +154,7 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
     const Error &problem = problems.begin()->second;
     return Error{problem.code,
                  u"%1 of %2 transfers were resubmitted. %3"_s.arg(count)
-                     .arg(failed->size())
+                     .arg(failed.size())
                      .arg(problem.message)};
 }
 
@@ -200,15 +194,13 @@ Result<void> Outbound::restart(TransferId id, Resubmission how)
 Result<void> Outbound::cancel(TransferId id)
 {
     const TransferTable::Lock lock = m_table.lock();
-    const Result<Record> record = m_table.get(id);
-    if (!record)
-        return record.error();
-    if (record->isFinished() || record->direction != Direction::Outbound)
+    ASSIGN_OR_RETURN(const Record record, m_table.get(id));
+    if (record.isFinished() || record.direction != Direction::Outbound)
         return Error{ErrorCode::Invalid,
                      u"Transfer %1 is not an unfinished outbound one"_s.arg(id)};
-    const Result<Agreement> agreement = Agreement::named(m_options, record->profile,
+    const Result<Agreement> agreement = Agreement::named(m_options, record.profile,
                                                          Direction::Outbound);
-    Change change{*record};
+    Change change{record};
     fail(change, agreement ? *agreement : Agreement(), canceledTransferError);
     return m_table.commit(std::move(change));
 }
@@ -244,15 +236,13 @@ Result<void> Outbound::handleMissingReceipt(TransferId id)
     if (!transfer || transfer->record.state != TransferState::WaitingForReceipt)
         return {};
     Change change{transfer->record};
-    const Result<Agreement> agreement = Agreement::named(m_options, change.record.profile,
-                                                         Direction::Outbound);
-    if (!agreement)
-        return agreement.error();
+    ASSIGN_OR_RETURN(const Agreement agreement,
+                     Agreement::named(m_options, change.record.profile, Direction::Outbound));
     const QString problem = faultText(
         {EbmsCode::MissingReceipt,
-         u"No receipt within %1 s"_s.arg(agreement->policy.receipts.timeoutSeconds)});
+         u"No receipt within %1 s"_s.arg(agreement.policy.receipts.timeoutSeconds)});
     change.noteError("RECEIPT_MISSING", problem);
-    repeatOrFail(change, *agreement, problem);
+    repeatOrFail(change, agreement, problem);
     return m_table.commit(std::move(change));
 }
 
@@ -316,8 +306,7 @@ Result<std::monostate, Fault> Outbound::acceptSignal(Incoming &incoming, const C
         m_options, failure ? Agreement::Purpose::Error : Agreement::Purpose::Receipt);
     if (!protection)
         return Fault(protection.error());
-    if (const auto verified = incoming.verify(*protection); !verified)
-        return verified.error();
+    RETURN_IF_ERROR(incoming.verify(*protection));
 
     Change change{**found};
     const Record &record = change.record;
@@ -365,10 +354,8 @@ Result<Packed> Outbound::packForSending(const Record &record, qint64 number,
         return Error{ErrorCode::Invalid,
                      u"The message is for %1, but the profile's partner is now %2"_s.arg(
                          record.header.to.id, partner.id)};
-    const Result<Protection> protection = agreement.protection(m_options,
-                                                               Agreement::Purpose::UserMessage);
-    if (!protection)
-        return protection.error();
+    ASSIGN_OR_RETURN(const Protection protection,
+                     agreement.protection(m_options, Agreement::Purpose::UserMessage));
     const Resources resources{m_options.spool, m_options.now(), stop};
     if (record.group) {
         const Result<Blob> content = m_options.spool.open(record.fragmentName(number));
@@ -380,12 +367,12 @@ Result<Packed> Outbound::packForSending(const Record &record, qint64 number,
         fragment.user->id = messageIdOf(record, number);
         fragment.user->payloads.front().content = *content;
         fragment.fragment->number = number;
-        return pack(fragment, *protection, PayloadCompression::None, resources);
+        return pack(fragment, protection, PayloadCompression::None, resources);
     }
 
     const Result<UserMessage> message = record.openMessage(m_options.spool);
     Result<Packed> packed = message
-        ? pack({.user = *message}, *protection, agreement.compression(), resources)
+        ? pack({.user = *message}, protection, agreement.compression(), resources)
         : message.error();
     if (!packed
         || std::ranges::any_of(record.references,
@@ -398,8 +385,7 @@ Result<Packed> Outbound::packForSending(const Record &record, qint64 number,
     Change change{transfer->record};
     change.record.references.push_back(packed->references);
     change.note("PACKAGED").envelope = packed->envelope;
-    if (const Result<void> stored = m_table.commit(std::move(change)); !stored)
-        return stored.error();
+    RETURN_IF_ERROR(m_table.commit(std::move(change)));
     return packed;
 }
 

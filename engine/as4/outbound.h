@@ -3,6 +3,8 @@
 
 #include "engine/as4/transfer_table.h"
 
+#include <variant>
+
 namespace millrace::as4 {
 
 /// The life of outbound transfers from submission to receipt. Splitter, Pusher and PullResponder do

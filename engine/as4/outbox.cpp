@@ -73,10 +73,8 @@ Result<Packed> Outbox::packItem(const OutboxItem &item, const Agreement &agreeme
         return packSignal(*error->signal, agreement, m_options);
     }
     const TransferTable::Lock lock = m_table.lock();
-    const Result<Record> record = m_table.get(item.transfer);
-    if (!record)
-        return record.error();
-    return packSignal(receiptFor(*record, agreement.policy), agreement, m_options);
+    ASSIGN_OR_RETURN(const Record record, m_table.get(item.transfer));
+    return packSignal(receiptFor(record, agreement.policy), agreement, m_options);
 }
 
 std::optional<qint64> Outbox::sendSignal(const OutboxItem &item, qint64 failures,

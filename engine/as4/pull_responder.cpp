@@ -4,6 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/store/spool/spool.h"
 
+#include <variant>
+
 namespace millrace::as4 {
 
 namespace {
@@ -46,19 +48,17 @@ qint64 wantedNumber(const PullRequest &pull)
 Result<std::monostate, Fault> PullResponder::respond(Incoming &incoming, const Consumer &consumer,
                                                      const Request &request)
 {
-    const Result<Authorization, Fault> authorized = authorize(incoming, consumer);
-    if (!authorized)
-        return authorized.error();
+    ASSIGN_OR_RETURN(const auto authorized, authorize(incoming, consumer));
     const Signal &signal = *incoming.header().signal;
     TransferTable::Lock lock = m_table.lock();
-    if (!isFresh(signal, authorized->singleUseIds))
+    if (!isFresh(signal, authorized.singleUseIds))
         return Fault(EbmsCode::FailedAuthentication,
                      u"The pull request was repeated, or its time is more than 5 minutes off"_s);
     // An earlier run may have served this request. A partner whose clock is slow just asks again.
     m_remembersSince = std::min(m_remembersSince, m_options.now());
-    if (authorized->created < m_remembersSince)
+    if (authorized.created < m_remembersSince)
         return Fault(EbmsCode::EmptyMessagePartitionChannel, {});
-    for (const Agreement &agreement : authorized->agreements) {
+    for (const Agreement &agreement : authorized.agreements) {
         const Result<std::optional<Lease>> leased = lease(*signal.pull, agreement);
         if (!leased)
             return Fault(leased.error());
@@ -142,8 +142,7 @@ Result<std::optional<PullResponder::Lease>> PullResponder::lease(const PullReque
     if (oldest == lane->second.end())
         return none;
     const TransferId id = oldest->first;
-    if (const Result<void> confirmed = confirmEarlier(id, pull, agreement); !confirmed)
-        return confirmed.error();
+    RETURN_IF_ERROR(confirmEarlier(id, pull, agreement));
     TransferTable::Active *transfer = m_table.active(id);
     if (!transfer)
         return none;
@@ -170,10 +169,8 @@ Result<void> PullResponder::confirmEarlier(TransferId id, const PullRequest &pul
         if (number < wanted && fragment.state == FragmentState::Ready)
             m_outbound.markSent(change, agreement, number);
     }
-    if (change.record.fragmentsDone != transfer->record.fragmentsDone) {
-        if (const Result<void> stored = m_table.commit(std::move(change)); !stored)
-            return stored;
-    }
+    if (change.record.fragmentsDone != transfer->record.fragmentsDone)
+        RETURN_IF_ERROR(m_table.commit(std::move(change)));
     transfer = m_table.active(id);
     if (!transfer || !transfer->record.group
         || (pull.groupId.isEmpty() && pull.conversationId.isEmpty()))

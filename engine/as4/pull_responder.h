@@ -3,6 +3,8 @@
 
 #include "engine/as4/outbound.h"
 
+#include <variant>
+
 namespace millrace::as4 {
 
 /// Answers pull requests (ebMS 3.0 Core, section 3; Part 2, section 5.1). Thread-safe.

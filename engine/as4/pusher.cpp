@@ -111,11 +111,9 @@ Result<void> Pusher::applyAnswer(Change &change, qint64 number, const Agreement 
         return {};
     }
     if (hasReceipt) {
-        const Result<Protection> protection = agreement.protection(m_options,
-                                                                   Agreement::Purpose::Receipt);
-        if (!protection)
-            return protection.error();
-        if (const auto verified = answer.message->verify(*protection); !verified)
+        ASSIGN_OR_RETURN(const Protection protection,
+                         agreement.protection(m_options, Agreement::Purpose::Receipt));
+        if (const auto verified = answer.message->verify(protection); !verified)
             return refuse("RECEIPT_INVALID",
                           faultText({EbmsCode::InvalidReceipt, verified.error().message}));
     }

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 
 #include <future>
+#include <variant>
 
 namespace millrace::as4 {
 
@@ -54,18 +55,14 @@ Result<SourceDigests> SourceDigests::of(const QString &id, const Blob &body,
     std::vector<Reference> references = signature;
     if (signature.empty()) {
         for (const auto &[contentId, content] : parts) {
-            const Result<QByteArray> digest = sha256(content, stop);
-            if (!digest)
-                return digest.error();
-            references.push_back({u"cid:"_s + contentId, *digest});
+            ASSIGN_OR_RETURN(const QByteArray digest, sha256(content, stop));
+            references.push_back({u"cid:"_s + contentId, digest});
         }
     }
-    const Result<QByteArray> whole = hashing.get();
-    if (!whole)
-        return whole.error();
+    ASSIGN_OR_RETURN(const QByteArray whole, hashing.get());
     if (signature.empty())
-        references.push_back({wholeMessageScheme + id, *whole});
-    return SourceDigests{*whole, std::move(references)};
+        references.push_back({wholeMessageScheme + id, whole});
+    return SourceDigests{whole, std::move(references)};
 }
 
 Signal receiptFor(const UserMessage &message, const std::vector<Reference> &references,

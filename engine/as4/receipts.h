@@ -6,6 +6,8 @@
 
 #include "engine/as4/record.h"
 
+#include <variant>
+
 namespace millrace::as4 {
 
 /// What identifies a source message in its receipt.

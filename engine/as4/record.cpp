@@ -172,8 +172,7 @@ Result<void> Record::keepMessage(Spool &spool, UserMessage message)
     size = 0;
     for (Payload &payload : message.payloads) {
         const Blob content = std::exchange(payload.content, {});
-        if (const Result<void> kept = spool.keep(payloadName(payloadSizes.size()), content); !kept)
-            return kept;
+        RETURN_IF_ERROR(spool.keep(payloadName(payloadSizes.size()), content));
         payloadSizes.push_back(content.size());
         size += content.size();
     }

@@ -53,10 +53,8 @@ Result<void> Splitter::split(TransferId id, const std::stop_token &stop)
     if (!transfer || !isUnsplit(transfer->record))
         return {};
     Change started{transfer->record};
-    const Result<Agreement> agreement = Agreement::named(m_options, started.record.profile,
-                                                         Direction::Outbound);
-    if (!agreement)
-        return agreement.error();
+    ASSIGN_OR_RETURN(const Agreement agreement,
+                     Agreement::named(m_options, started.record.profile, Direction::Outbound));
     // An interrupted attempt is repeated quietly, unless it was ended by a crash or a stop.
     if (started.record.state == TransferState::Splitting) {
         m_options.spool.remove(started.record.groupFolder());
@@ -69,12 +67,11 @@ Result<void> Splitter::split(TransferId id, const std::stop_token &stop)
         started.note("SPLIT_STARTED", started.record.groupId);
     started.record.state = TransferState::Splitting;
     const Record record = started.record;
-    if (const Result<void> stored = m_table.commit(std::move(started)); !stored)
-        return stored;
+    RETURN_IF_ERROR(m_table.commit(std::move(started)));
     lock.unlock();
 
     Change change{record};
-    const Result<void> written = writeFragments(change, *agreement, stop);
+    const Result<void> written = writeFragments(change, agreement, stop);
     lock.lock();
     transfer = m_outbound.unchanged(record);
     if (!transfer)
@@ -88,13 +85,13 @@ Result<void> Splitter::split(TransferId id, const std::stop_token &stop)
         const QString problem = faultText(written.error());
         // The retries are limited, because the transfers that wait behind it may hold the space.
         if (code == ErrorCode::Exhausted
-            && ++change.record.failures <= agreement->policy.retry.count) {
+            && ++change.record.failures <= agreement.policy.retry.count) {
             m_options.spool.remove(record.groupFolder());
             change.record.state = TransferState::Submitted;
-            change.record.due = m_options.now() + agreement->retryDelay(change.record.failures);
+            change.record.due = m_options.now() + agreement.retryDelay(change.record.failures);
             change.noteError("POSTPONED", problem);
         } else {
-            m_outbound.fail(change, *agreement, problem);
+            m_outbound.fail(change, agreement, problem);
         }
     }
     return m_table.commit(std::move(change));
@@ -118,11 +115,9 @@ Result<void> Splitter::writeFragments(Change &change, const Agreement &agreement
     // An encrypted part can only be produced from its start, so it is written out once.
     if (protection->security.encrypts) {
         const Blob &lazy = source->package.body;
-        const Result<Blob> stored = m_options.spool.write(*lazy.open(), lazy.size(),
-                                                          Spool::Use::Keep);
-        if (!stored)
-            return stored.error();
-        source->package.body = *stored;
+        ASSIGN_OR_RETURN(const Blob stored,
+                         m_options.spool.write(*lazy.open(), lazy.size(), Spool::Use::Keep));
+        source->package.body = stored;
     }
     const Blob &body = source->package.body;
     const Result<SourceDigests> digests = SourceDigests::of(record.messageId, body, source->parts,
@@ -154,9 +149,7 @@ Result<void> Splitter::writeFragments(Change &change, const Agreement &agreement
         if (stop.stop_requested())
             return Error{ErrorCode::Stopped, u"Splitting was interrupted"_s};
         const Blob slice = content->mid((number - 1) * sizes.fragmentSize, sizes.fragmentSize);
-        if (const Result<void> kept = m_options.spool.keep(record.fragmentName(number), slice);
-            !kept)
-            return kept;
+        RETURN_IF_ERROR(m_options.spool.keep(record.fragmentName(number), slice));
         change.note("FRAGMENT_CREATED", u"%1 bytes"_s.arg(slice.size()), number);
     }
     change.note("SPLIT_DONE", u"%1 fragments"_s.arg(count)).envelope = source->envelope;

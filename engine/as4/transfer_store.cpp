@@ -67,16 +67,17 @@ Result<TransferStore::Pending> TransferStore::pending() const
 
 Result<std::vector<UndeliveredItem>> TransferStore::undelivered(SqlConnection &connection)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT profile, count(*) FILTER (WHERE expires = 0), count(*) FILTER (WHERE expires <> 0)"
-        " FROM as4_transfer WHERE expires IN (0, ?) GROUP BY profile ORDER BY profile"_s,
-        {neverExpires});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT profile, count(*) FILTER (WHERE expires = 0), count(*) FILTER (WHERE expires "
+            u"<> 0)"
+            " FROM as4_transfer WHERE expires IN (0, ?) GROUP BY profile ORDER BY profile"_s,
+            {neverExpires}));
     std::vector<UndeliveredItem> items;
-    while (rows->next()) {
-        items.push_back({UndeliveredStore::As4, rows->value(0).toString(),
-                         rows->value(1).toLongLong(), rows->value(2).toLongLong()});
+    while (rows.next()) {
+        items.push_back({UndeliveredStore::As4, rows.value(0).toString(),
+                         rows.value(1).toLongLong(), rows.value(2).toLongLong()});
     }
     return items;
 }
@@ -103,25 +104,19 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
                    record.id, number, qint64(fragment.state), fragment.size, fragment.messageKey);
     }
     for (const Change::NewEvent &event : change.events) {
-        const Result<QByteArray> detail = seal("event", event.id, event.detail.toUtf8());
-        if (!detail)
-            return detail.error();
+        ASSIGN_OR_RETURN(const QByteArray detail, seal("event", event.id, event.detail.toUtf8()));
         write->add("INSERT INTO as4_event VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, NULL)", event.id,
                    record.id, event.time, event.name, event.fragment, qint64(event.isError),
-                   *detail);
+                   detail);
         if (event.envelope.isEmpty())
             continue;
-        const Result<QByteArray> envelope = seal("envelope", event.id, event.envelope);
-        if (!envelope)
-            return envelope.error();
-        write->add("UPDATE as4_event SET envelope = ?2 WHERE id = ?1", event.id, *envelope);
+        ASSIGN_OR_RETURN(const QByteArray envelope, seal("envelope", event.id, event.envelope));
+        write->add("UPDATE as4_event SET envelope = ?2 WHERE id = ?1", event.id, envelope);
     }
     for (const OutboxItem &item : change.outbox) {
-        const Result<QByteArray> sealed = seal("outbox", item.id, item.content);
-        if (!sealed)
-            return sealed.error();
+        ASSIGN_OR_RETURN(const QByteArray sealed, seal("outbox", item.id, item.content));
         write->add("INSERT INTO as4_outbox VALUES (?1, ?2, ?3, ?4, ?5, ?6)", item.id, item.transfer,
-                   qint64(item.kind), item.target, item.created, *sealed);
+                   qint64(item.kind), item.target, item.created, sealed);
     }
     if (sentItem != 0)
         write->add("DELETE FROM as4_outbox WHERE id = ?1", sentItem);

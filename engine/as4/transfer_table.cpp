@@ -31,14 +31,12 @@ void TransferTable::wake()
 
 Result<void> TransferTable::load()
 {
-    Result<TransferStore::Pending> pending = m_store.pending();
-    if (!pending)
-        return pending.error();
-    m_lastTransfer = pending->lastTransfer;
-    m_lastSerial = pending->lastSerial;
-    for (OutboxItem &item : pending->outbox)
+    ASSIGN_OR_RETURN(TransferStore::Pending pending, m_store.pending());
+    m_lastTransfer = pending.lastTransfer;
+    m_lastSerial = pending.lastSerial;
+    for (OutboxItem &item : pending.outbox)
         m_outbox[{item.kind, item.target}].push_back(item);
-    for (const TransferId id : pending->transfers) {
+    for (const TransferId id : pending.transfers) {
         const auto found = find(TransferStore::Key::Id, id);
         if (!found && found.error().code != ErrorCode::Corrupt)
             return found.error();
@@ -80,10 +78,7 @@ Result<void> TransferTable::commit(Change change, const std::optional<OutboxLane
         item.transfer = record.id;
         item.created = record.updated;
     }
-    if (const Result<void> stored = m_store.commit(change,
-                                                   sent ? m_outbox.at(*sent).front().id : 0);
-        !stored)
-        return stored;
+    RETURN_IF_ERROR(m_store.commit(change, sent ? m_outbox.at(*sent).front().id : 0));
 
     if (sent)
         popOutbox(*sent);
@@ -193,10 +188,8 @@ Result<std::optional<Record>> TransferTable::find(TransferStore::Key key, const 
         return std::optional(known->record);
     // Apart from loading, this happens if a commit was reported as failed but took effect.
     if (!record.isFinished()) {
-        Result<Fragments> fragments = m_store.fragments(record.id);
-        if (!fragments)
-            return fragments.error();
-        activate(record).fragments = std::move(*fragments);
+        ASSIGN_OR_RETURN(Fragments fragments, m_store.fragments(record.id));
+        activate(record).fragments = std::move(fragments);
         wake();
     }
     return found;
@@ -204,12 +197,10 @@ Result<std::optional<Record>> TransferTable::find(TransferStore::Key key, const 
 
 Result<Record> TransferTable::get(TransferId id)
 {
-    Result<std::optional<Record>> found = find(TransferStore::Key::Id, id);
+    ASSIGN_OR_RETURN(std::optional<Record> found, find(TransferStore::Key::Id, id));
     if (!found)
-        return found.error();
-    if (!*found)
         return Error{ErrorCode::NotFound, u"There is no transfer %1"_s.arg(id)};
-    return std::move(**found);
+    return std::move(*found);
 }
 
 Job TransferTable::newJob(TransferId id, std::function<Result<void>(const std::stop_token &)> work)

@@ -89,21 +89,18 @@ Result<PartImport> importChannelPart(const ChannelConfig &channel, const QByteAr
                                      const PartTarget &target)
 {
     PartImport result;
-    const Result<PropertyTree> part = readExport(xml, result.notes);
-    if (!part)
-        return part.error();
+    ASSIGN_OR_RETURN(const PropertyTree part, readExport(xml, result.notes));
     result.document = channel.document;
     result.document.set("destinationConnectors", {});
-    if (part->name == "connector" && part->child("properties")) {
-        placeConnector(channel, *part, result);
-    } else if ((part->name == "filter" || part->name == "transformer") && part->child("elements")) {
-        if (const auto placed = placeSteps(channel, *part, target, result); !placed)
-            return placed.error();
+    if (part.name == "connector" && part.child("properties")) {
+        placeConnector(channel, part, result);
+    } else if ((part.name == "filter" || part.name == "transformer") && part.child("elements")) {
+        RETURN_IF_ERROR(placeSteps(channel, part, target, result));
     } else {
         return Error{ErrorCode::Invalid,
                      u"The file is not an exported connector, filter or transformer"_s};
     }
-    if (part->name != "filter")
+    if (part.name != "filter")
         alignInboundTypes(result);
     return result;
 }

@@ -28,18 +28,16 @@ const std::vector<DataTypeDescription> &dataTypes()
 
 Result<QByteArray> serialize(const DataTypeConfig &dataType, const QByteArray &content)
 {
-    const auto type = dataTypeRegistry().create(dataType.name, dataType.properties);
-    if (!type)
-        return type.error();
-    return (*type)->serialize(content);
+    ASSIGN_OR_RETURN(const auto type,
+                     dataTypeRegistry().create(dataType.name, dataType.properties));
+    return type->serialize(content);
 }
 
 Result<QByteArray> deserialize(const DataTypeConfig &dataType, const QByteArray &serialized)
 {
-    const auto type = dataTypeRegistry().create(dataType.name, dataType.properties);
-    if (!type)
-        return type.error();
-    return (*type)->deserialize(serialized);
+    ASSIGN_OR_RETURN(const auto type,
+                     dataTypeRegistry().create(dataType.name, dataType.properties));
+    return type->deserialize(serialized);
 }
 
 } // namespace millrace::authoring

@@ -11,21 +11,17 @@ namespace millrace::authoring {
 
 Result<ChannelConfig> readChannel(PropertyTree document)
 {
-    auto read = millrace::readChannel(std::move(document));
-    if (!read)
-        return read.error();
-    return std::move(read->channel);
+    ASSIGN_OR_RETURN(auto read, millrace::readChannel(std::move(document)));
+    return std::move(read.channel);
 }
 
 Result<ChannelConfig> readChannelFile(const QByteArray &xml)
 {
-    Result<ImportFile> file = readChannels(xml);
-    if (!file)
-        return file.error();
-    if (file->channels.size() != 1)
+    ASSIGN_OR_RETURN(ImportFile file, readChannels(xml));
+    if (file.channels.size() != 1)
         return Error{ErrorCode::Invalid,
-                     u"The file holds %1 channels, not one"_s.arg(file->channels.size())};
-    return std::move(file->channels.front());
+                     u"The file holds %1 channels, not one"_s.arg(file.channels.size())};
+    return std::move(file.channels.front());
 }
 
 Result<PropertyTree> readElement(const QByteArray &xml)
@@ -45,10 +41,8 @@ Result<PreparedImport> prepareImport(const QString &fileName, const QByteArray &
 {
     PreparedImport prepared{content, {}};
     if (fileName.endsWith(u".properties"_s, Qt::CaseInsensitive)) {
-        const Result<ConfigurationMap> map = readConfigurationFile(content);
-        if (!map)
-            return map.error();
-        prepared.xml = writeProperties(writeConfigurationMap("map", *map));
+        ASSIGN_OR_RETURN(const ConfigurationMap map, readConfigurationFile(content));
+        prepared.xml = writeProperties(writeConfigurationMap("map", map));
     } else if (const Result<ImportFile> file = readChannels(content)) {
         for (const ChannelConfig &channel : file->channels)
             prepared.channels.emplace(channel.id, channel.name);
@@ -59,18 +53,14 @@ Result<PreparedImport> prepareImport(const QString &fileName, const QByteArray &
 Result<std::vector<CodeTemplate>> readCodeTemplates(const QByteArray &xml)
 {
     QStringList report; // Converting a template changes nothing that needs a review.
-    const Result<PropertyTree> root = readExport(xml, report);
-    if (!root)
-        return root.error();
+    ASSIGN_OR_RETURN(const PropertyTree root, readExport(xml, report));
     std::vector<CodeTemplate> templates;
     for (const PropertyTree &tree :
-         root->name == "codeTemplate" ? std::vector{*root} : root->children) {
+         root.name == "codeTemplate" ? std::vector{root} : root.children) {
         if (tree.name != "codeTemplate")
             continue; // A library nests its templates in <codeTemplates>.
-        Result<CodeTemplate> read = readCodeTemplate(tree);
-        if (!read)
-            return read.error();
-        templates.push_back(std::move(*read));
+        ASSIGN_OR_RETURN(CodeTemplate read, readCodeTemplate(tree));
+        templates.push_back(std::move(read));
     }
     return templates;
 }

@@ -34,10 +34,8 @@ public:
             if (m_next == m_pieces.size())
                 return 0;
             const Blob::Piece &piece = m_pieces[m_next];
-            Result<std::unique_ptr<ByteSource>> opened = piece.data->open(piece.offset);
-            if (!opened)
-                return opened.error();
-            m_source = std::move(*opened);
+            ASSIGN_OR_RETURN(std::unique_ptr<ByteSource> opened, piece.data->open(piece.offset));
+            m_source = std::move(opened);
             m_left = piece.size;
             ++m_next; // Only now, so that reading on after an error skips nothing.
         }
@@ -63,13 +61,10 @@ Result<void> copyBytes(ByteSource &source, const ByteSink &sink)
 {
     QByteArray buffer(256 << 10, Qt::Uninitialized);
     for (;;) {
-        const Result<qsizetype> length = source.read(buffer.data(), buffer.size());
-        if (!length)
-            return length.error();
-        if (*length == 0)
+        ASSIGN_OR_RETURN(const qsizetype length, source.read(buffer.data(), buffer.size()));
+        if (length == 0)
             return {};
-        if (const Result<void> taken = sink(QByteArrayView(buffer).first(*length)); !taken)
-            return taken;
+        RETURN_IF_ERROR(sink(QByteArrayView(buffer).first(length)));
     }
 }
 
@@ -123,10 +118,8 @@ Result<QByteArray> Blob::read(qint64 maxBytes) const
     QByteArray bytes(m_size, Qt::Uninitialized);
     PieceReader reader(m_pieces);
     for (qint64 done = 0; done < m_size;) {
-        const Result<qsizetype> length = reader.read(bytes.data() + done, m_size - done);
-        if (!length)
-            return length.error();
-        done += *length;
+        ASSIGN_OR_RETURN(const qsizetype length, reader.read(bytes.data() + done, m_size - done));
+        done += length;
     }
     return bytes;
 }

@@ -61,10 +61,8 @@ inline Result<QByteArray> readAll(ByteSource &source)
 {
     QByteArray bytes;
     for (;;) {
-        const Result<bool> more = readMore(source, bytes);
+        ASSIGN_OR_RETURN(const bool more, readMore(source, bytes));
         if (!more)
-            return more.error();
-        if (!*more)
             return bytes;
     }
 }

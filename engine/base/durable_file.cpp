@@ -61,8 +61,7 @@ Result<void> syncFolderOf(const QString &path)
 
 Result<void> syncFile(const QString &path)
 {
-    if (Result<void> synced = syncByName(path); !synced)
-        return synced;
+    RETURN_IF_ERROR(syncByName(path));
     return syncFolderOf(path);
 }
 
@@ -73,10 +72,8 @@ Result<void> createFolders(const QString &path, FileAccess access)
         return {};
     if (path.endsWith(u'/'))
         return createFolders(path.chopped(1), access);
-    if (folder.path() != path) {
-        if (Result<void> parent = createFolders(folder.path(), access); !parent)
-            return parent;
-    }
+    if (folder.path() != path)
+        RETURN_IF_ERROR(createFolders(folder.path(), access));
     const mode_t mode = access == FileAccess::OwnerOnly ? 0700 : 0777;
     if (::mkdir(QFile::encodeName(path).constData(), mode) != 0) {
         const int error = errno;
@@ -111,8 +108,7 @@ Result<void> AtomicFile::commit()
     if (!m_file.flush())
         return lastError();
     // QSaveFile syncs too, but ignores a failure.
-    if (Result<void> synced = syncDescriptor(m_file.handle(), m_file.fileName()); !synced)
-        return synced;
+    RETURN_IF_ERROR(syncDescriptor(m_file.handle(), m_file.fileName()));
     if (!m_file.commit())
         return lastError();
     return syncFolderOf(m_file.fileName());
@@ -126,10 +122,8 @@ Error AtomicFile::lastError() const
 Result<void> writeFileAtomically(const QString &path, QByteArrayView content, FileAccess access)
 {
     AtomicFile file(path, access);
-    if (Result<void> opened = file.open(); !opened)
-        return opened;
-    if (Result<void> written = file.write(content); !written)
-        return written;
+    RETURN_IF_ERROR(file.open());
+    RETURN_IF_ERROR(file.write(content));
     return file.commit();
 }
 

@@ -89,10 +89,8 @@ Result<QByteArray> PathMap::toLocal(const QByteArray &path) const
     const QString text = QFile::decodeName(path);
     if (!isForeign(text))
         return path; // It need not be valid UTF-8.
-    const Result<QString> local = toLocal(text);
-    if (!local)
-        return local.error();
-    return QFile::encodeName(*local);
+    ASSIGN_OR_RETURN(const QString local, toLocal(text));
+    return QFile::encodeName(local);
 }
 
 } // namespace millrace

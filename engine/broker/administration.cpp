@@ -163,13 +163,11 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
         || properties.value(DeadProperty::reason) == u"ERROR"_s)
         return Error{ErrorCode::Invalid,
                      u"Message %1 is incomplete and cannot be resent"_s.arg(sequence)};
-    const Result<Destination *> destination = parts.catalog.use(*name, parts.ledger.now());
-    if (!destination)
-        return destination.error();
+    ASSIGN_OR_RETURN(Destination *const destination, parts.catalog.use(*name, parts.ledger.now()));
     // The other subscribers of a topic have had the message.
     Subscription *target = parts.catalog.subscription(
-        (*destination)->isQueue() ? (*destination)->id
-                                  : properties.value(DeadProperty::subscription).toLongLong());
+        destination->isQueue() ? destination->id
+                               : properties.value(DeadProperty::subscription).toLongLong());
     if (!target && properties.contains(deadSubscriptionNameProperty)) {
         target = parts.catalog.subscription(
             properties.value(deadClientIdProperty).toString(),
@@ -181,18 +179,16 @@ Result<void> resendOne(Components &parts, Change &change, Sequence sequence)
     if (!target || !target->covers(*name))
         return Error{ErrorCode::NotFound,
                      u"The subscription of message %1 no longer exists"_s.arg(sequence)};
-    const Result<QByteArray> original = withoutDeadProperties(*encoded);
-    if (!original)
-        return original.error();
+    ASSIGN_OR_RETURN(const QByteArray original, withoutDeadProperties(*encoded));
     // Making space could dead-letter other messages, and so push dead ones out.
-    const DestinationSettings &settings = (*destination)->settings;
-    if ((settings.maxNumMsgs != unlimited && (*destination)->messages >= settings.maxNumMsgs)
+    const DestinationSettings &settings = destination->settings;
+    if ((settings.maxNumMsgs != unlimited && destination->messages >= settings.maxNumMsgs)
         || (settings.maxTotalMsgBytes != unlimited
-            && (*destination)->bytes + original->size() > settings.maxTotalMsgBytes))
+            && destination->bytes + original.size() > settings.maxTotalMsgBytes))
         return Error{ErrorCode::Exhausted,
                      u"%1 has no space for message %2"_s.arg(name->address()).arg(sequence)};
     parts.ledger.remove(change, dead, *place);
-    parts.ledger.add(change, **destination, {*original, message->header}, {target});
+    parts.ledger.add(change, *destination, {original, message->header}, {target});
     return {};
 }
 
@@ -353,26 +349,23 @@ Result<BrowsePage> Administration::browse(const BrowseRequest &request)
     const Subscription *subscription = m_parts.catalog.subscription(request.subscription);
     if (!subscription)
         return noSuchSubscription(request.subscription);
-    const Result<Selector> selector = Selector::parse(request.selector);
-    if (!selector)
-        return selector.error();
+    ASSIGN_OR_RETURN(const Selector selector, Selector::parse(request.selector));
     BrowsePage page;
     Sequence after = std::max<Sequence>(request.after, 0);
     for (qint64 seen = 0, bytes = 0;; ++seen) {
-        auto next = readNext(m_parts, *subscription, after, amqp::Sections::AllButBody);
+        ASSIGN_OR_RETURN(auto next,
+                         readNext(m_parts, *subscription, after, amqp::Sections::AllButBody));
         if (!next)
-            return next.error();
-        if (!*next)
             return page;
         if (std::ssize(page.messages) >= std::max(request.limit, 1) || seen >= maxBrowsedMessages
             || bytes >= maxBrowsedBytes) {
             page.next = after;
             return page;
         }
-        after = (*next)->sequence;
-        bytes += (*next)->size;
-        if (selector->matches((*next)->message))
-            page.messages.push_back(std::move(**next));
+        after = next->sequence;
+        bytes += next->size;
+        if (selector.matches(next->message))
+            page.messages.push_back(std::move(*next));
     }
 }
 
@@ -383,10 +376,9 @@ Result<QueuedMessage> Administration::message(SubscriptionId id, Sequence sequen
         return noSuchSubscription(id);
     if (!placeIn(subscription->ready, sequence) && !placeIn(subscription->delivered, sequence))
         return noSuchMessage(sequence);
-    auto found = readNext(m_parts, *subscription, sequence - 1, amqp::Sections::All);
-    if (!found)
-        return found.error();
-    return std::move(**found);
+    ASSIGN_OR_RETURN(auto found,
+                     readNext(m_parts, *subscription, sequence - 1, amqp::Sections::All));
+    return std::move(*found);
 }
 
 void Administration::send(const DestinationName &name, const AmqpMessage &message, Completion done)

@@ -59,10 +59,8 @@ struct Broker::Data : Components
 Result<std::unique_ptr<Broker>> Broker::open(BrokerOptions options)
 {
     auto data = std::make_unique<Data>(std::move(options));
-    const Result<std::vector<RecentIdRow>> recentIds = data->ledger.load();
-    if (!recentIds)
-        return recentIds.error();
-    data->intake.loadRecentIds(*recentIds);
+    ASSIGN_OR_RETURN(const std::vector<RecentIdRow> recentIds, data->ledger.load());
+    data->intake.loadRecentIds(recentIds);
     return std::unique_ptr<Broker>(new Broker(std::move(data)));
 }
 

@@ -182,15 +182,14 @@ struct BrokerWrite final : StatementWrite
     {
         const QByteArray &encoded = content.encoded;
         for (qint64 segment = 0; segment < segmentCountOf(encoded.size()); ++segment) {
-            Result<QByteArray> stored = codec.encode(
-                encoded.mid(segment * segmentBytes, segmentBytes),
-                RowIdentity::brokerMessage(content.sequence, segment, encoded.size()),
-                Protection::Encryption);
-            if (!stored)
-                return stored.error();
-            bytes += stored->size();
+            ASSIGN_OR_RETURN(
+                QByteArray stored,
+                codec.encode(encoded.mid(segment * segmentBytes, segmentBytes),
+                             RowIdentity::brokerMessage(content.sequence, segment, encoded.size()),
+                             Protection::Encryption));
+            bytes += stored.size();
             segments.emplace_back(content.sequence * segmentsPerMessage + segment,
-                                  std::move(*stored));
+                                  std::move(stored));
         }
         return {};
     }
@@ -246,24 +245,20 @@ BrokerStore::~BrokerStore()
 Result<SqlConnection *> BrokerStore::reader()
 {
     if (!m_reader || m_reader->isLost()) {
-        auto opened = SqlConnection::open(m_database, DatabaseAccess::ReadOnly);
-        if (!opened)
-            return opened.error();
-        m_reader = std::move(*opened);
+        ASSIGN_OR_RETURN(auto opened, SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
+        m_reader = std::move(opened);
     }
     return m_reader.get();
 }
 
 Result<BrokerStore::Definitions> BrokerStore::loadDefinitions()
 {
-    const Result<SqlConnection *> connection = reader();
-    if (!connection)
-        return connection.error();
-    SqlTransaction snapshot(**connection);
+    ASSIGN_OR_RETURN(SqlConnection *const connection, reader());
+    SqlTransaction snapshot(*connection);
     Result<void> state = snapshot.begin(SqlTransaction::Kind::Read);
     const auto scan = [&](const QString &sql, const SqlConnection::RowVisitor &visit) {
         if (state)
-            state = (*connection)->scan(sql, 1000, visit);
+            state = connection->scan(sql, 1000, visit);
     };
     const auto nameIn = [](const QSqlQuery &row) {
         return DestinationName{DestinationKind(row.value(1).toInt() & 1), row.value(2).toString()};
@@ -314,21 +309,18 @@ Result<BrokerStore::Definitions> BrokerStore::loadDefinitions()
 
 Result<void> BrokerStore::loadInterests(const std::function<void(const InterestRow &)> &visit)
 {
-    const Result<SqlConnection *> connection = reader();
-    if (!connection)
-        return connection.error();
-    SqlTransaction snapshot(**connection);
-    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-        return begun;
-    return (*connection)
-        ->scan(u"SELECT sequence, subscription, destination, priority, size, expiry, delivery_count"
-               " FROM broker_interest ORDER BY sequence"_s,
-               10'000, [&visit](const QSqlQuery &row) {
-                   visit({row.value(0).toLongLong(), row.value(1).toLongLong(),
-                          row.value(2).toInt(), row.value(3).toInt(), row.value(4).toInt(),
-                          row.value(5).toLongLong(), row.value(6).toInt()});
-                   return Result<void>();
-               });
+    ASSIGN_OR_RETURN(SqlConnection *const connection, reader());
+    SqlTransaction snapshot(*connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    return connection->scan(
+        u"SELECT sequence, subscription, destination, priority, size, expiry, delivery_count"
+        " FROM broker_interest ORDER BY sequence"_s,
+        10'000, [&visit](const QSqlQuery &row) {
+            visit({row.value(0).toLongLong(), row.value(1).toLongLong(), row.value(2).toInt(),
+                   row.value(3).toInt(), row.value(4).toInt(), row.value(5).toLongLong(),
+                   row.value(6).toInt()});
+            return Result<void>();
+        });
 }
 
 Result<std::vector<Result<QByteArray>>> BrokerStore::loadContents(
@@ -339,18 +331,14 @@ Result<std::vector<Result<QByteArray>>> BrokerStore::loadContents(
         for (qint64 segment = 0; segment < segmentCountOf(request.size); ++segment)
             ids << QString::number(request.sequence * segmentsPerMessage + segment);
     }
-    const Result<SqlConnection *> connection = reader();
-    if (!connection)
-        return connection.error();
-    Result<QSqlQuery> rows =
-        (*connection)
-            ->query(
-                u"SELECT id, content FROM broker_content WHERE id IN (%1)"_s.arg(ids.join(u',')));
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(SqlConnection *const connection, reader());
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection->query(
+            u"SELECT id, content FROM broker_content WHERE id IN (%1)"_s.arg(ids.join(u','))));
     std::map<qint64, QByteArray> segments;
-    while (rows->next())
-        segments[rows->value(0).toLongLong()] = rows->value(1).toByteArray();
+    while (rows.next())
+        segments[rows.value(0).toLongLong()] = rows.value(1).toByteArray();
 
     const auto assemble = [&](const ContentRequest &request) -> Result<QByteArray> {
         QByteArray encoded;
@@ -423,8 +411,7 @@ Result<void> BrokerStore::commit(std::span<const StoreChange> changes)
             const auto *content = std::get_if<StoreChange::InsertContent>(&operation);
             if (!content)
                 continue;
-            if (const Result<void> added = write->addContent(*content); !added)
-                return added;
+            RETURN_IF_ERROR(write->addContent(*content));
             if (content->sequence > std::max(m_reservedSequence, write->reservation))
                 write->reservation = content->sequence + sequencesPerReservation;
         }

@@ -135,8 +135,7 @@ Result<Destination *> Catalog::use(const DestinationName &name, Timestamp now)
 {
     Destination *found = destination(name);
     if (!found) {
-        if (const Result<void> valid = checkName(name.name); !valid)
-            return valid.error();
+        RETURN_IF_ERROR(checkName(name.name));
         if (isPattern({DestinationKind::Topic, name.name}))
             return Error{
                 ErrorCode::Invalid,

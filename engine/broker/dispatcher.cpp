@@ -5,6 +5,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 
+#include <cassert>
+
 namespace millrace::broker {
 
 namespace {
@@ -29,11 +31,9 @@ Result<Destination *> Dispatcher::useSource(const DestinationName &name, Connect
 Result<Subscription *> Dispatcher::joinQueue(const ConsumerOptions &options,
                                              const DestinationName &name)
 {
-    const Result<Destination *> queue = useSource(name, options.connection);
-    if (!queue)
-        return queue.error();
-    Subscription *subscription = m_catalog.subscription((*queue)->id);
-    const DestinationSettings &settings = (*queue)->settings;
+    ASSIGN_OR_RETURN(Destination *const queue, useSource(name, options.connection));
+    Subscription *subscription = m_catalog.subscription(queue->id);
+    const DestinationSettings &settings = queue->settings;
     const qint64 count = std::ranges::count_if(subscription->consumers, [this](ConsumerId id) {
         return m_consumers.at(id).mode != Mode::Browse;
     });
@@ -63,10 +63,8 @@ Result<Subscription *> Dispatcher::joinTopic(Change &change, const ConsumerOptio
     if (valid && isNamed && !row.clientId.isEmpty())
         valid = Catalog::checkName(row.clientId);
     if (valid && !Catalog::isPattern(name)) {
-        const Result<Destination *> topic = useSource(name, options.connection);
-        if (!topic)
-            return topic.error();
-        if (options.isDurable && (*topic)->origin == Origin::Temporary)
+        ASSIGN_OR_RETURN(Destination *const topic, useSource(name, options.connection));
+        if (options.isDurable && topic->origin == Origin::Temporary)
             return Error{ErrorCode::Invalid,
                          u"A temporary topic cannot have a durable subscription"_s};
     }
@@ -82,10 +80,7 @@ Result<Subscription *> Dispatcher::joinTopic(Change &change, const ConsumerOptio
             return Error{ErrorCode::Busy, u"The subscription \"%1\" is in use"_s.arg(row.name)};
         if (isSame)
             return existing;
-        if (const Result<void> removed = removeSubscription(change, *existing,
-                                                            Disposal::DeadMessageQueue);
-            !removed)
-            return removed.error();
+        RETURN_IF_ERROR(removeSubscription(change, *existing, Disposal::DeadMessageQueue));
     }
     return m_catalog.addSubscription(row, selector, options.isDurable);
 }
@@ -93,15 +88,13 @@ Result<Subscription *> Dispatcher::joinTopic(Change &change, const ConsumerOptio
 Result<ConsumerId> Dispatcher::open(const ConsumerOptions &options, const QString &clientId,
                                     ConsumerLink &link, Completion done)
 {
-    const Result<Selector> selector = Selector::parse(options.selector);
-    if (!selector)
-        return selector.error();
+    ASSIGN_OR_RETURN(const Selector selector, Selector::parse(options.selector));
     const DestinationName name = m_catalog.resolve(options.source);
     const bool isQueue = name.kind == DestinationKind::Queue;
     Change change{Change::OnFailure::Retry};
     const Result<Subscription *> joined = isQueue
         ? joinQueue(options, name)
-        : joinTopic(change, options, name, clientId, *selector);
+        : joinTopic(change, options, name, clientId, selector);
     if (!joined) {
         m_ledger.submit(std::move(change));
         return joined.error();
@@ -114,7 +107,7 @@ Result<ConsumerId> Dispatcher::open(const ConsumerOptions &options, const QStrin
     const ConsumerId id = ++m_lastId;
     m_consumers.emplace(id,
                         Consumer{id, options.connection, &subscription, &link, mode,
-                                 isQueue ? *selector : Selector()});
+                                 isQueue ? selector : Selector()});
     subscription.consumers.push_back(id);
     change.done = [this, id, done = std::move(done)](const Result<void> &result) {
         done(result);
@@ -211,8 +204,7 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
         for (const auto &[place, entry] : *entries)
             backlog.emplace_back(&subscription, place);
     }
-    if (const Result<void> space = m_ledger.checkSpaceForDead(backlog, disposal); !space)
-        return space;
+    RETURN_IF_ERROR(m_ledger.checkSpaceForDead(backlog, disposal));
     if (subscription.isDurable && !backlog.empty() && disposal == Disposal::DeadMessageQueue) {
         Log::warning("broker",
                      u"The messages of a removed or redefined subscription are now dead"_s,
@@ -222,9 +214,8 @@ Result<void> Dispatcher::removeSubscription(Change &change, Subscription &subscr
     for (const auto &[owner, place] : backlog) {
         if (!subscription.isDurable)
             m_ledger.remove(change, subscription, place);
-        else if (const Result<void> moved = m_ledger.deadLetter(change, subscription, place, death);
-                 !moved)
-            return moved;
+        else
+            RETURN_IF_ERROR(m_ledger.deadLetter(change, subscription, place, death));
     }
     if (subscription.isDurable)
         change.store.operations.emplace_back(StoreChange::DeleteSubscription{subscription.id});

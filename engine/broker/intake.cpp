@@ -58,8 +58,7 @@ Result<ProducerId> Intake::open(const ProducerOptions &options, const QString &c
                                 ProducerLink &link)
 {
     if (!options.deduplicationName.isEmpty()) {
-        if (const Result<void> valid = Catalog::checkName(options.deduplicationName); !valid)
-            return valid.error();
+        RETURN_IF_ERROR(Catalog::checkName(options.deduplicationName));
         if (m_recentIds.size() >= maxDeduplicationNames
             && !m_recentIds.contains(options.deduplicationName))
             return Error{ErrorCode::Exhausted,
@@ -69,11 +68,9 @@ Result<ProducerId> Intake::open(const ProducerOptions &options, const QString &c
     }
     Destination *target = nullptr;
     if (options.target) {
-        const Result<Destination *> found = m_catalog.use(m_catalog.resolve(*options.target),
-                                                          m_ledger.now());
-        if (!found)
-            return found.error();
-        target = *found;
+        ASSIGN_OR_RETURN(Destination *const found,
+                         m_catalog.use(m_catalog.resolve(*options.target), m_ledger.now()));
+        target = found;
         if (const qint64 limit = target->settings.maxNumProducers;
             limit != unlimited && target->producers >= limit)
             return Error{
@@ -164,22 +161,20 @@ Result<Submission> Intake::prepare(ProducerId id, const QByteArray &encoded)
         return Error{ErrorCode::NotFound, u"The producer is closed"_s};
     const Producer &producer = found->second;
     // Properties that cannot be read would get the message past every selector.
-    Result<AmqpMessage> message = amqp::decodeMessage(encoded, amqp::Sections::AllButBody);
-    if (!message)
-        return message.error();
+    ASSIGN_OR_RETURN(AmqpMessage message, amqp::decodeMessage(encoded, amqp::Sections::AllButBody));
     if (producer.target)
-        return Submission{producer.target->name, encoded, std::move(*message), producer.clientId};
-    if (message->to.isEmpty())
+        return Submission{producer.target->name, encoded, std::move(message), producer.clientId};
+    if (message.to.isEmpty())
         return Error{ErrorCode::Invalid, u"Neither the link nor the message names a destination"_s};
-    Address address{message->to};
+    Address address{message.to};
     // 0 is a queue, 1 a topic, and 2 and 3 are temporary ones (AMQP JMS mapping, section 5.1).
-    if (const QVariant kind = message->annotations.value(u"x-opt-jms-dest"_s); kind.isValid())
+    if (const QVariant kind = message.annotations.value(u"x-opt-jms-dest"_s); kind.isValid())
         address.kind = kind.toInt() % 2 == 0 ? DestinationKind::Queue : DestinationKind::Topic;
     const DestinationName name = m_catalog.resolve(address);
     // Withholding credit is no way to slow down a producer that has several destinations.
     if (const Destination *target = m_catalog.destination(name); target && isHeldBack(*target, 100))
         return Error{ErrorCode::Exhausted, u"%1 is full"_s.arg(name.address())};
-    return Submission{name, encoded, std::move(*message), producer.clientId};
+    return Submission{name, encoded, std::move(message), producer.clientId};
 }
 
 Result<Sequence> Intake::place(Change &change, const Submission &submission)
@@ -188,10 +183,8 @@ Result<Sequence> Intake::place(Change &change, const Submission &submission)
         return Error{ErrorCode::Invalid,
                      u"The message exceeds maxMessageBytes, which is %1"_s.arg(limit)};
     const Timestamp now = m_ledger.now();
-    const Result<Destination *> found = m_catalog.use(submission.destination, now);
-    if (!found)
-        return found.error();
-    Destination &destination = **found;
+    ASSIGN_OR_RETURN(Destination *const found, m_catalog.use(submission.destination, now));
+    Destination &destination = *found;
     if (destination.origin == Origin::System)
         return Error{ErrorCode::Invalid, u"Only the broker can add to the dead message queue"_s};
     if (destination.pauses(Pause::Producers))
@@ -207,10 +200,7 @@ Result<Sequence> Intake::place(Change &change, const Submission &submission)
             || !target->filter.matches(message);
     });
     if (!targets.empty()) {
-        if (const Result<void> space = m_ledger.makeSpace(change, destination,
-                                                          submission.encoded.size());
-            !space)
-            return space.error();
+        RETURN_IF_ERROR(m_ledger.makeSpace(change, destination, submission.encoded.size()));
     }
     // The time to live takes precedence, because it does not depend on the producer's clock.
     const Timestamp expiry = message.header.timeToLive > 0 ? now + message.header.timeToLive
@@ -223,11 +213,9 @@ Result<Sequence> Intake::place(Change &change, const Submission &submission)
 Result<void> Intake::accept(Change &change, ProducerId id, const QByteArray &encoded,
                             Sequence &sequence)
 {
-    const Result<Submission> submission = prepare(id, encoded);
-    if (!submission)
-        return submission.error();
+    ASSIGN_OR_RETURN(const Submission submission, prepare(id, encoded));
     const QString &name = m_producers.at(id).options.deduplicationName;
-    const QVariant &messageId = submission->message.messageId;
+    const QVariant &messageId = submission.message.messageId;
     const QByteArray digest = name.isEmpty() || messageId.isNull() ? QByteArray()
                                                                    : digestOf(messageId);
     if (!digest.isEmpty() && m_recentIds[name].digests.contains(digest))
@@ -235,10 +223,8 @@ Result<void> Intake::accept(Change &change, ProducerId id, const QByteArray &enc
     // The first copy cannot be confirmed yet, since its commit may still fail.
     if (!digest.isEmpty() && m_recentIds[name].pending.contains(digest))
         return Error{ErrorCode::Stopped, u"A message with this ID is still being stored"_s};
-    const Result<Sequence> placed = place(change, *submission);
-    if (!placed)
-        return placed.error();
-    sequence = *placed;
+    ASSIGN_OR_RETURN(const Sequence placed, place(change, submission));
+    sequence = placed;
     if (!digest.isEmpty() && !change.store.operations.empty()) {
         RecentIds &recent = m_recentIds[name];
         const int slot = std::exchange(recent.nextSlot,

@@ -90,10 +90,7 @@ Timestamp Ledger::now() const
 Result<std::vector<RecentIdRow>> Ledger::load()
 {
     Result<BrokerStore::Definitions> definitions = m_store.loadDefinitions();
-    if (const Result<void> loaded = definitions ? m_catalog.load(*definitions)
-                                                : definitions.error();
-        !loaded)
-        return loaded.error();
+    RETURN_IF_ERROR(definitions ? m_catalog.load(*definitions) : definitions.error());
     Change repair{Change::OnFailure::Retry};
     std::map<SubscriptionId, Sequence> deliveredThrough;
     Sequence highest = definitions->highestSequence;
@@ -230,10 +227,8 @@ Result<void> Ledger::evict(Change &change, Destination &destination, qint64 size
         bytes -= victims.back().first->ready.at(*candidate).size;
     }
     const Death death{byAge ? u"OLDEST"_s : u"LOW_PRIORITY"_s, u"The destination was full"_s};
-    for (const auto &[subscription, place] : victims) {
-        if (const Result<void> moved = deadLetter(change, *subscription, place, death); !moved)
-            return moved;
-    }
+    for (const auto &[subscription, place] : victims)
+        RETURN_IF_ERROR(deadLetter(change, *subscription, place, death));
     return {};
 }
 

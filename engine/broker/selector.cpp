@@ -517,11 +517,9 @@ Result<Selector> Selector::parse(const QString &text)
     if (text.size() > maxSelectorLength)
         return Error{ErrorCode::Invalid,
                      u"A selector can have at most %1 characters"_s.arg(maxSelectorLength)};
-    const Result<NodePointer> root = SelectorParser(text).parse();
-    if (!root)
-        return root.error();
+    ASSIGN_OR_RETURN(const NodePointer root, SelectorParser(text).parse());
     selector.m_text = text;
-    selector.m_root = *root;
+    selector.m_root = root;
     return selector;
 }
 

@@ -133,10 +133,8 @@ void Transactions::commit(ConnectionId connection, TransactionId id, Completion 
 
 Result<void> Transactions::rollBack(ConnectionId connection, TransactionId id)
 {
-    const Result<Transaction> transaction = take(connection, id);
-    if (!transaction)
-        return transaction.error();
-    giveBack(transaction->settlements, Dispatcher::Blame::Failed);
+    ASSIGN_OR_RETURN(const Transaction transaction, take(connection, id));
+    giveBack(transaction.settlements, Dispatcher::Blame::Failed);
     return {};
 }
 

@@ -81,12 +81,10 @@ Result<BatchPosition> skipAccepted(const CompiledChannel &parts, BatchSplitter &
         return place;
     const BatchPosition &last = **stored;
     for (; place.sequenceId <= last.sequenceId; ++place.sequenceId) {
-        const auto content = splitter.next();
+        ASSIGN_OR_RETURN(const auto content, splitter.next());
         if (!content)
-            return content.error();
-        if (!*content)
             break;
-        place.bytes += (*content)->size();
+        place.bytes += content->size();
     }
     if (place.bytes != last.bytes) {
         forgetBatchPosition(parts, inputId);
@@ -151,25 +149,23 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     };
     const auto process = [&](RawMessage message) -> Result<void> {
         const bool isLast = message.batch->isLast;
-        auto result = dispatch(std::move(message));
-        if (!result)
-            return result.error();
-        if (options.onErrorResponse && result->response
-            && result->response->status == MessageStatus::Error)
+        ASSIGN_OR_RETURN(auto result, dispatch(std::move(message)));
+        if (options.onErrorResponse && result.response
+            && result.response->status == MessageStatus::Error)
             options.onErrorResponse();
 
         const bool answers = parts.sourceSettings.firstResponse ? !place.firstId : isLast;
         if (!place.firstId)
-            place.firstId = result->messageId;
+            place.firstId = result.messageId;
         if (answers && options.reply) {
             if (!isLast)
-                result->permit.release(); // The next message needs it.
-            reply.emplace(std::move(*result));
+                result.permit.release(); // The next message needs it.
+            reply.emplace(std::move(result));
         } else {
-            if (result->response)
-                result->notDelivered();
+            if (result.response)
+                result.notDelivered();
             if (answers)
-                answer = answerOf(parts, *result);
+                answer = answerOf(parts, result);
         }
         return {};
     };

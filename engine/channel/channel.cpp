@@ -156,8 +156,7 @@ Result<std::unique_ptr<Channel>> Channel::open(ChannelBuild build)
     const ChannelConfig &config = build.parts.config;
     for (const ChannelProblem &warning : build.problems)
         Log::warning("channel", warning.sentence(), {{"channel", config.name}});
-    if (auto opened = build.parts.store->openChannel(config.id, config.metaDataColumns); !opened)
-        return opened.error();
+    RETURN_IF_ERROR(build.parts.store->openChannel(config.id, config.metaDataColumns));
     return std::unique_ptr<Channel>(new Channel(std::move(build.parts)));
 }
 
@@ -179,12 +178,10 @@ Result<void> Channel::dispatchSeries(const ConnectorContext::Series &series)
 Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
 {
     return dispatchSeries([&fetch](const ConnectorContext::DispatchNext &next) -> Result<void> {
-        Result<std::vector<RawMessage>> messages = fetch();
-        if (!messages)
-            return messages.error();
+        ASSIGN_OR_RETURN(std::vector<RawMessage> messages, fetch());
         size_t lost = 0;
         Error why;
-        for (RawMessage &message : *messages) {
+        for (RawMessage &message : messages) {
             if (const auto result = next(std::move(message)); !result) {
                 ++lost;
                 why = result.error();
@@ -196,7 +193,7 @@ Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
         // reported.
         return Error{why.code == ErrorCode::Stopped ? ErrorCode::Io : why.code,
                      u"%1 of %2 messages were not accepted and are lost: %3"_s.arg(lost)
-                         .arg(messages->size())
+                         .arg(messages.size())
                          .arg(why.message)};
     });
 }
@@ -338,8 +335,7 @@ Result<void> Channel::start()
     if (m_state != ChannelState::Stopped)
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not stopped"_s.arg(m_parts.config.name)};
-    if (auto started = startPipeline(); !started)
-        return started;
+    RETURN_IF_ERROR(startPipeline());
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
     if (auto started = startSource(); !started) {
@@ -353,8 +349,7 @@ Result<void> Channel::start()
 
 Result<void> Channel::startPaused()
 {
-    if (auto started = startPipeline(); !started)
-        return started;
+    RETURN_IF_ERROR(startPipeline());
     m_state = ChannelState::Paused;
     return {};
 }
@@ -490,16 +485,13 @@ Result<void> Channel::startConnector(MetaDataId metaDataId)
 {
     if (metaDataId == sourceMetaDataId)
         return resume();
-    const auto destination = destinationToSwitch(metaDataId);
-    if (!destination)
-        return destination.error();
-    if ((*destination)->isStarted())
+    ASSIGN_OR_RETURN(const auto destination, destinationToSwitch(metaDataId));
+    if (destination->isStarted())
         return {};
-    if (auto started = (*destination)->start(m_parts); !started)
-        return started;
-    auto sending = (*destination)->startQueue(m_parts, haltToken());
+    RETURN_IF_ERROR(destination->start(m_parts));
+    auto sending = destination->startQueue(m_parts, haltToken());
     if (!sending)
-        (*destination)->stop();
+        destination->stop();
     return sending;
 }
 
@@ -507,29 +499,25 @@ Result<void> Channel::stopConnector(MetaDataId metaDataId)
 {
     if (metaDataId == sourceMetaDataId)
         return pause();
-    const auto destination = destinationToSwitch(metaDataId);
-    if (!destination)
-        return destination.error();
-    if (!(*destination)->queue()) {
+    ASSIGN_OR_RETURN(const auto destination, destinationToSwitch(metaDataId));
+    if (!destination->queue()) {
         return Error{ErrorCode::Invalid,
                      u"Destination \"%1\" has no queue, so it can't be stopped separately"_s.arg(
-                         (*destination)->config().name)};
+                         destination->config().name)};
     }
-    (*destination)->stop();
+    destination->stop();
     return {};
 }
 
 Result<void> Channel::retryQueue(MetaDataId metaDataId) const
 {
-    const auto destination = destinationToSwitch(metaDataId);
-    if (!destination)
-        return destination.error();
-    const QString &name = (*destination)->config().name;
-    if (!(*destination)->queue())
+    ASSIGN_OR_RETURN(const auto destination, destinationToSwitch(metaDataId));
+    const QString &name = destination->config().name;
+    if (!destination->queue())
         return Error{ErrorCode::Invalid, u"Destination \"%1\" has no queue"_s.arg(name)};
-    if (!(*destination)->isStarted())
+    if (!destination->isStarted())
         return Error{ErrorCode::Invalid, u"Destination \"%1\" is stopped"_s.arg(name)};
-    (*destination)->queue()->retryNow();
+    destination->queue()->retryNow();
     return {};
 }
 
@@ -677,10 +665,8 @@ Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &
                                                const StreamOptions &options)
 {
     if (!m_parts.batching) {
-        auto content = readAll(payload);
-        if (!content)
-            return content.error();
-        envelope.content = std::move(*content);
+        ASSIGN_OR_RETURN(auto content, readAll(payload));
+        envelope.content = std::move(content);
         return dispatch(std::move(envelope), Admission::Normal);
     }
     return dispatchBatch(std::move(envelope), payload, options, Admission::Normal);
@@ -715,9 +701,7 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
     const ThreadName name(dispatchThreadName(m_parts));
     const std::stop_token halted = haltToken();
     FairSemaphore &permits = *m_permits; // Not replaced while the batch is active.
-    auto permit = waitForPermit(permits, nullptr, halted);
-    if (!permit)
-        return permit.error();
+    ASSIGN_OR_RETURN(auto permit, waitForPermit(permits, nullptr, halted));
     std::list<MessageProcessor> rest;
     const Result<void> stored = storeAll(std::move(messages), rest);
     if (stored)
@@ -738,7 +722,7 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
         }
         processStored(rest.front());
     }
-    permit->release();
+    permit.release();
     for (; !rest.empty(); rest.pop_front()) {
         const auto turn = waitForPermit(permits, nullptr, halted);
         if (!turn)
@@ -814,20 +798,18 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
 {
     const ThreadName name(dispatchThreadName(m_parts));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
-    auto permit = admit(raw, admission);
-    if (!permit)
-        return permit.error();
+    ASSIGN_OR_RETURN(auto permit, admit(raw, admission));
     auto visit = std::make_shared<ActiveDispatch>(*this);
     if (!raw.inputId.isEmpty()) {
         Result<DispatchResult> earlier = findEarlierDispatch(m_parts, raw.inputId);
         if (!earlier || earlier->messageId != 0) {
-            permit->release(); // Must precede ~ActiveDispatch.
+            permit.release(); // Must precede ~ActiveDispatch.
             return earlier;
         }
     }
     Withdrawal withdrawal(m_parts, raw, haltToken());
     if (!withdrawal.isComplete()) {
-        permit->release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
+        permit.release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
         return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
@@ -850,7 +832,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     });
     if (!stored) {
         logNotStored(*path, m_parts, stored.error());
-        permit->release(); // Must precede ~ActiveDispatch.
+        permit.release(); // Must precede ~ActiveDispatch.
         lock.lock();
         std::ranges::move(earlierDeliveries, std::back_inserter(m_deliveryCommits));
         lock.unlock();
@@ -866,8 +848,8 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     result.response = path->response();
     result.merged = [path] { return path->mergedMessage(); };
     if (m_sourceQueue)
-        permit->release(); // With a source queue, the permit covers only storing.
-    result.permit = std::move(*permit);
+        permit.release(); // With a source queue, the permit covers only storing.
+    result.permit = std::move(permit);
     const auto replyWarnings = std::make_shared<QStringList>();
     result.warn = [replyWarnings](const QString &warning) { replyWarnings->append(warning); };
     // Capturing `visit` keeps the dispatch active until the reply has been delivered.

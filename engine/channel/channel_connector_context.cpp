@@ -82,13 +82,11 @@ Result<ScriptId> ChannelConnectorContext::findScript(const QByteArray &key) cons
 
 Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const QByteArray &key)
 {
-    const Result<ScriptId> script = findScript(key);
-    if (!script)
-        return script.error();
-    if (!script->valid())
+    ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
+    if (!script.valid())
         return std::vector<RawMessage>();
     ScriptContext scope = readerScriptContext(channel().parts(), channel().haltToken());
-    auto outcome = channel().parts().scripts->runReader(*script, scope);
+    auto outcome = channel().parts().scripts->runReader(script, scope);
     if (!outcome.failure)
         return std::move(*outcome.value);
     return sourceScriptError(*outcome.failure);
@@ -97,14 +95,12 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
 Result<ScriptVerdict> ChannelConnectorContext::runAuthenticationScript(const QByteArray &key,
                                                                        ValueMap sourceMap)
 {
-    const Result<ScriptId> script = findScript(key);
-    if (!script)
-        return script.error();
-    if (!script->valid())
+    ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
+    if (!script.valid())
         return ScriptVerdict();
     ScriptContext scope = readerScriptContext(channel().parts(), channel().haltToken());
     scope.maps.source = &sourceMap;
-    const auto outcome = channel().parts().scripts->runAuthenticator(*script, scope);
+    const auto outcome = channel().parts().scripts->runAuthenticator(script, scope);
     if (!outcome.failure)
         return *outcome.value;
     const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
@@ -144,13 +140,11 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
 
 Result<ScriptRows> ChannelConnectorContext::runRowQuery(const QByteArray &key)
 {
-    const Result<ScriptId> script = findScript(key);
-    if (!script)
-        return script.error();
-    if (!script->valid())
+    ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
+    if (!script.valid())
         return ScriptRows();
     ScriptContext scope = readerScriptContext(channel().parts(), haltToken());
-    auto outcome = channel().parts().scripts->runRowQuery(*script, scope);
+    auto outcome = channel().parts().scripts->runRowQuery(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);
     return std::move(*outcome.value);
@@ -159,10 +153,8 @@ Result<ScriptRows> ChannelConnectorContext::runRowQuery(const QByteArray &key)
 Result<void> ChannelConnectorContext::runRowUpdate(const QByteArray &key, const ProcessedRows &rows,
                                                    ConnectorMessage *message)
 {
-    const Result<ScriptId> script = findScript(key);
-    if (!script)
-        return script.error();
-    if (!script->valid())
+    ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
+    if (!script.valid())
         return {};
     ScriptContext scope = readerScriptContext(channel().parts(), haltToken());
     scope.processedRows = rows;
@@ -174,7 +166,7 @@ Result<void> ChannelConnectorContext::runRowUpdate(const QByteArray &key, const 
         scope.maps.channel = &message->channelMap;
         scope.maps.response = &message->responseMap;
     }
-    const auto outcome = channel().parts().scripts->runRowUpdate(*script, scope);
+    const auto outcome = channel().parts().scripts->runRowUpdate(script, scope);
     return outcome.failure ? Result<void>(sourceScriptError(*outcome.failure)) : Result<void>();
 }
 

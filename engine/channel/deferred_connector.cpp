@@ -6,6 +6,7 @@
 #include "engine/channel/validation/problem_report.h"
 #include "engine/settings/property_values.h"
 
+#include <cassert>
 #include <mutex>
 
 namespace millrace {
@@ -67,10 +68,8 @@ public:
 
     Result<void> start() override
     {
-        const Result<std::shared_ptr<Instance>> instance = resolve();
-        if (!instance)
-            return instance.error();
-        return (*instance)->connector->start();
+        ASSIGN_OR_RETURN(const std::shared_ptr<Instance> instance, resolve());
+        return instance->connector->start();
     }
 
     void stop() override
@@ -202,8 +201,7 @@ Result<std::unique_ptr<Base>> createOrDefer(const ConnectorType &type,
     if (startVariableKeys(type, context.config().properties).isEmpty())
         return factory(context);
     auto proxy = std::make_unique<Proxy>(type, factory, context);
-    if (const Result<void> checked = proxy->checkFixedSettings(); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(proxy->checkFixedSettings());
     return std::unique_ptr<Base>(std::move(proxy));
 }
 

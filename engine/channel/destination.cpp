@@ -23,17 +23,12 @@ bool refersToAttachments(const PropertyTree &setting)
 Result<void> reattachInSetting(PropertyTree &setting, Reattacher::Dicom dicom,
                                Reattacher &reattacher, Reattach mode, Reattacher::Streamed streamed)
 {
-    for (PropertyTree &child : setting.children) {
-        if (const Result<void> done = reattachInSetting(child, dicom, reattacher, mode, streamed);
-            !done)
-            return done;
-    }
+    for (PropertyTree &child : setting.children)
+        RETURN_IF_ERROR(reattachInSetting(child, dicom, reattacher, mode, streamed));
     if (!hasAttachmentTokens(setting.text))
         return {};
-    auto content = reattacher.replaceInSetting(setting, mode, streamed, dicom);
-    if (!content)
-        return content.error();
-    setting.text = std::move(*content);
+    ASSIGN_OR_RETURN(auto content, reattacher.replaceInSetting(setting, mode, streamed, dicom));
+    setting.text = std::move(content);
     return {};
 }
 
@@ -48,12 +43,9 @@ Destination::Destination(const ConnectorConfig &config, const ConnectorType &typ
 
 Result<void> Destination::start(const CompiledChannel &parts)
 {
-    if (m_compiled.queue) {
-        if (auto loaded = m_compiled.queue->load(*parts.store); !loaded)
-            return loaded;
-    }
-    if (auto started = m_compiled.connector->start(); !started)
-        return started;
+    if (m_compiled.queue)
+        RETURN_IF_ERROR(m_compiled.queue->load(*parts.store));
+    RETURN_IF_ERROR(m_compiled.connector->start());
     const std::lock_guard lock(m_mutex);
     m_isStarted = true;
     return {};

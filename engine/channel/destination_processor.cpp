@@ -288,12 +288,11 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
 Result<DestinationProcessor::Properties> DestinationProcessor::restore(const QByteArray &sent)
 {
     QStringList unsetCredentials;
-    Result<PropertyTree> properties = m_destination.properties().fromSent(
-        sent, {&m_message, sharedMaps(m_parts)}, unsetCredentials);
-    if (!properties)
-        return properties.error();
+    ASSIGN_OR_RETURN(PropertyTree properties,
+                     m_destination.properties().fromSent(sent, {&m_message, sharedMaps(m_parts)},
+                                                         unsetCredentials));
     m_unsetCredentials = unsetCredentials;
-    return std::make_shared<const PropertyTree>(std::move(*properties));
+    return std::make_shared<const PropertyTree>(std::move(properties));
 }
 
 OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
@@ -353,8 +352,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
                 [&] { return reattacher.replaceTokens(text, what); });
             if (!content)
                 reattached = content.error();
-            if (const Result<void> warned = warnOfTokens(); !warned)
-                return warned.error();
+            RETURN_IF_ERROR(warnOfTokens());
             return content;
         };
         message.splitAtAttachments = [&reattacher](const QByteArray &text) {

@@ -87,10 +87,8 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
         empty.properties.set("script", "");
         source.steps.push_back(std::move(empty));
     }
-    const auto script = scripts.compileFilterTransformer(source);
-    if (!script)
-        return script.error();
-    self->m_script = *script;
+    ASSIGN_OR_RETURN(const auto script, scripts.compileFilterTransformer(source));
+    self->m_script = script;
     for (size_t i = 0; i < filter.rules.size(); ++i) {
         if (filter.rules[i].enabled)
             self->m_rules.push_back(

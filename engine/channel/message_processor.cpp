@@ -75,16 +75,14 @@ Result<void> MessageProcessor::run(RawMessage raw)
 
 Result<void> MessageProcessor::receive(RawMessage raw)
 {
-    if (auto created = create(std::move(raw)); !created)
-        return created;
+    RETURN_IF_ERROR(create(std::move(raw)));
     storeReceived();
     return {};
 }
 
 Result<void> MessageProcessor::runReceived()
 {
-    if (auto processed = processToTheEnd(); !processed)
-        return processed;
+    RETURN_IF_ERROR(processToTheEnd());
     if (m_finished)
         reply();
     else
@@ -99,8 +97,7 @@ Result<void> MessageProcessor::runReceived()
 
 Result<void> MessageProcessor::enqueue(RawMessage raw, WhenStored whenStored)
 {
-    if (auto created = create(std::move(raw)); !created)
-        return created;
+    RETURN_IF_ERROR(create(std::move(raw)));
     reply(); // First, so that a failed acknowledgment is stored with the message.
     storeReceived(whenStored);
     return m_pending.waitForAll();
@@ -124,8 +121,7 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
         failSource(m_source.damage);
     resumeChains(destinationSet());
-    if (auto settled = m_pending.waitForAll(); !settled)
-        return settled;
+    RETURN_IF_ERROR(m_pending.waitForAll());
     runChains();
     finish();
     if (m_finished && !m_source.response && m_source.damage.isEmpty())
@@ -199,11 +195,10 @@ Result<void> MessageProcessor::create(RawMessage raw)
     }
     m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(destinations));
     if (raw.reprocessing) {
-        auto others = restoreAttachments(m_parts, raw.reprocessing->messageId, m_source.sourceMap,
-                                         raw.content);
-        if (!others)
-            return others.error();
-        m_attachments = std::move(*others);
+        ASSIGN_OR_RETURN(auto others,
+                         restoreAttachments(m_parts, raw.reprocessing->messageId,
+                                            m_source.sourceMap, raw.content));
+        m_attachments = std::move(others);
     }
     m_attachments.insert(m_attachments.end(), raw.attachments.begin(), raw.attachments.end());
     // Busy, because the sender must keep the message until the channel has been changed.
@@ -264,8 +259,7 @@ Result<void> MessageProcessor::processToTheEnd()
         runSourceStage();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
         // T1 and T2 must be committed before anything is sent.
-        if (auto settled = m_pending.waitForAll(); !settled)
-            return settled;
+        RETURN_IF_ERROR(m_pending.waitForAll());
         runChains();
     }
     finish();
@@ -684,8 +678,7 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 
 Result<void> MessageProcessor::waitForFinalCommits()
 {
-    if (auto settled = m_pending.waitForAll(); !settled)
-        return settled;
+    RETURN_IF_ERROR(m_pending.waitForAll());
     if (m_finished)
         return {};
     if (halted())

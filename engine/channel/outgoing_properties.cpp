@@ -373,13 +373,11 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                     u"The setting \"%1\" is not a valid template and was used as text."_s.arg(
                         setting.spec.label);
         }
-        if (const Result<void> checked = checkSetting(setting, rendered); !checked)
-            return checked.error();
+        RETURN_IF_ERROR(checkSetting(setting, rendered));
         if (setting.target == TemplateTarget::Headers && !each.children.empty()
             && isAddressEntry(root.children[each.children.front()])) {
             const Setting addresses{setting.spec, TemplateTarget::MailAddresses};
-            if (const Result<void> checked = checkSetting(addresses, rendered); !checked)
-                return checked.error();
+            RETURN_IF_ERROR(checkSetting(addresses, rendered));
         }
         if (isContentTarget(setting.target))
             markTemplateTokens(*element, rendered);
@@ -402,17 +400,13 @@ Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
     const std::shared_ptr<PropertyTree> properties = m_spareTrees->take(m_configured);
     for (const Setting &setting : m_settings) {
         if (setting.sql) {
-            if (const auto bound = bindSql(*properties, setting.spec, *setting.sql, scope,
-                                           warnings);
-                !bound)
-                return bound.error();
+            RETURN_IF_ERROR(bindSql(*properties, setting.spec, *setting.sql, scope, warnings));
         }
         if (setting.templates.empty())
             continue;
-        Result<PropertyTree> element = renderSetting(setting, scope, &warnings, &unsetCredentials);
-        if (!element)
-            return element.error();
-        *properties->find(setting.spec.key) = std::move(*element);
+        ASSIGN_OR_RETURN(PropertyTree element,
+                         renderSetting(setting, scope, &warnings, &unsetCredentials));
+        *properties->find(setting.spec.key) = std::move(element);
     }
     return std::shared_ptr<const PropertyTree>(properties);
 }
@@ -495,8 +489,8 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
         const PropertyTree masked = *stored;
         if (!isContentTarget(setting.target))
             insertCredentials(*stored, *current, setting.target);
-        else if (const auto restored = restoreUsernameToken(*stored, current->text); !restored)
-            return restored.error();
+        else
+            RETURN_IF_ERROR(restoreUsernameToken(*stored, current->text));
         if (*stored != masked && isInUse(setting.spec, m_type, *properties))
             hasCredentials = true;
     }
@@ -562,38 +556,32 @@ QString OutgoingProperties::addressOf(const PropertyTree &properties) const
 Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readdress(
     const QByteArray &sent, const TemplateScope &scope) const
 {
-    const Result<PropertyTree> stored = parse(sent);
-    if (!stored)
-        return stored.error();
-    PropertyTree updated = *stored;
-    if (usesOtherProtocol(*stored)) { // It has other options, so only the file itself is kept.
+    ASSIGN_OR_RETURN(const PropertyTree stored, parse(sent));
+    PropertyTree updated = stored;
+    if (usesOtherProtocol(stored)) { // It has other options, so only the file itself is kept.
         QStringList warnings; // The message got its warnings when it was queued.
-        const auto fresh = render(scope, warnings, warnings);
-        if (!fresh)
-            return fresh.error();
-        updated = **fresh;
+        ASSIGN_OR_RETURN(const auto fresh, render(scope, warnings, warnings));
+        updated = *fresh;
         for (const Setting &setting : m_settings) {
             if (!isContentTarget(setting.target) && setting.target != TemplateTarget::FileName)
                 continue;
-            updated.set(setting.spec.key, stored->value(setting.spec.key));
+            updated.set(setting.spec.key, stored.value(setting.spec.key));
             // The attributes mark the template's tokens, and a mask in place of a password.
-            if (const PropertyTree *kept = stored->find(setting.spec.key))
+            if (const PropertyTree *kept = stored.find(setting.spec.key))
                 updated.find(setting.spec.key)->attributes = kept->attributes;
         }
     }
     for (const Setting &setting : m_settings) {
         const bool isAddress = isServerTarget(setting.target) || isPathTarget(setting.target)
             || setting.target == TemplateTarget::Channel;
-        if (!isAddress || !isOutdated(setting, *stored, scope))
+        if (!isAddress || !isOutdated(setting, stored, scope))
             continue;
-        const Result<PropertyTree> current = renderSetting(setting, scope);
-        if (!current)
-            return current.error();
-        updated.set(setting.spec.key, current->text);
+        ASSIGN_OR_RETURN(const PropertyTree current, renderSetting(setting, scope));
+        updated.set(setting.spec.key, current.text);
     }
-    if (updated == *stored)
+    if (updated == stored)
         return std::optional<Readdressed>();
-    return std::optional(Readdressed{toSent(updated), addressOf(*stored), addressOf(updated)});
+    return std::optional(Readdressed{toSent(updated), addressOf(stored), addressOf(updated)});
 }
 
 } // namespace millrace

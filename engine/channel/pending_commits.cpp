@@ -137,18 +137,15 @@ void PendingCommits::submit(WriteBatch batch, Durability durability, DuringOutag
 
 Result<void> PendingCommits::waitForAll()
 {
-    for (const std::shared_ptr<Commit> &commit : m_commits) {
-        if (Result<void> done = m_journal->wait(*commit); !done)
-            return done;
-    }
+    for (const std::shared_ptr<Commit> &commit : m_commits)
+        RETURN_IF_ERROR(m_journal->wait(*commit));
     m_commits.clear();
     return {};
 }
 
 Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durability)
 {
-    if (Result<void> earlier = waitForAll(); !earlier)
-        return earlier;
+    RETURN_IF_ERROR(waitForAll());
     PendingCommits separate(m_journal->emptyCopy());
     separate.submit(std::move(batch), durability);
     return separate.waitForAll();

@@ -47,12 +47,9 @@ public:
             m_items.pop_front();
         if (!m_items.empty() || m_exhausted)
             return {};
-        auto page = m_page(after, m_limit);
-        if (!page)
-            return page.error();
+        ASSIGN_OR_RETURN(auto page, m_page(after, m_limit));
         m_limit = m_nextLimit;
-        m_items.assign(std::make_move_iterator(page->begin()),
-                       std::make_move_iterator(page->end()));
+        m_items.assign(std::make_move_iterator(page.begin()), std::make_move_iterator(page.end()));
         m_exhausted = m_items.empty();
         return {};
     }
@@ -146,10 +143,8 @@ private:
 
     Result<void> advance(MessageId last)
     {
-        if (auto advanced = m_received.advance(last); !advanced)
-            return advanced;
-        if (auto advanced = m_unfinished.advance(last); !advanced)
-            return advanced;
+        RETURN_IF_ERROR(m_received.advance(last));
+        RETURN_IF_ERROR(m_unfinished.advance(last));
         return m_pending.advance(last);
     }
 

@@ -53,17 +53,15 @@ Result<QByteArray> replaceValuesAndWarn(ConnectorMessage &current, const QByteAr
                                         const ValueMap &variables)
 {
     static const QRegularExpression plainName(uR"(^\$\{[A-Za-z_][\w-]{0,63}\}$)"_s);
-    Result<RenderedText> replaced = traceForScript(text, {message, maps, &variables});
-    if (!replaced)
-        return replaced.error();
-    QByteArrayList missing = replaced->missingValues();
+    ASSIGN_OR_RETURN(RenderedText replaced, traceForScript(text, {message, maps, &variables}));
+    QByteArrayList missing = replaced.missingValues();
     missing.removeIf(hasAttachmentTokens);
     if (!missing.isEmpty()) {
         const QString first = QString::fromUtf8(missing.first());
         current.addWarning(scriptWarning(u"%1 has no value and was left as text by replacer."_s.arg(
             first.contains(plainName) ? first : u"A variable"_s)));
     }
-    return std::move(replaced->text);
+    return std::move(replaced.text);
 }
 
 ScriptContext channelScriptContext(const CompiledChannel &parts)

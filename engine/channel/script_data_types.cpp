@@ -69,12 +69,11 @@ Result<std::optional<QByteArray>> RegistryDataTypes::toXml(const QString &dataTy
                                                            const TextPairs &properties,
                                                            const QByteArray &message) const
 {
-    const auto type = typeWith(m_registry, dataType, Direction::Serialization, properties);
-    if (!type)
-        return type.error();
-    if ((*type)->serializationKind() != SerializationKind::Xml)
+    ASSIGN_OR_RETURN(const auto type,
+                     typeWith(m_registry, dataType, Direction::Serialization, properties));
+    if (type->serializationKind() != SerializationKind::Xml)
         return std::optional<QByteArray>();
-    auto xml = (*type)->serialize(message);
+    auto xml = type->serialize(message);
     return xml ? Result<std::optional<QByteArray>>(std::optional(withoutOriginalValues(*xml)))
                : Result<std::optional<QByteArray>>(xml.error());
 }
@@ -83,12 +82,11 @@ Result<std::optional<QByteArray>> RegistryDataTypes::fromXml(const QString &data
                                                              const TextPairs &properties,
                                                              const QByteArray &xml) const
 {
-    const auto type = typeWith(m_registry, dataType, Direction::Deserialization, properties);
-    if (!type)
-        return type.error();
-    if ((*type)->serializationKind() != SerializationKind::Xml)
+    ASSIGN_OR_RETURN(const auto type,
+                     typeWith(m_registry, dataType, Direction::Deserialization, properties));
+    if (type->serializationKind() != SerializationKind::Xml)
         return std::optional<QByteArray>();
-    auto message = (*type)->deserialize(xml);
+    auto message = type->deserialize(xml);
     return message ? Result<std::optional<QByteArray>>(std::optional(std::move(*message)))
                    : Result<std::optional<QByteArray>>(message.error());
 }
@@ -96,20 +94,16 @@ Result<std::optional<QByteArray>> RegistryDataTypes::fromXml(const QString &data
 Result<bool> RegistryDataTypes::requiresConversion(const QString &dataType, Direction direction,
                                                    const TextPairs &properties) const
 {
-    const auto type = typeWith(m_registry, dataType, direction, properties);
-    if (!type)
-        return type.error();
-    return direction == Direction::Serialization ? (*type)->needsSerialization()
-                                                 : (*type)->needsDeserialization();
+    ASSIGN_OR_RETURN(const auto type, typeWith(m_registry, dataType, direction, properties));
+    return direction == Direction::Serialization ? type->needsSerialization()
+                                                 : type->needsDeserialization();
 }
 
 Result<QByteArray> RegistryDataTypes::withPixelData(const QByteArray &dicom,
                                                     std::vector<QByteArray> pieces) const
 {
-    const auto header = dicomFromBase64(dicom);
-    if (!header)
-        return header.error();
-    const auto whole = putPixelData(*header, std::move(pieces));
+    ASSIGN_OR_RETURN(const auto header, dicomFromBase64(dicom));
+    const auto whole = putPixelData(header, std::move(pieces));
     return whole ? Result<QByteArray>(whole->toBase64()) : Result<QByteArray>(whole.error());
 }
 

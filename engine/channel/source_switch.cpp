@@ -15,8 +15,7 @@ Result<void> SourceSwitch::start()
 {
     const std::lock_guard switching(m_switching);
     if (!isHeld()) {
-        if (Result<void> started = m_source.start(); !started)
-            return started;
+        RETURN_IF_ERROR(m_source.start());
         m_isRunning = true;
     }
     m_isWanted = true;

@@ -27,10 +27,9 @@ Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage
     WriteBatch batch(parts.config.id, parts.storage, Transaction::Finish);
     std::vector<ConnectorMessage> failing{message};
     if (message.isSource()) {
-        const auto stored = parts.store->openReader()->load(parts.config.id, message.messageId);
-        if (!stored)
-            return stored.error();
-        failing = unfinishedParts(*stored);
+        ASSIGN_OR_RETURN(const auto stored,
+                         parts.store->openReader()->load(parts.config.id, message.messageId));
+        failing = unfinishedParts(stored);
     }
     // An earlier error explains more than `reason`, and has been counted already.
     std::erase_if(failing,
@@ -43,8 +42,7 @@ Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage
     }
     if (message.isSource())
         batch.markProcessed(message.messageId);
-    if (auto committed = parts.store->commit(std::move(batch), Durability::Durable); !committed)
-        return committed;
+    RETURN_IF_ERROR(parts.store->commit(std::move(batch), Durability::Durable));
     for (const ConnectorMessage &part : failing) {
         logFailure(parts, part, reason);
         publishError(parts, part,

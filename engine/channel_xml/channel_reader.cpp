@@ -440,11 +440,9 @@ Result<ImportFile> FileReader::read(const PropertyTree &root)
 
 Result<ImportFile> FileReader::readOneChannel(const PropertyTree &channel)
 {
-    Result<ReadChannel> read = readChannel(channel);
-    if (!read)
-        return read.error();
-    m_file.channels.push_back(std::move(read->channel));
-    m_file.warnings = std::move(read->warnings);
+    ASSIGN_OR_RETURN(ReadChannel read, readChannel(channel));
+    m_file.channels.push_back(std::move(read.channel));
+    m_file.warnings = std::move(read.warnings);
     return std::move(m_file);
 }
 
@@ -590,11 +588,9 @@ Result<ReadChannel> readChannel(PropertyTree document)
 
 Result<ImportFile> readChannels(const QByteArray &xml)
 {
-    Result<PropertyTree> root = readXml(xml);
-    if (!root)
-        return root.error();
-    const QStringList report = migrateExport(*root);
-    Result<ImportFile> file = FileReader().read(*root);
+    ASSIGN_OR_RETURN(PropertyTree root, readXml(xml));
+    const QStringList report = migrateExport(root);
+    Result<ImportFile> file = FileReader().read(root);
     if (file)
         file->migration = report;
     return file;

@@ -176,8 +176,7 @@ Result<ConnectorMessage> exportedRow(const PropertyTree &tree)
     row.receivedDate = tree.number("receivedDate/time", 0);
     row.sendDate = tree.number("sendDate/time", 0);
     row.responseDate = tree.number("responseDate/time", 0);
-    if (const Result<void> read = readExportedContents(tree, row); !read)
-        return read.error();
+    RETURN_IF_ERROR(readExportedContents(tree, row));
     row.sourceMap = exportedMap(tree, "sourceMapContent/content");
     row.connectorMap = exportedMap(tree, "connectorMapContent/content");
     row.channelMap = exportedMap(tree, "channelMapContent/content");
@@ -207,23 +206,21 @@ QByteArray readMessageLines(const QByteArray &firstLine, QIODevice &file)
 
 Result<MessageDocument> messageFromXml(const QByteArray &xml)
 {
-    const Result<PropertyTree> root = readXml(xml);
-    if (!root)
-        return root.error();
-    if (root->name != "message")
+    ASSIGN_OR_RETURN(const PropertyTree root, readXml(xml));
+    if (root.name != "message")
         return invalid(u"not a message: the root element must be <message>"_s);
     MessageDocument document;
     Message &message = document.message;
-    message.channelId = root->trimmed("channelId");
-    message.messageId = root->number("messageId", 0);
-    message.processed = root->flag("processed", false);
-    message.receivedDate = root->number("receivedDate/time", 0);
-    if (root->child("originalId"))
-        message.originalId = root->number("originalId", 0);
-    if (root->child("importId"))
-        message.importId = root->number("importId", 0);
+    message.channelId = root.trimmed("channelId");
+    message.messageId = root.number("messageId", 0);
+    message.processed = root.flag("processed", false);
+    message.receivedDate = root.number("receivedDate/time", 0);
+    if (root.child("originalId"))
+        message.originalId = root.number("originalId", 0);
+    if (root.child("importId"))
+        message.importId = root.number("importId", 0);
     std::vector<ConnectorMessage> &rows = message.connectorMessages;
-    for (const PropertyTree &pair : childrenOf(*root, "connectorMessages")) {
+    for (const PropertyTree &pair : childrenOf(root, "connectorMessages")) {
         Result<ConnectorMessage> row = exportedRow(pair.children.empty() ? pair
                                                                          : pair.children.back());
         if (!row)
@@ -237,7 +234,7 @@ Result<MessageDocument> messageFromXml(const QByteArray &xml)
         return invalid(u"the message has no source connector message"_s);
     if (std::ranges::adjacent_find(rows, {}, &ConnectorMessage::metaDataId) != rows.end())
         return invalid(u"two connector messages have the same metaDataId"_s);
-    for (const PropertyTree &attachment : childrenOf(*root, "attachments")) {
+    for (const PropertyTree &attachment : childrenOf(root, "attachments")) {
         const auto bytes = QByteArray::fromBase64Encoding(
             attachment.value("content").simplified().replace(" ", ""),
             QByteArray::AbortOnBase64DecodingErrors);

@@ -164,10 +164,8 @@ Result<void> insertReferencedFiles(PropertyTree &element, const QString &mainFil
                                    const FileSource &read)
 {
     if (!element.attribute(fileAttribute).isEmpty()) {
-        const Result<QByteArray> text = referencedText(element, mainFile, read);
-        if (!text)
-            return text.error();
-        element.text = *text;
+        ASSIGN_OR_RETURN(const QByteArray text, referencedText(element, mainFile, read));
+        element.text = text;
     }
     std::erase_if(element.attributes, [](const auto &attribute) {
         return attribute.first == fileAttribute || attribute.first == breaksAttribute;
@@ -176,10 +174,8 @@ Result<void> insertReferencedFiles(PropertyTree &element, const QString &mainFil
         if (attribute.first.startsWith(ownAttributePrefix) && attribute.first.endsWith('_'))
             attribute.first.chop(1);
     }
-    for (PropertyTree &child : element.children) {
-        if (auto inserted = insertReferencedFiles(child, mainFile, read); !inserted)
-            return inserted;
-    }
+    for (PropertyTree &child : element.children)
+        RETURN_IF_ERROR(insertReferencedFiles(child, mainFile, read));
     return {};
 }
 
@@ -219,14 +215,11 @@ FileSet splitDocument(PropertyTree document, const QString &mainFile)
 
 Result<PropertyTree> joinDocument(const QString &mainFile, const FileSource &read)
 {
-    const Result<QByteArray> xml = readWithoutConflict(mainFile, read);
-    if (!xml)
-        return xml.error();
-    Result<PropertyTree> document = readXml(*xml);
+    ASSIGN_OR_RETURN(const QByteArray xml, readWithoutConflict(mainFile, read));
+    Result<PropertyTree> document = readXml(xml);
     if (!document)
         return invalid(u"%1: %2"_s.arg(mainFile, document.error().message));
-    if (auto inserted = insertReferencedFiles(*document, mainFile, read); !inserted)
-        return inserted.error();
+    RETURN_IF_ERROR(insertReferencedFiles(*document, mainFile, read));
     return document;
 }
 

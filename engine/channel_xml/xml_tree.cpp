@@ -84,10 +84,8 @@ void TreeReader::endElement()
 
 Result<PropertyTree> readXml(const QByteArray &xml)
 {
-    const Result<QByteArray> utf8 = xmlToUtf8(xml, u"The file"_s);
-    if (!utf8)
-        return utf8.error();
-    return TreeReader(*utf8).read();
+    ASSIGN_OR_RETURN(const QByteArray utf8, xmlToUtf8(xml, u"The file"_s));
+    return TreeReader(utf8).read();
 }
 
 Result<PropertyTree> readSentContent(const QByteArray &xml)

@@ -32,10 +32,9 @@ Result<std::vector<AttachmentEntry>> attachmentEntriesOf(const ConnectorContext 
     for (const QJsonValue &item : list.array()) {
         if (!item["content"_L1].isString())
             return malformed;
-        const Result<QByteArray> content = message.reattach(item["content"_L1].toString().toUtf8());
-        if (!content)
-            return content.error();
-        entries.push_back({item["name"_L1].toString().toUtf8(), *content,
+        ASSIGN_OR_RETURN(const QByteArray content,
+                         message.reattach(item["content"_L1].toString().toUtf8()));
+        entries.push_back({item["name"_L1].toString().toUtf8(), content,
                            item["mimeType"_L1].toString().toUtf8()});
     }
     return entries;

@@ -260,12 +260,10 @@ Result<std::unique_ptr<HttpAuthenticator>> HttpAuthenticator::create(
     ConnectorContext &context, const Cancellation &cancellation)
 {
     const PropertyTree &properties = context.config().properties;
-    const Result<ListenerAuthentication> type = listenerAuthentication(properties);
-    if (!type)
-        return type.error();
-    const PropertyTree *plugin = properties.find(authenticationKey(*type, "").chopped(1));
+    ASSIGN_OR_RETURN(const ListenerAuthentication type, listenerAuthentication(properties));
+    const PropertyTree *plugin = properties.find(authenticationKey(type, "").chopped(1));
     std::unique_ptr<HttpAuthenticator> authenticator;
-    switch (*type) {
+    switch (type) {
     case ListenerAuthentication::None: break;
     case ListenerAuthentication::Basic:
         authenticator = std::make_unique<BasicAuthenticator>(context, *plugin);
@@ -273,7 +271,7 @@ Result<std::unique_ptr<HttpAuthenticator>> HttpAuthenticator::create(
     case ListenerAuthentication::Digest:
         if (DigestAuthenticator::chosen(plugin->find("algorithms"), {"MD5", "MD5-sess"}).isEmpty())
             return Error{ErrorCode::Invalid,
-                         QString::fromUtf8(authenticationKey(*type, "algorithms") + " is empty")};
+                         QString::fromUtf8(authenticationKey(type, "algorithms") + " is empty")};
         authenticator = std::make_unique<DigestAuthenticator>(context, *plugin);
         break;
     case ListenerAuthentication::JavaScript:

@@ -23,20 +23,16 @@ constexpr char httpPortKey[] = "listenerConnectorProperties/port";
 Result<HttpServerOptions> readServerOptions(const PropertyTree &properties)
 {
     HttpServerOptions options;
-    const Result<quint16> port = readPort(properties, httpPortKey);
-    if (!port)
-        return port.error();
-    const Result<qint64> timeout = readNumber(properties, "timeout", options.idleTimeout.count(), 0,
-                                              std::numeric_limits<qint32>::max());
-    if (!timeout)
-        return timeout.error();
-    const Result<qint64> headBytes = readNumber(
-        properties, "requestHeaderSize", options.maxHeadBytes, 256, HttpParser::maxHeadBytesLimit);
-    if (!headBytes)
-        return headBytes.error();
-    options.address = {properties.trimmed(httpHostKey, u"0.0.0.0"_s), *port};
-    options.idleTimeout = Socket::Timeout(*timeout);
-    options.maxHeadBytes = *headBytes;
+    ASSIGN_OR_RETURN(const quint16 port, readPort(properties, httpPortKey));
+    ASSIGN_OR_RETURN(const qint64 timeout,
+                     readNumber(properties, "timeout", options.idleTimeout.count(), 0,
+                                std::numeric_limits<qint32>::max()));
+    ASSIGN_OR_RETURN(const qint64 headBytes,
+                     readNumber(properties, "requestHeaderSize", options.maxHeadBytes, 256,
+                                HttpParser::maxHeadBytesLimit));
+    options.address = {properties.trimmed(httpHostKey, u"0.0.0.0"_s), port};
+    options.idleTimeout = Socket::Timeout(timeout);
+    options.maxHeadBytes = headBytes;
     return options;
 }
 
@@ -82,10 +78,8 @@ ConnectorType HttpSource::describe(const QByteArray &defaultPort,
 
 Result<void> HttpSource::checkSettings(ConnectorContext &context)
 {
-    if (const auto options = readServerOptions(context.config().properties); !options)
-        return options.error();
-    if (const auto authenticator = HttpAuthenticator::create(context, {}); !authenticator)
-        return authenticator.error();
+    RETURN_IF_ERROR(readServerOptions(context.config().properties));
+    RETURN_IF_ERROR(HttpAuthenticator::create(context, {}));
     return {};
 }
 
@@ -97,32 +91,25 @@ HttpSource::~HttpSource() = default;
 
 Result<void> HttpSource::start()
 {
-    Result<HttpServerOptions> options = readServerOptions(properties());
-    if (!options)
-        return options.error();
-    const Result<SharedTls> tls = loadTls(context(), TlsRole::Server);
-    if (!tls)
-        return tls.error();
+    ASSIGN_OR_RETURN(HttpServerOptions options, readServerOptions(properties()));
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Server));
     auto authenticator = HttpAuthenticator::create(
         context(), {.poll = [this] { return m_server->isStopping(); }});
     if (!authenticator)
         return authenticator.error();
     m_authenticator = std::move(*authenticator);
 
-    options->tls = *tls;
-    options->name = u"%1 (%2)"_s.arg(context().channelName(), context().channelId());
-    options->handle = [this](HttpExchange &exchange) { authenticateAndHandle(exchange); };
-    options->failed = [this](const SocketAddress &peer, const Error &error) {
-        report(peer, error);
-    };
-    options->connected = [this](const SocketAddress &peer) {
+    options.tls = tls;
+    options.name = u"%1 (%2)"_s.arg(context().channelName(), context().channelId());
+    options.handle = [this](HttpExchange &exchange) { authenticateAndHandle(exchange); };
+    options.failed = [this](const SocketAddress &peer, const Error &error) { report(peer, error); };
+    options.connected = [this](const SocketAddress &peer) {
         context().connectionChanged(ConnectionState::Connected, peer.text());
     };
-    options->disconnected = [this](const SocketAddress &peer) {
+    options.disconnected = [this](const SocketAddress &peer) {
         context().connectionChanged(ConnectionState::Disconnected, peer.text());
     };
-    if (Result<void> started = m_server->start(std::move(*options)); !started)
-        return started;
+    RETURN_IF_ERROR(m_server->start(std::move(options)));
     context().connectionChanged(ConnectionState::Idle, endpoint());
     return {};
 }

@@ -83,14 +83,12 @@ Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qi
 
 Result<quint16> readPort(const PropertyTree &properties, QByteArrayView key)
 {
-    const Result<qint64> number = readNumber(properties, key, 0, 1, 65535);
-    if (!number)
-        return number.error();
-    if (*number == 0)
+    ASSIGN_OR_RETURN(const qint64 number, readNumber(properties, key, 0, 1, 65535));
+    if (number == 0)
         return Error{
             ErrorCode::Invalid,
             u"%1 is empty, but it %2"_s.arg(QString::fromUtf8(key), rangeSentence(1, 65535))};
-    return quint16(*number);
+    return quint16(number);
 }
 
 QString fixedText(const PropertyTree &properties, QByteArrayView key, const QString &defaultValue)

@@ -68,20 +68,17 @@ void awaitTlsClose(Socket &socket, Socket::Timeout timeout, const StopSignal &st
 Result<ActionOutcome> testTcpConnection(const ActionRequest &request, QByteArrayView localHostKey)
 {
     const PropertyTree &properties = request.properties;
-    const Result<quint16> port = readPort(properties, "remotePort");
-    if (!port)
-        return port.error();
+    ASSIGN_OR_RETURN(const quint16 port, readPort(properties, "remotePort"));
     ConnectionKey key;
-    key.remote = {properties.trimmed("remoteAddress"), *port};
+    key.remote = {properties.trimmed("remoteAddress"), port};
     if (key.remote.host.isEmpty())
         return Error{ErrorCode::Invalid, u"remoteAddress is empty"_s};
     // The local port is left free for the deployed connector.
     if (properties.flag("overrideLocalBinding", false))
         key.local.host = properties.trimmed(localHostKey);
-    const Result<SharedTls> tls = loadTls(properties, request.context.limits(), TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    return tryConnection(key, *tls, request.stop);
+    ASSIGN_OR_RETURN(const SharedTls tls,
+                     loadTls(properties, request.context.limits(), TlsRole::Client));
+    return tryConnection(key, tls, request.stop);
 }
 
 Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
@@ -96,10 +93,8 @@ Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
         return Error{ErrorCode::Invalid,
                      u"TLS is enabled, but the URL does not start with https://"_s};
     if (isSecure && !tls) {
-        const Result<SharedTls> defaults = TlsContext::create({}, TlsRole::Client);
-        if (!defaults)
-            return defaults.error();
-        tls = *defaults;
+        ASSIGN_OR_RETURN(const SharedTls defaults, TlsContext::create({}, TlsRole::Client));
+        tls = defaults;
     }
     ConnectionKey key;
     key.remote = {server.host(QUrl::FullyEncoded), quint16(server.port(isSecure ? 443 : 80))};

@@ -268,14 +268,11 @@ Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
 Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,
                                        const KeyStoreAccess &access)
 {
-    const Result<QString> local = limits.pathMap().toLocal(path);
-    if (!local)
-        return local.error();
-    if (const Result<void> allowed = limits.checkPath(QFile::encodeName(*local)); !allowed)
-        return allowed.error();
-    if (!QFileInfo(*local).isFile()) // Opening a pipe would block.
-        return Error{ErrorCode::Io, u"there is no file %1"_s.arg(*local)};
-    QFile file(*local);
+    ASSIGN_OR_RETURN(const QString local, limits.pathMap().toLocal(path));
+    RETURN_IF_ERROR(limits.checkPath(QFile::encodeName(local)));
+    if (!QFileInfo(local).isFile()) // Opening a pipe would block.
+        return Error{ErrorCode::Io, u"there is no file %1"_s.arg(local)};
+    QFile file(local);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, u"cannot read %1: %2"_s.arg(path, file.errorString())};
     Result<CertificateBundle> bundle = parseKeyStore(file.read(maxKeyStoreBytes + 1), access);

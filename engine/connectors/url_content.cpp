@@ -12,12 +12,9 @@ namespace {
 
 Result<HttpResponse> readFileUrl(const QUrl &url, const ConnectorLimits &limits)
 {
-    const Result<QString> path = limits.pathMap().toLocal(url.toLocalFile());
-    if (!path)
-        return path.error();
-    const QFileInfo info(*path);
-    if (const Result<void> allowed = limits.checkPath(QFile::encodeName(info.filePath())); !allowed)
-        return allowed.error();
+    ASSIGN_OR_RETURN(const QString path, limits.pathMap().toLocal(url.toLocalFile()));
+    const QFileInfo info(path);
+    RETURN_IF_ERROR(limits.checkPath(QFile::encodeName(info.filePath())));
     if (!info.isFile()) // Opening a pipe would block.
         return Error{ErrorCode::Io, u"there is no such file"_s};
     if (info.size() > limits.maxFrameBytes)

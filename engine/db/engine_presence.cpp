@@ -24,10 +24,8 @@ Result<bool> beat(SqlConnection &connection, quint32 count)
         + call(u"pg_advisory_lock_shared"_s, count);
     if (count > 0)
         sql += call(u"pg_advisory_unlock_shared"_s, count - 1);
-    Result<QSqlQuery> row = connection.query(sql);
-    if (!row)
-        return row.error();
-    return row->next() && row->value(0).toBool();
+    ASSIGN_OR_RETURN(QSqlQuery row, connection.query(sql));
+    return row.next() && row.value(0).toBool();
 }
 
 Result<void> announceStandby(SqlConnection &connection)
@@ -39,22 +37,23 @@ Result<void> announceStandby(SqlConnection &connection)
 // pg_locks splits a key into classid and objid. objsubid is 1 for one key and 2 for a pair.
 Result<Observation> observe(SqlConnection &connection)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT pid, objid::bigint, objsubid = 1, mode = 'ExclusiveLock' FROM pg_locks"
-        " WHERE locktype = 'advisory' AND granted"
-        " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
-        " AND (objsubid = 1 AND classid = '%1' AND objid = '%2' OR objsubid = 2 AND classid = '%3')"
-        " ORDER BY 1, 2"_s.arg(engineLockKey >> 32)
-            .arg(engineLockKey & 0xffffffff)
-            .arg(beatLockClass));
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT pid, objid::bigint, objsubid = 1, mode = 'ExclusiveLock' FROM pg_locks"
+            " WHERE locktype = 'advisory' AND granted"
+            " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+            " AND (objsubid = 1 AND classid = '%1' AND objid = '%2' OR objsubid = 2 AND classid = "
+            "'%3')"
+            " ORDER BY 1, 2"_s.arg(engineLockKey >> 32)
+                .arg(engineLockKey & 0xffffffff)
+                .arg(beatLockClass)));
     Observation seen;
-    while (rows->next()) {
-        seen.state += u"%1:%2 "_s.arg(rows->value(0).toString(), rows->value(1).toString());
-        if (rows->value(2).toBool()) {
-            seen.sessions.push_back(rows->value(0).toInt());
-            seen.isStarting = seen.isStarting || rows->value(3).toBool();
+    while (rows.next()) {
+        seen.state += u"%1:%2 "_s.arg(rows.value(0).toString(), rows.value(1).toString());
+        if (rows.value(2).toBool()) {
+            seen.sessions.push_back(rows.value(0).toInt());
+            seen.isStarting = seen.isStarting || rows.value(3).toBool();
         }
     }
     return seen;

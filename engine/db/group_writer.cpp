@@ -55,8 +55,7 @@ Result<std::unique_ptr<GroupWriter>> GroupWriter::start(WriterOptions options)
     std::future<Result<void>> result = opened.get_future();
     writer->m_thread = std::thread(
         [&writer = *writer, opened = std::move(opened)]() mutable { writer.run(opened); });
-    if (const Result<void> outcome = result.get(); !outcome)
-        return outcome.error();
+    RETURN_IF_ERROR(result.get());
     return writer;
 }
 
@@ -283,10 +282,8 @@ Result<void> GroupWriter::connect(const SqlTask &setUp)
     auto connection = SqlConnection::open(m_options.database, m_options.access);
     if (!connection)
         return connection.error();
-    if (setUp) {
-        if (const Result<void> ready = setUp(**connection); !ready)
-            return ready;
-    }
+    if (setUp)
+        RETURN_IF_ERROR(setUp(**connection));
     m_connection = std::move(connection).value();
     return {};
 }
@@ -404,8 +401,7 @@ Result<void> GroupWriter::apply(SqlWrite &write, Isolation isolation)
     if (isolation == Isolation::None)
         return m_handler->apply(*m_connection, write);
 
-    if (const Result<void> begun = m_connection->execute("SAVEPOINT batch"); !begun)
-        return begun;
+    RETURN_IF_ERROR(m_connection->execute("SAVEPOINT batch"));
     Result<void> applied = m_handler->apply(*m_connection, write);
     if (const Result<void> flushed = m_connection->flush(); applied)
         applied = flushed;

@@ -176,8 +176,7 @@ Result<JdbcUrl> withQuery(JdbcUrl url, const QString &query)
             return Error{ErrorCode::Invalid,
                          u"A connection property has no value; write & in a value as %26"_s};
         const QString value = QUrl::fromPercentEncoding(item.section(u'=', 1).toUtf8());
-        if (const Result<void> applied = url.apply(item.section(u'=', 0, 0), value); !applied)
-            return applied.error();
+        RETURN_IF_ERROR(url.apply(item.section(u'=', 0, 0), value));
     }
     return url;
 }
@@ -229,8 +228,7 @@ Result<JdbcUrl> parseSqlServerUrl(const QString &rest)
         if (!match.hasMatch())
             return malformed;
         const QString value = match.captured(2).replace(u"}}"_s, u"}"_s) + match.captured(3);
-        if (const Result<void> applied = result.apply(match.captured(1), value); !applied)
-            return applied.error();
+        RETURN_IF_ERROR(result.apply(match.captured(1), value));
     }
     return result;
 }

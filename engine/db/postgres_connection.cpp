@@ -312,8 +312,7 @@ Result<int> PostgresConnection::checked(PGresult *taken)
 
 Result<std::unique_ptr<SqlStatement>> PostgresConnection::prepare(const QByteArray &sql)
 {
-    if (const Result<void> flushed = flush(); !flushed)
-        return flushed.error();
+    RETURN_IF_ERROR(flush());
     const QByteArray name = "millrace" + QByteArray::number(++m_lastStatement);
     int parameters = 0;
     const QByteArray text = withDollars(sql, parameters);
@@ -333,15 +332,13 @@ Result<void> PostgresConnection::execute(const QByteArray &sql)
 
 Result<int> PostgresConnection::change(const QByteArray &sql)
 {
-    if (const Result<void> flushed = flush(); !flushed)
-        return flushed.error();
+    RETURN_IF_ERROR(flush());
     return checked(PQexec(m_handle, sql.constData()));
 }
 
 Result<int> PostgresConnection::runPrepared(const QByteArray &statement, const Values &values)
 {
-    if (const Result<void> flushed = flush(); !flushed)
-        return flushed.error();
+    RETURN_IF_ERROR(flush());
     return checked(PQexecPrepared(m_handle, statement.constData(), values.count(),
                                   values.data.data(), values.sizes.data(), values.formats.data(),
                                   0));
@@ -354,8 +351,7 @@ Result<void> PostgresConnection::enterPipeline()
 
 Result<void> PostgresConnection::postText(const char *sql)
 {
-    if (const Result<void> entered = enterPipeline(); !entered)
-        return entered;
+    RETURN_IF_ERROR(enterPipeline());
     if (PQsendQueryParams(m_handle, sql, 0, nullptr, nullptr, nullptr, nullptr, 0) != 1)
         return failure(nullptr);
     m_posted.emplace_back();
@@ -365,8 +361,7 @@ Result<void> PostgresConnection::postText(const char *sql)
 Result<void> PostgresConnection::postPrepared(const QByteArray &statement, const Values &values,
                                               const MissingRowError &ifMissing)
 {
-    if (const Result<void> entered = enterPipeline(); !entered)
-        return entered;
+    RETURN_IF_ERROR(enterPipeline());
     if (PQsendQueryPrepared(m_handle, statement.constData(), values.count(), values.data.data(),
                             values.sizes.data(), values.formats.data(), 0)
         != 1)
@@ -422,8 +417,7 @@ Result<void> PostgresConnection::begin(TransactionKind kind)
         QByteArray sql;
         for (const QByteArray &statement : std::exchange(m_discarded, {}))
             sql += "DEALLOCATE " + statement + ";";
-        if (const Result<void> forgotten = execute(sql); !forgotten)
-            return forgotten;
+        RETURN_IF_ERROR(execute(sql));
     }
     if (kind == TransactionKind::Read)
         return execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
@@ -436,8 +430,7 @@ Result<void> PostgresConnection::begin(TransactionKind kind)
 // PostgreSQL reports success for COMMIT of a failed transaction, but rolls it back.
 Result<void> PostgresConnection::commit()
 {
-    if (const Result<void> flushed = flush(); !flushed)
-        return flushed;
+    RETURN_IF_ERROR(flush());
     const ResultPointer result(PQexec(m_handle, "COMMIT"));
     if (PQresultStatus(result.get()) != PGRES_COMMAND_OK)
         return failure(result.get());

@@ -43,8 +43,7 @@ SqlConnection::~SqlConnection()
 
 Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &values)
 {
-    if (const Result<void> flushed = flush(); !flushed)
-        return flushed.error();
+    RETURN_IF_ERROR(flush());
     QSqlQuery query(m_database);
     bool ok = true;
     if (values.isEmpty()) {
@@ -70,10 +69,8 @@ Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &v
 Result<void> SqlConnection::scan(const QString &sql, int rowsPerFetch, const RowVisitor &visit)
 {
     const auto visitAll = [&](QSqlQuery &rows) -> Result<void> {
-        while (rows.next()) {
-            if (const Result<void> visited = visit(rows); !visited)
-                return visited;
-        }
+        while (rows.next())
+            RETURN_IF_ERROR(visit(rows));
         return rows.lastError().isValid() ? Result<void>(failure(rows.lastError()))
                                           : Result<void>();
     };
@@ -84,12 +81,10 @@ Result<void> SqlConnection::scan(const QString &sql, int rowsPerFetch, const Row
     }
     Result<void> state = execute("DECLARE table_scan NO SCROLL CURSOR FOR " + sql.toUtf8());
     while (state) {
-        Result<QSqlQuery> rows = query(u"FETCH %1 FROM table_scan"_s.arg(rowsPerFetch));
-        if (!rows)
-            return rows.error();
-        if (rows->size() <= 0)
+        ASSIGN_OR_RETURN(QSqlQuery rows, query(u"FETCH %1 FROM table_scan"_s.arg(rowsPerFetch)));
+        if (rows.size() <= 0)
             return execute("CLOSE table_scan");
-        state = visitAll(*rows);
+        state = visitAll(rows);
     }
     return state;
 }

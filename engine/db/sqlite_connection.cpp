@@ -107,10 +107,8 @@ public:
     }
     Result<void> post(const MissingRowError &ifMissing) override
     {
-        const Result<int> changed = run();
-        if (!changed)
-            return changed.error();
-        return *changed == 0 && ifMissing ? Result<void>(ifMissing()) : Result<void>();
+        ASSIGN_OR_RETURN(const int changed, run());
+        return changed == 0 && ifMissing ? Result<void>(ifMissing()) : Result<void>();
     }
 
 private:

@@ -41,11 +41,9 @@ inline Result<void> visitRows(WriterPool &writers, const QString &sql, const QVa
                               const std::function<void(const QSqlQuery &row)> &visit)
 {
     return writers.read([&](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> rows = connection.query(sql, values);
-        if (!rows)
-            return rows.error();
-        while (rows->next())
-            visit(*rows);
+        ASSIGN_OR_RETURN(QSqlQuery rows, connection.query(sql, values));
+        while (rows.next())
+            visit(rows);
         return {};
     });
 }

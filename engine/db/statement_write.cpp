@@ -9,10 +9,8 @@ Result<SqlStatement *> StatementCache::prepared(const char *sql)
 {
     std::unique_ptr<SqlStatement> &statement = m_statements[sql];
     if (!statement) {
-        auto created = m_connection.prepare(sql);
-        if (!created)
-            return created.error();
-        statement = std::move(*created);
+        ASSIGN_OR_RETURN(auto created, m_connection.prepare(sql));
+        statement = std::move(created);
     }
     return statement.get();
 }

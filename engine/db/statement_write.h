@@ -20,12 +20,10 @@ public:
     template<typename... Values>
     Result<void> post(const char *sql, const Values &...values)
     {
-        const Result<SqlStatement *> statement = prepared(sql);
-        if (!statement)
-            return statement.error();
+        ASSIGN_OR_RETURN(SqlStatement *const statement, prepared(sql));
         [[maybe_unused]] int parameter = 0;
-        (bind(**statement, ++parameter, values), ...);
-        return (*statement)->post();
+        (bind(*statement, ++parameter, values), ...);
+        return statement->post();
     }
 
 private:

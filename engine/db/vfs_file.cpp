@@ -35,10 +35,8 @@ Result<std::unique_ptr<VfsFile>> VfsFile::open(const QString &path)
     sqlite3_vfs *vfs = sqlite3_vfs_find(nullptr);
     std::unique_ptr<VfsFile> self(new VfsFile(path, size_t(vfs->szOsFile)));
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_MAIN_JOURNAL;
-    const Result<void> opened = vfsResult(
-        vfs->xOpen(vfs, self->m_nativePath.constData(), self->file(), flags, &flags), path);
-    if (!opened)
-        return opened.error();
+    RETURN_IF_ERROR(vfsResult(
+        vfs->xOpen(vfs, self->m_nativePath.constData(), self->file(), flags, &flags), path));
     return self;
 }
 

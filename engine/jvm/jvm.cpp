@@ -109,14 +109,12 @@ Result<RunningJvm *> RunningJvm::instance()
     if (RunningJvm *jvm = running)
         return jvm;
     // A JRE may be installed later, but JNI allows only one attempt to start it.
-    const Result<QString> library = findJvm();
-    if (!library)
-        return library.error();
+    ASSIGN_OR_RETURN(const QString library, findJvm());
     static const Result<void> started = [&] {
         auto *jvm = new RunningJvm;
         std::promise<Result<void>> promise;
         std::future<Result<void>> outcome = promise.get_future();
-        std::thread([jvm, path = *library, promise = std::move(promise)]() mutable {
+        std::thread([jvm, path = library, promise = std::move(promise)]() mutable {
             const ThreadName name(u"JVM Interrupt Thread"_s);
             const Result<void> result = jvm->start(path);
             promise.set_value(result);
@@ -135,16 +133,13 @@ Result<RunningJvm *> RunningJvm::instance()
 
 Result<void> RunningJvm::start(const QString &library)
 {
-    const Result<JavaVM *> vm = createJvm(library);
-    if (!vm)
-        return vm.error();
-    m_vm = *vm;
+    ASSIGN_OR_RETURN(JavaVM *const vm, createJvm(library));
+    m_vm = vm;
     JNIEnv *env = *attach();
     m_threadClass = jclass(env->NewGlobalRef(env->FindClass("java/lang/Thread")));
-    const Result<jclass> defined = Jvm::define(env, jvmJavaClasses, "millrace/ResourceLoader");
-    if (!defined)
-        return defined.error();
-    classLoaders = *defined;
+    ASSIGN_OR_RETURN(const jclass defined,
+                     Jvm::define(env, jvmJavaClasses, "millrace/ResourceLoader"));
+    classLoaders = defined;
     return {};
 }
 
@@ -216,10 +211,8 @@ void RunningJvm::interruptCalls()
 
 Result<JNIEnv *> Jvm::attach()
 {
-    const Result<RunningJvm *> jvm = RunningJvm::instance();
-    if (!jvm)
-        return jvm.error();
-    return (*jvm)->attach();
+    ASSIGN_OR_RETURN(RunningJvm *const jvm, RunningJvm::instance());
+    return jvm->attach();
 }
 
 Result<jclass> Jvm::define(JNIEnv *env, std::span<const JavaClassFile> files, const char *name)

@@ -21,17 +21,12 @@ Result<void> writeAttachmentParts(const QString &id, const Blob &content,
                                   const DocumentLineSink &sink)
 {
     for (qint64 offset = 0; offset == 0 || offset < content.size(); offset += attachmentPartBytes) {
-        const Result<QByteArray> bytes =
-            content.mid(offset, attachmentPartBytes).read(attachmentPartBytes);
-        if (!bytes)
-            return bytes.error();
-        const QJsonDocument part(
-            QJsonObject{{u"id"_s, id},
-                        {u"offset"_s, offset},
-                        {u"base64"_s, QString::fromLatin1(bytes->toBase64())}});
-        if (const auto written = sink(partLineStart + part.toJson(QJsonDocument::Compact) + '}');
-            !written)
-            return written;
+        ASSIGN_OR_RETURN(const QByteArray bytes,
+                         content.mid(offset, attachmentPartBytes).read(attachmentPartBytes));
+        const QJsonDocument part(QJsonObject{{u"id"_s, id},
+                                             {u"offset"_s, offset},
+                                             {u"base64"_s, QString::fromLatin1(bytes.toBase64())}});
+        RETURN_IF_ERROR(sink(partLineStart + part.toJson(QJsonDocument::Compact) + '}'));
     }
     return {};
 }
@@ -44,8 +39,7 @@ Result<void> writeDocumentLines(MessageDocument document, const DocumentLineSink
     for (const Attachment &each : document.attachments) {
         if (!each.streamed)
             continue;
-        if (const auto written = writeAttachmentParts(each.id, *each.streamed, sink); !written)
-            return written;
+        RETURN_IF_ERROR(writeAttachmentParts(each.id, *each.streamed, sink));
         streamed.append(QJsonObject{
             {u"id"_s, each.id}, {u"type"_s, each.type}, {u"size"_s, each.streamed->size()}});
     }
@@ -81,11 +75,9 @@ Result<std::optional<MessageDocument>> DocumentLineReader::read(const QByteArray
         return std::optional<MessageDocument>();
     }
     std::map<QString, Parts> preceding = std::exchange(m_parts, {});
-    Result<MessageDocument> document = messageFromDocument(line);
-    if (!document)
-        return document.error();
+    ASSIGN_OR_RETURN(MessageDocument document, messageFromDocument(line));
     if (preceding.empty() && !line.startsWith(streamedLineStart))
-        return std::optional(std::move(*document));
+        return std::optional(std::move(document));
     const QJsonArray streamed = QJsonDocument::fromJson(line)[u"streamedAttachments"].toArray();
     for (const QJsonValue entry : streamed) {
         const QString id = entry[u"id"].toString();
@@ -94,12 +86,10 @@ Result<std::optional<MessageDocument>> DocumentLineReader::read(const QByteArray
             return *parts.error;
         if (!parts.writer || parts.size != entry[u"size"].toInteger(-1))
             return Error{ErrorCode::Invalid, u"the attachment %1 is incomplete"_s.arg(id)};
-        const Result<Blob> content = parts.writer->finish();
-        if (!content)
-            return content.error();
-        document->attachments.push_back({id, entry[u"type"].toString(), {}, *content});
+        ASSIGN_OR_RETURN(const Blob content, parts.writer->finish());
+        document.attachments.push_back({id, entry[u"type"].toString(), {}, content});
     }
-    return std::optional(std::move(*document));
+    return std::optional(std::move(document));
 }
 
 Result<void> DocumentLineReader::finish()

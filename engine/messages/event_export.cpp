@@ -46,17 +46,15 @@ Result<qint64> writeEventFile(EventStore &store, EventQuery query, const QString
     while (state) {
         if (!control.checkpoint(count, 0))
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        const Result<std::vector<ServerEvent>> page = store.events(query);
-        if (!page)
-            return page.error();
-        if (page->empty())
+        ASSIGN_OR_RETURN(const std::vector<ServerEvent> page, store.events(query));
+        if (page.empty())
             break;
         QByteArray rows;
-        for (const ServerEvent &event : *page)
+        for (const ServerEvent &event : page)
             rows += eventFileRow(event);
         state = file.write(rows);
-        count += std::ssize(*page);
-        query.after = page->back().id;
+        count += std::ssize(page);
+        query.after = page.back().id;
     }
     if (state)
         state = file.commit();

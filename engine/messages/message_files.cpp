@@ -89,13 +89,11 @@ Result<QString> fileNameFor(const ExportRequest::SingleContent &content,
 Result<void> checkFileNames(const ExportRequest::SingleContent &content,
                             const ChannelConfig &channel, size_t messageCount)
 {
-    const Result<QString> first = fileNameFor(content, channel, 1);
-    if (!first)
-        return first.error();
-    if (messageCount > 1 && *first == *fileNameFor(content, channel, 2)) {
+    ASSIGN_OR_RETURN(const QString first, fileNameFor(content, channel, 1));
+    if (messageCount > 1 && first == *fileNameFor(content, channel, 2)) {
         return Error{
             ErrorCode::Invalid,
-            u"All messages would get the file name %1. Add ${messageId} to it"_s.arg(*first)};
+            u"All messages would get the file name %1. Add ${messageId} to it"_s.arg(first)};
     }
     return {};
 }
@@ -149,8 +147,7 @@ public:
     {
         if (!m_request.password.isEmpty() && m_request.archive != Archive::Zip)
             return Error{ErrorCode::Invalid, u"Only a ZIP archive can have a password"_s};
-        if (const auto allowed = m_reserved.check(QFile::encodeName(m_request.path)); !allowed)
-            return allowed;
+        RETURN_IF_ERROR(m_reserved.check(QFile::encodeName(m_request.path)));
         if (isFolder())
             return createFolders(m_request.path, FileAccess::OwnerOnly);
         if (const auto opened = m_file.open(); !opened || m_request.archive == Archive::None)
@@ -166,17 +163,14 @@ public:
             return file.copyTo([this](QByteArrayView bytes) { return m_file.write(bytes); });
         const auto &content = std::get<QByteArray>(file.content);
         const QString path = QDir(m_request.path).filePath(file.name);
-        if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
-            return allowed;
-        if (const Result<void> safe = checkNothingIsReplaced(path, content); !safe)
-            return safe;
+        RETURN_IF_ERROR(m_reserved.check(QFile::encodeName(path)));
+        RETURN_IF_ERROR(checkNothingIsReplaced(path, content));
         return writeFileAtomically(path, content, FileAccess::OwnerOnly);
     }
 
     Result<void> commit()
     {
-        if (const auto closed = m_archive ? m_archive->close() : Result<void>(); !closed)
-            return closed;
+        RETURN_IF_ERROR(m_archive ? m_archive->close() : Result<void>());
         return isFolder() ? Result<void>() : m_file.commit();
     }
 
@@ -208,13 +202,11 @@ private:
 Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &request,
                                    const ChannelConfig &channel, MessageId messageId)
 {
-    Result<Message> message = reader.load(channel.id, messageId);
-    if (!message)
-        return message.error();
-    if (const QString damage = message->damage(); !damage.isEmpty())
+    ASSIGN_OR_RETURN(Message message, reader.load(channel.id, messageId));
+    if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
-    maskForExport(*message, request);
-    const auto &rows = message->connectorMessages;
+    maskForExport(message, request);
+    const auto &rows = message.connectorMessages;
     const auto row = std::find_if(rows.begin(), rows.end(), [&request](const ConnectorMessage &m) {
         return m.metaDataId == request.content->connector;
     });
@@ -223,22 +215,18 @@ Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &r
         : contentOf(*row, request.content->type);
     if (!content)
         return Error{ErrorCode::NotFound, u"the content is not stored"_s};
-    const Result<QString> name = fileNameFor(*request.content, channel, messageId);
-    if (!name)
-        return name.error();
-    return ExportedFile{*name, *content};
+    ASSIGN_OR_RETURN(const QString name, fileNameFor(*request.content, channel, messageId));
+    return ExportedFile{name, *content};
 }
 
 Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
                                     const ChannelId &channelId, MessageId id)
 {
-    Result<MessageDocument> document = loadDocument(reader, channelId, id);
-    if (!document)
-        return document.error();
-    if (const QString damage = document->message.damage(); !damage.isEmpty())
+    ASSIGN_OR_RETURN(MessageDocument document, loadDocument(reader, channelId, id));
+    if (const QString damage = document.message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
-    maskForExport(document->message, request);
-    return ExportedFile{u"%1.messages"_s.arg(id), std::move(*document)};
+    maskForExport(document.message, request);
+    return ExportedFile{u"%1.messages"_s.arg(id), std::move(document)};
 }
 
 } // namespace
@@ -246,11 +234,9 @@ Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &
 Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
                                      MessageId messageId)
 {
-    Result<Message> message = reader.load(channelId, messageId);
-    if (!message)
-        return message.error();
+    ASSIGN_OR_RETURN(Message message, reader.load(channelId, messageId));
     MessageDocument document;
-    for (const AttachmentInfo &info : message->attachments) {
+    for (const AttachmentInfo &info : message.attachments) {
         Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
         if (attachment && attachment->streamed) { // Damage must be known before any is written.
             const auto discard = [](QByteArrayView) { return Result<void>(); };
@@ -261,13 +247,13 @@ Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &cha
             document.attachments.push_back(std::move(*attachment));
             continue;
         }
-        if (attachment.error().code != ErrorCode::Corrupt || message->connectorMessages.empty())
+        if (attachment.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
             return attachment.error();
-        ConnectorMessage &source = message->connectorMessages.front();
+        ConnectorMessage &source = message.connectorMessages.front();
         source.damage = attachment.error().message;
         source.processingError.prepend(source.damage + u'\n');
     }
-    document.message = std::move(*message);
+    document.message = std::move(message);
     return document;
 }
 
@@ -279,33 +265,27 @@ QString confinedFileName(QString name)
 
 Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const JobControl &control)
 {
-    const Result<ChannelConfig> channel = m_channels.config(request.messages.query.channelId);
-    if (!channel)
-        return channel.error();
+    ASSIGN_OR_RETURN(const ChannelConfig channel,
+                     m_channels.config(request.messages.query.channelId));
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
-    if (!ids)
-        return ids.error();
-    if (request.content) {
-        if (const auto named = checkFileNames(*request.content, *channel, ids->size()); !named)
-            return named.error();
-    }
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+                     selectMessages(*reader, request.messages, control));
+    if (request.content)
+        RETURN_IF_ERROR(checkFileNames(*request.content, channel, ids.size()));
     ExportTarget target(request, m_reserved);
-    if (const Result<void> opened = target.open(); !opened)
-        return opened.error();
+    RETURN_IF_ERROR(target.open());
 
     qint64 written = 0;
     qint64 looked = 0;
     qint64 damaged = 0;
-    for (const MessageId id : *ids) {
-        if (!control.checkpoint(looked++, qint64(ids->size())))
+    for (const MessageId id : ids) {
+        if (!control.checkpoint(looked++, qint64(ids.size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
         const Result<ExportedFile> exported = request.content
-            ? exportContent(*reader, request, *channel, id)
-            : exportDocument(*reader, request, channel->id, id);
+            ? exportContent(*reader, request, channel, id)
+            : exportDocument(*reader, request, channel.id, id);
         if (exported) {
-            if (const Result<void> stored = target.write(*exported); !stored)
-                return stored.error();
+            RETURN_IF_ERROR(target.write(*exported));
             ++written;
         } else if (exported.error().code == ErrorCode::Corrupt) {
             ++damaged;
@@ -315,8 +295,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         if (target.isFolder()) // These files remain if the job is canceled.
             control.setCount(written);
     }
-    if (const Result<void> committed = target.commit(); !committed)
-        return committed.error();
+    RETURN_IF_ERROR(target.commit());
     control.setCount(written);
     if (damaged > 0) {
         return Error{
@@ -332,14 +311,12 @@ Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,
                                                 const QStringList &files, const QString &password,
                                                 const JobControl &control)
 {
-    const Result<ChannelConfig> channel = m_channels.config(channelId);
-    if (!channel)
-        return channel.error();
+    ASSIGN_OR_RETURN(const ChannelConfig channel, m_channels.config(channelId));
     if (!m_deployments.channel(channelId))
-        return notDeployed(channel->name);
-    if (!StorageSettings::forMode(channel->storageMode).enabled)
-        return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
-    return MessageImport(*channel, m_store, m_spool, m_archiveKeys, control).run(files, password);
+        return notDeployed(channel.name);
+    if (!StorageSettings::forMode(channel.storageMode).enabled)
+        return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel.name)};
+    return MessageImport(channel, m_store, m_spool, m_archiveKeys, control).run(files, password);
 }
 
 } // namespace millrace

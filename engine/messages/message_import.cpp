@@ -23,15 +23,11 @@ Result<std::optional<MessageDocument>> parseRecord(const QByteArray &record,
                                                    DocumentLineReader &lines)
 {
     if (record.startsWith('<')) {
-        Result<MessageDocument> document = messageFromXml(record);
-        if (!document)
-            return document.error();
-        return std::optional(std::move(*document));
+        ASSIGN_OR_RETURN(MessageDocument document, messageFromXml(record));
+        return std::optional(std::move(document));
     }
-    const Result<QByteArray> plain = archiveKeys.decryptText(record);
-    if (!plain)
-        return plain.error();
-    return lines.read(*plain);
+    ASSIGN_OR_RETURN(const QByteArray plain, archiveKeys.decryptText(record));
+    return lines.read(plain);
 }
 
 // Names usually contain the message ID, so numbers in them are compared by value.
@@ -105,8 +101,7 @@ Result<void> MessageImport::readMessages(QIODevice &input, const QString &name,
         record = record.trimmed();
         if (record.isEmpty())
             continue;
-        if (const Result<void> stored = store(record, position); !stored)
-            return stored;
+        RETURN_IF_ERROR(store(record, position));
     }
     if (const Result<void> ended = m_lines.finish(); !ended && !m_control.isStopped())
         m_outcome.addFailure(0, u"%1: %2"_s.arg(name, ended.error().message));
@@ -123,14 +118,12 @@ Result<void> MessageImport::store(const QByteArray &record, const QString &posit
     std::optional<MessageDocument> &document = *parsed;
     if (!document)
         return {};
-    const Result<MessageId> id = m_store.nextMessageId(m_channel.id);
-    if (!id)
-        return id.error();
+    ASSIGN_OR_RETURN(const MessageId id, m_store.nextMessageId(m_channel.id));
     Message &message = document->message;
     const MessageId importId = message.importId.value_or(message.messageId);
-    message.messageId = *id;
+    message.messageId = id;
     for (ConnectorMessage &row : message.connectorMessages) {
-        row.messageId = *id;
+        row.messageId = id;
         castMetaDataColumns(row, m_channel.metaDataColumns); // The original channel's may differ.
     }
     StorageSettings storage = StorageSettings::forMode(m_channel.storageMode);

@@ -53,11 +53,9 @@ Result<void> planMatches(MessageReader &reader, const DeleteRequest &request,
     byId.channelId = request.messages.query.channelId;
     byId.ids.assign(ids.begin(), ids.end());
     byId.limit = int(ids.size());
-    const Result<MessagePage> page = reader.find(byId);
-    if (!page)
-        return page.error();
+    ASSIGN_OR_RETURN(const MessagePage page, reader.find(byId));
     std::map<MetaDataId, std::vector<MessageId>> candidates;
-    for (const MessageSummary &message : page->messages) {
+    for (const MessageSummary &message : page.messages) {
         for (const MetaDataId connector : deletionCandidates(request, message))
             candidates[connector].push_back(message.messageId);
     }
@@ -77,10 +75,8 @@ Result<void> planMatches(MessageReader &reader, const DeleteRequest &request,
             query.connectors = {connector};
             if (deletionExtent(request) == DeletionExtent::Matches)
                 query.connectors.push_back(sourceMetaDataId);
-            const Result<std::vector<MessageId>> found = reader.findIds(query);
-            if (!found)
-                return found.error();
-            messages = *found;
+            ASSIGN_OR_RETURN(const std::vector<MessageId> found, reader.findIds(query));
+            messages = found;
         }
         for (const MessageId id : messages)
             matches[id].push_back(connector);
@@ -101,8 +97,7 @@ Result<DeletionPlan> planDeletion(MessageReader &reader, const DeleteRequest &re
     } else {
         for (size_t start = 0; start < ids.size(); start += summariesPerPage) {
             const auto page = ids.subspan(start, std::min(summariesPerPage, ids.size() - start));
-            if (const Result<void> planned = planMatches(reader, request, page, plan); !planned)
-                return planned.error();
+            RETURN_IF_ERROR(planMatches(reader, request, page, plan));
         }
     }
     return plan;
@@ -127,13 +122,11 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
     query.before.reset();
     query.limit = idsPerPage;
     while (control.checkpoint(0, 0)) {
-        const Result<std::vector<MessageId>> page = reader.findIds(query);
-        if (!page)
-            return page.error();
-        ids.insert(ids.end(), page->begin(), page->end());
-        if (page->size() < size_t(idsPerPage))
+        ASSIGN_OR_RETURN(const std::vector<MessageId> page, reader.findIds(query));
+        ids.insert(ids.end(), page.begin(), page.end());
+        if (page.size() < size_t(idsPerPage))
             break;
-        query.before = page->back();
+        query.before = page.back();
     }
     std::reverse(ids.begin(), ids.end());
     control.annotate(u"messageIds"_s, messageIdRanges(ids));
@@ -144,16 +137,13 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
                                           const JobControl &control)
 {
     const ChannelId &channelId = request.messages.query.channelId;
-    const Result<ChannelConfig> config = m_channels.config(channelId);
-    if (!config)
-        return config.error();
+    ASSIGN_OR_RETURN(const ChannelConfig config, m_channels.config(channelId));
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
-    if (!ids)
-        return ids.error();
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+                     selectMessages(*reader, request.messages, control));
     JobOutcome outcome;
-    for (const MessageId id : *ids) {
-        if (!control.checkpoint(outcome.done + outcome.failed, qint64(ids->size()))) {
+    for (const MessageId id : ids) {
+        if (!control.checkpoint(outcome.done + outcome.failed, qint64(ids.size()))) {
             outcome.abortReason = JobControl::reason();
             break;
         }
@@ -168,10 +158,9 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
             outcome.abortReason = ran.error().message;
             break;
         }
-        Log::error("engine", u"A message was not reprocessed"_s,
-                   {{"channel", config->name},
-                    {"message", QString::number(id)},
-                    Log::reason(ran.error())});
+        Log::error(
+            "engine", u"A message was not reprocessed"_s,
+            {{"channel", config.name}, {"message", QString::number(id)}, Log::reason(ran.error())});
         outcome.addFailure(id, ran.error().message);
     }
     control.setCount(outcome.done);
@@ -184,16 +173,14 @@ Result<MessageId> MessageJobs::reprocessOne(MessageReader &reader, const Reproce
                                             MessageId messageId)
 {
     const ChannelId &channelId = request.messages.query.channelId;
-    Result<Message> stored = reader.load(channelId, messageId);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(Message stored, reader.load(channelId, messageId));
     // Damage at a destination does not matter, and reprocessing is the way to repair it.
-    if (!stored->connectorMessages.empty() && !stored->connectorMessages.front().damage.isEmpty())
-        return Error{ErrorCode::Corrupt, stored->connectorMessages.front().damage};
-    if (stored->connectorMessages.empty() || !stored->connectorMessages.front().isSource()
-        || !stored->connectorMessages.front().raw)
+    if (!stored.connectorMessages.empty() && !stored.connectorMessages.front().damage.isEmpty())
+        return Error{ErrorCode::Corrupt, stored.connectorMessages.front().damage};
+    if (stored.connectorMessages.empty() || !stored.connectorMessages.front().isSource()
+        || !stored.connectorMessages.front().raw)
         return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
-    ConnectorMessage &source = stored->connectorMessages.front();
+    ConnectorMessage &source = stored.connectorMessages.front();
     const bool overwrites = request.target == ReprocessRequest::Target::Overwrite;
 
     RawMessage raw;
@@ -205,11 +192,9 @@ Result<MessageId> MessageJobs::reprocessOne(MessageReader &reader, const Reproce
     raw.destinationIds = request.destinations;
     raw.reprocessing = Reprocessing{
         messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
-    Result<DispatchResult> result = m_router.reprocess(channelId, std::move(raw));
-    if (!result)
-        return result.error();
-    result->delivered({}); // There is no sender to reply to.
-    return result->messageId;
+    ASSIGN_OR_RETURN(DispatchResult result, m_router.reprocess(channelId, std::move(raw)));
+    result.delivered({}); // There is no sender to reply to.
+    return result.messageId;
 }
 
 Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
@@ -217,9 +202,8 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
 {
     const ChannelId &channelId = request.messages.query.channelId;
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = selectMessages(*reader, request.messages, control);
-    if (!ids)
-        return ids.error();
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+                     selectMessages(*reader, request.messages, control));
 
     const auto permit = m_deletions.acquire(control.stop);
     if (!permit)
@@ -227,16 +211,15 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
     RemovalCounts counts;
     control.setCount(0);
     for (size_t start = 0;
-         start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size()));
+         start < ids.size() && control.checkpoint(qint64(start), qint64(ids.size()));
          start += deletedPerTask) {
-        const Result<DeletionPlan> plan = planDeletion(
-            *reader, request,
-            std::span(*ids).subspan(start, std::min(deletedPerTask, ids->size() - start)));
-        if (!plan)
-            return plan.error();
+        ASSIGN_OR_RETURN(const DeletionPlan plan,
+                         planDeletion(*reader, request,
+                                      std::span(ids).subspan(
+                                          start, std::min(deletedPerTask, ids.size() - start))));
         const Result<void> removed = m_deployer.runJob(
             channelId, u"RemoveMessages"_s, [&](Channel *channel) -> Result<void> {
-                for (const auto &[connectors, messages] : *plan) {
+                for (const auto &[connectors, messages] : plan) {
                     MessageRemoval removal{channelId, messages};
                     if (connectors != std::vector{sourceMetaDataId}) {
                         removal.part = MessageRemoval::Part::ConnectorMessages;
@@ -297,16 +280,12 @@ Result<std::vector<OutdatedQueue>> MessageJobs::outdatedQueues(const std::vector
     const auto collect = [&queues](Channel *channel) -> Result<void> {
         if (!channel)
             return {};
-        const auto found = findOutdatedQueues(*channel);
-        if (!found)
-            return found.error();
-        queues.insert(queues.end(), found->begin(), found->end());
+        ASSIGN_OR_RETURN(const auto found, findOutdatedQueues(*channel));
+        queues.insert(queues.end(), found.begin(), found.end());
         return {};
     };
-    for (const ChannelId &id : ids) {
-        if (const Result<void> ran = m_deployer.runJob(id, u"CheckQueues"_s, collect); !ran)
-            return ran.error();
-    }
+    for (const ChannelId &id : ids)
+        RETURN_IF_ERROR(m_deployer.runJob(id, u"CheckQueues"_s, collect));
     return queues;
 }
 

@@ -30,13 +30,11 @@ public:
 
     Result<MessageTrace> run(const ChannelConfig &channel, MessageId id)
     {
-        const auto found = findById(channel, id);
-        if (!found)
-            return found.error();
-        if (found->empty())
+        ASSIGN_OR_RETURN(const auto found, findById(channel, id));
+        if (found.empty())
             return Error{ErrorCode::NotFound,
                          u"Channel \"%1\" has no message %2"_s.arg(channel.name).arg(id)};
-        add(found->front(), -1);
+        add(found.front(), -1);
         // The senders come first, so that no limit can cut the path to the requested message.
         Result<void> state = addSenders();
         for (int at = 0; state && at < std::ssize(m_trace.messages); ++at)
@@ -136,17 +134,15 @@ private:
         std::set<MetaDataId> followed;
         bool isCut = false;
         for (const auto &channel : m_repository.all()) {
-            auto targets = find(*channel, routed);
-            if (!targets)
-                return targets.error();
-            std::erase_if(*targets, [&sender](const TracedMessage &target) {
+            ASSIGN_OR_RETURN(auto targets, find(*channel, routed));
+            std::erase_if(targets, [&sender](const TracedMessage &target) {
                 return !canHaveSent(sender, target);
             });
-            if (std::ssize(*targets) > maxTargetsPerChannel) {
-                targets->erase(targets->begin());
+            if (std::ssize(targets) > maxTargetsPerChannel) {
+                targets.erase(targets.begin());
                 isCut = true;
             }
-            for (TracedMessage &target : *targets) {
+            for (TracedMessage &target : targets) {
                 followed.insert(target.summary.origin->metaDataId);
                 if (isKnown(target))
                     continue;

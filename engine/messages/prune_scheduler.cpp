@@ -73,8 +73,7 @@ Result<QString> createArchiveFolder(const QString &runFolder, const ChannelId &c
     for (int number = 1;; ++number) {
         const QDir run(number == 1 ? runFolder
                                    : u"%1-%2"_s.arg(runFolder, QString::number(number)));
-        if (const Result<void> created = createFolders(run.path(), FileAccess::OwnerOnly); !created)
-            return created.error();
+        RETURN_IF_ERROR(createFolders(run.path(), FileAccess::OwnerOnly));
         const QString path = run.filePath(name);
         if (::mkdir(QFile::encodeName(path).constData(), 0700) == 0) {
             const Result<void> synced = syncFolderOf(path);
@@ -163,14 +162,10 @@ QStringList PruneScheduler::changesTo(const PrunerSettings &wanted) const
 
 Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
 {
-    if (const Result<void> valid = check(settings); !valid)
-        return valid;
+    RETURN_IF_ERROR(check(settings));
 
     for (const auto &[name, value] : prunerValues(settings)) {
-        if (const Result<void> saved = m_stores.configuration.saveSetting(prunerCategory, name,
-                                                                          value);
-            !saved)
-            return saved;
+        RETURN_IF_ERROR(m_stores.configuration.saveSetting(prunerCategory, name, value));
     }
     {
         const std::lock_guard lock(m_mutex);
@@ -182,14 +177,10 @@ Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
 
 Result<std::vector<PruneReport>> PruneScheduler::run()
 {
-    Result<PrunerSettings> settings = this->settings();
-    if (!settings)
-        return settings.error();
-    if (settings->archives) {
-        const Result<QString> local = m_stores.pathMap().toLocal(settings->archiveFolder);
-        if (!local)
-            return local.error();
-        settings->archiveFolder = *local;
+    ASSIGN_OR_RETURN(PrunerSettings settings, this->settings());
+    if (settings.archives) {
+        ASSIGN_OR_RETURN(const QString local, m_stores.pathMap().toLocal(settings.archiveFolder));
+        settings.archiveFolder = local;
     }
     std::stop_token stop;
     {
@@ -202,9 +193,9 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
         m_halt = newStopSource();
         stop = m_halt.get_token();
     }
-    const QString folder = !settings->archives
+    const QString folder = !settings.archives
         ? QString()
-        : QDir(settings->archiveFolder)
+        : QDir(settings.archiveFolder)
               .filePath(QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HH-mm-ss"_s));
     std::vector<PruneReport> reports;
     for (const ChannelId &id : m_channels.ids()) {
@@ -215,11 +206,11 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
         if (!channel->pruning.metadataDays && !channel->pruning.contentDays)
             continue;
         reports.push_back(
-            pruneChannel(*channel, *settings, channel->pruning.archive ? folder : QString(), stop));
+            pruneChannel(*channel, settings, channel->pruning.archive ? folder : QString(), stop));
         report(reports.back());
     }
-    if (settings->eventDays && !stop.stop_requested())
-        pruneEvents(*settings->eventDays);
+    if (settings.eventDays && !stop.stop_requested())
+        pruneEvents(*settings.eventDays);
     const std::lock_guard lock(m_mutex);
     m_isRunning = false;
     return reports;

@@ -23,10 +23,8 @@ Result<quint16> startOnPort(HttpServer &server, HttpServerOptions options)
     const bool selectsPort = options.address.port == 0;
     for (int attemptsLeft = selectsPort ? 10 : 1;;) {
         if (selectsPort) {
-            const Result<Socket> probe = Socket::listenOn(options.address.host, 0);
-            if (!probe)
-                return probe.error();
-            options.address.port = probe->localAddress().port;
+            ASSIGN_OR_RETURN(const Socket probe, Socket::listenOn(options.address.host, 0));
+            options.address.port = probe.localAddress().port;
         }
         const Result<void> started = server.start(options);
         if (started)
@@ -74,11 +72,9 @@ Result<QString> MetricsServer::listen(const MetricsAddress &address)
         Log::debug("metrics", u"A request failed"_s, {{"peer", peer.text()}, Log::reason(error)});
     };
     options.connected = options.disconnected = [](const SocketAddress &) {};
-    const Result<quint16> port = startOnPort(*m_server, std::move(options));
-    if (!port)
-        return port.error();
+    ASSIGN_OR_RETURN(const quint16 port, startOnPort(*m_server, std::move(options)));
     const QString host = address.host.contains(u':') ? u"[%1]"_s.arg(address.host) : address.host;
-    return u"http://%1:%2/metrics"_s.arg(host, QString::number(*port));
+    return u"http://%1:%2/metrics"_s.arg(host, QString::number(port));
 }
 
 void MetricsServer::advanceTo(Phase phase)

@@ -356,10 +356,8 @@ Result<void> checkLibraries(const std::vector<CodeTemplateLibrary> &libraries)
                 u"There is already a code template library named \"%1\""_s.arg(library.name)};
     }
     ids.clear();
-    for (const CodeTemplateLibrary &library : libraries) {
-        if (auto checked = checkTemplates(library, ids); !checked)
-            return checked;
-    }
+    for (const CodeTemplateLibrary &library : libraries)
+        RETURN_IF_ERROR(checkTemplates(library, ids));
     return {};
 }
 

@@ -81,12 +81,10 @@ Result<ConfigurationMap> PropertiesReader::read()
             comment << line.mid(1).trimmed();
             continue;
         }
-        Result<ConfigurationEntry> read = entry(logicalLine(at), number);
-        if (!read)
-            return read.error();
-        read->comment = comment.join(QLatin1Char('\n'));
+        ASSIGN_OR_RETURN(ConfigurationEntry read, entry(logicalLine(at), number));
+        read.comment = comment.join(QLatin1Char('\n'));
         comment.clear();
-        mergeConfiguration(map, {*read});
+        mergeConfiguration(map, {read});
     }
     return map;
 }

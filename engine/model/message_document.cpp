@@ -246,12 +246,10 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
     message.originalId = idFromJson(object.value(QLatin1String("originalId")));
     message.importId = idFromJson(object.value(QLatin1String("importId")));
     for (const QJsonValue &value : object.value(QLatin1String("connectorMessages")).toArray()) {
-        Result<ConnectorMessage> row = connectorFromJson(value.toObject());
-        if (!row)
-            return row.error();
-        row->messageId = message.messageId;
-        row->channelId = message.channelId;
-        message.connectorMessages.push_back(std::move(*row));
+        ASSIGN_OR_RETURN(ConnectorMessage row, connectorFromJson(value.toObject()));
+        row.messageId = message.messageId;
+        row.channelId = message.channelId;
+        message.connectorMessages.push_back(std::move(row));
     }
     if (message.connectorMessages.empty() || !message.connectorMessages.front().isSource())
         return Error{ErrorCode::Invalid, u"the message has no source connector message"_s};

@@ -211,8 +211,7 @@ WorkspaceSettings settingsFrom(const std::map<QString, QString> &values, Workspa
 
 Result<void> checkSettings(const WorkspaceSettings &settings)
 {
-    if (const Result<PathMap> paths = PathMap::parse(settings.pathMappings); !paths)
-        return paths.error();
+    RETURN_IF_ERROR(PathMap::parse(settings.pathMappings));
     if (settings.messageSeconds < 0)
         return invalid(u"Messages can't be limited to %1 seconds"_s.arg(settings.messageSeconds));
     if (settings.messageMegabytes < 1)

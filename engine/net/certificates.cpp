@@ -107,12 +107,10 @@ Result<CertificateBundle> createSelfSignedCertificate(const QStringList &hosts,
 
 Result<CertificateInfo> describeCertificates(const QString &alias, const CertificateBundle &bundle)
 {
-    const auto certificates = openssl::readCertificates(bundle.certificates);
-    if (!certificates)
-        return certificates.error();
-    if (certificates->empty())
+    ASSIGN_OR_RETURN(const auto certificates, openssl::readCertificates(bundle.certificates));
+    if (certificates.empty())
         return Error{ErrorCode::Invalid, u"there is no certificate"_s};
-    const X509 *first = certificates->front().get();
+    const X509 *first = certificates.front().get();
     unsigned char digest[EVP_MAX_MD_SIZE] = {};
     unsigned size = 0;
     X509_digest(first, EVP_sha256(), digest, &size);
@@ -127,7 +125,7 @@ Result<CertificateInfo> describeCertificates(const QString &alias, const Certifi
         .validUntil = fromAsn1Time(X509_get0_notAfter(first)),
         .hasPrivateKey = !bundle.privateKey.isEmpty(),
         .pem = bundle.certificates};
-    for (const auto &each : *certificates) {
+    for (const auto &each : certificates) {
         info.validFrom = std::max(info.validFrom, fromAsn1Time(X509_get0_notBefore(each.get())));
         info.validUntil = std::min(info.validUntil, fromAsn1Time(X509_get0_notAfter(each.get())));
     }

@@ -112,10 +112,8 @@ std::optional<HttpRefusal> HttpConnection::readHead()
     m_addedHeaders.clear();
     m_hasResponded = false;
     for (;;) {
-        const auto isComplete = m_parser->parseHead(m_input, m_head);
-        if (!isComplete)
-            return isComplete.error();
-        if (*isComplete)
+        ASSIGN_OR_RETURN(const auto isComplete, m_parser->parseHead(m_input, m_head));
+        if (isComplete)
             break;
         if (const Result<void> received = receive(); !received)
             return unreadableRequest(received.error());
@@ -177,10 +175,8 @@ Result<qsizetype> HttpConnection::read(char *buffer, qsizetype size)
         Result<qsizetype> length = m_parser->parseBody(m_input, buffer, size);
         if (!length || *length > 0 || m_parser->isDone())
             return length;
-        if (std::exchange(m_owesContinue, false) && !m_hasResponded) {
-            if (const Result<void> sent = send("HTTP/1.1 100 Continue\r\n\r\n"); !sent)
-                return sent.error();
-        }
+        if (std::exchange(m_owesContinue, false) && !m_hasResponded)
+            RETURN_IF_ERROR(send("HTTP/1.1 100 Continue\r\n\r\n"));
         // A body that trickles in at less than a byte per millisecond counts as idle.
         const qsizetype pending = m_input.size();
         m_idleSince = m_bodyProgress;
@@ -260,11 +256,9 @@ Result<void> HttpConnection::respond(const HttpReply &reply, ByteSource &content
 {
     m_staysOpen = m_staysOpen && m_parser->keepsAlive() && !m_stop.isRaised() && !m_isEvicted
         && headerValue(reply.headers, "Connection").toLower() != "close";
-    Result<QByteArray> head = formatHead(reply, size);
-    if (!head)
-        return head.error();
+    ASSIGN_OR_RETURN(QByteArray head, formatHead(reply, size));
     m_hasResponded = true;
-    QByteArray bytes = std::move(*head); // The first piece shares a packet with the head.
+    QByteArray bytes = std::move(head); // The first piece shares a packet with the head.
     qint64 left = m_head.method != "HEAD" && statusAllowsBody(reply.statusCode) ? size : 0;
     if (left == 0)
         return send(bytes);
@@ -278,8 +272,7 @@ Result<void> HttpConnection::respond(const HttpReply &reply, ByteSource &content
         }
         bytes.resize(start + *length);
         left -= *length;
-        if (Result<void> sent = send(bytes); !sent)
-            return sent;
+        RETURN_IF_ERROR(send(bytes));
     }
     return {};
 }

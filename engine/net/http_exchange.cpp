@@ -20,10 +20,8 @@ Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 m
         return exchange.readBody(maxBytes);
     if (coding != "gzip" && coding != "x-gzip")
         return HttpRefusal(415, {ErrorCode::Invalid, u"the Content-Encoding is not gzip"_s});
-    const auto body = exchange.readBody(maxBytes);
-    if (!body)
-        return body.error();
-    const Result<QByteArray> content = gunzipped(*body, maxBytes);
+    ASSIGN_OR_RETURN(const auto body, exchange.readBody(maxBytes));
+    const Result<QByteArray> content = gunzipped(body, maxBytes);
     if (content)
         return *content;
     // OIE answers corrupt data with 500.
@@ -47,11 +45,9 @@ Result<HttpHeaders, HttpRefusal> readParameters(HttpExchange &exchange)
     if (!parameters)
         return HttpRefusal(400, parameters.error());
     if (hasFormBody(request)) {
-        const auto body = readDecodedBody(exchange, maxFormBytes);
-        if (!body)
-            return body.error();
+        ASSIGN_OR_RETURN(const auto body, readDecodedBody(exchange, maxFormBytes));
         const Result<HttpHeaders> fields = decodedForm(
-            *body, HttpContentType::of(request.headers).charset(Charset()));
+            body, HttpContentType::of(request.headers).charset(Charset()));
         if (!fields)
             return HttpRefusal(400, fields.error());
         parameters->insert(parameters->end(), fields->begin(), fields->end());

@@ -19,14 +19,13 @@ HttpServer::~HttpServer()
 
 Result<void> HttpServer::start(HttpServerOptions options)
 {
-    Result<Socket> listening = Socket::listenOn(options.address.host, options.address.port);
-    if (!listening)
-        return listening.error();
+    ASSIGN_OR_RETURN(Socket listening,
+                     Socket::listenOn(options.address.host, options.address.port));
     m_options = std::move(options);
     m_stop.reset();
     m_abort.reset();
     m_pool = std::make_unique<WorkerPool>();
-    m_acceptor = std::thread(&HttpServer::acceptConnections, this, std::move(*listening));
+    m_acceptor = std::thread(&HttpServer::acceptConnections, this, std::move(listening));
     return {};
 }
 

@@ -183,10 +183,8 @@ Result<KeyStoreContent> readPemFile(const QByteArray &file, const KeyStoreAccess
     if (keyBoundaries > 0) {
         const QString password = access.keyPassword.isEmpty() ? access.password
                                                               : access.keyPassword;
-        const auto key = openssl::readPrivateKey(file, password.toUtf8());
-        if (!key)
-            return key.error();
-        content.keys.push_back({access.entry, openssl::toPem(key->get())});
+        ASSIGN_OR_RETURN(const auto key, openssl::readPrivateKey(file, password.toUtf8()));
+        content.keys.push_back({access.entry, openssl::toPem(key.get())});
     }
     return content;
 }
@@ -235,42 +233,38 @@ QByteArray extractChain(const QByteArray &keyPem, openssl::Certificates &pool)
 Result<CertificateBundle> parseKeyStore(const QByteArray &content, const KeyStoreAccess &access)
 {
     const auto clearErrors = qScopeGuard([] { ERR_clear_error(); });
-    Result<KeyStoreContent> file = readAnyKeyStore(content, access);
-    if (!file)
-        return file.error();
-    if (file->certificates.contains(QByteArray()))
+    ASSIGN_OR_RETURN(KeyStoreContent file, readAnyKeyStore(content, access));
+    if (file.certificates.contains(QByteArray()))
         return unreadableKeyStore();
-    auto pool = openssl::readCertificates(file->certificates.join());
-    if (!pool)
-        return pool.error();
-    if (pool->empty())
+    ASSIGN_OR_RETURN(auto pool, openssl::readCertificates(file.certificates.join()));
+    if (pool.empty())
         return Error{ErrorCode::Invalid, u"the file contains no certificate"_s};
 
     CertificateBundle bundle;
-    if (!file->keys.empty() || !access.entry.isEmpty()) {
+    if (!file.keys.empty() || !access.entry.isEmpty()) {
         const auto isChosen = [&](const KeyStoreContent::Key &key) {
             return access.entry.isEmpty()
                 || key.name.compare(access.entry, Qt::CaseInsensitive) == 0;
         };
-        if (std::ranges::count_if(file->keys, isChosen) != 1) {
+        if (std::ranges::count_if(file.keys, isChosen) != 1) {
             QStringList names;
-            for (const KeyStoreContent::Key &key : file->keys)
+            for (const KeyStoreContent::Key &key : file.keys)
                 names << key.name;
             return Error{ErrorCode::Invalid,
                          u"name one of the file's private keys: [%1]"_s.arg(names.join(u", "_s))};
         }
         // Keys may share their issuers, so the chosen one takes them first.
-        std::iter_swap(file->keys.begin(), std::ranges::find_if(file->keys, isChosen));
-        bundle.privateKey = file->keys.front().pem;
+        std::iter_swap(file.keys.begin(), std::ranges::find_if(file.keys, isChosen));
+        bundle.privateKey = file.keys.front().pem;
         if (bundle.privateKey.isEmpty())
             return unreadableKeyStore();
-        bundle.certificates = extractChain(bundle.privateKey, *pool);
+        bundle.certificates = extractChain(bundle.privateKey, pool);
         if (bundle.certificates.isEmpty())
             return Error{ErrorCode::Invalid, u"no certificate matches the private key"_s};
-        for (size_t i = 1; i < file->keys.size(); ++i)
-            extractChain(file->keys[i].pem, *pool);
+        for (size_t i = 1; i < file.keys.size(); ++i)
+            extractChain(file.keys[i].pem, pool);
     }
-    for (const auto &certificate : *pool)
+    for (const auto &certificate : pool)
         bundle.trusted += openssl::toPem(certificate.get());
     if (bundle.privateKey.isEmpty())
         bundle.certificates = bundle.trusted;

@@ -103,14 +103,12 @@ Result<MailAddresses> parseMailAddresses(const QByteArray &field, const QString 
 // Sets the envelope, and returns the address headers. Takes those out of `custom`.
 Result<MimeHeaders> addressMail(const Mail &mail, MimeHeaders &custom, ComposedMail &composed)
 {
-    const Result<MailAddresses> from = parseMailAddresses("From", mail.from);
-    if (!from)
-        return from.error();
-    if (from->paths.size() != 1)
+    ASSIGN_OR_RETURN(const MailAddresses from, parseMailAddresses("From", mail.from));
+    if (from.paths.size() != 1)
         return Error{ErrorCode::Invalid, u"From must have exactly one address"_s};
-    composed.sender = from->paths.first();
+    composed.sender = from.paths.first();
     MimeHeaders headers;
-    headers.emplace_back("From", from->mailboxes.first());
+    headers.emplace_back("From", from.mailboxes.first());
     std::pair<QByteArray, QString> fields[] = {
         {"Reply-To", mail.replyTo}, {"To", mail.to}, {"Cc", mail.cc}, {"Bcc", mail.bcc}};
     for (auto &[field, list] : fields) {
@@ -119,13 +117,11 @@ Result<MimeHeaders> addressMail(const Mail &mail, MimeHeaders &custom, ComposedM
                 list += u","_s + QString::fromUtf8(value);
         }
         removeHeader(custom, field);
-        const Result<MailAddresses> addresses = parseMailAddresses(field, list);
-        if (!addresses)
-            return addresses.error();
+        ASSIGN_OR_RETURN(const MailAddresses addresses, parseMailAddresses(field, list));
         if (field != "Reply-To")
-            composed.recipients += addresses->paths;
-        if (field != "Bcc" && !addresses->paths.isEmpty())
-            headers.emplace_back(field, addresses->mailboxes.join(QByteArray(", ")));
+            composed.recipients += addresses.paths;
+        if (field != "Bcc" && !addresses.paths.isEmpty())
+            headers.emplace_back(field, addresses.mailboxes.join(QByteArray(", ")));
     }
     if (composed.recipients.isEmpty())
         return Error{ErrorCode::Invalid, u"the mail has no recipient"_s};
@@ -156,10 +152,8 @@ Result<MimePart> mailContent(const Mail &mail)
         parts.back().headers.emplace_back("Content-Disposition", disposition);
     }
     const QByteArray boundary = newMimeBoundary();
-    const Result<QByteArray> body = writeMultipart(parts, boundary);
-    if (!body)
-        return body.error();
-    MimePart content{{}, *body};
+    ASSIGN_OR_RETURN(const QByteArray body, writeMultipart(parts, boundary));
+    MimePart content{{}, body};
     content.headers.emplace_back("Content-Type", "multipart/mixed; boundary=" + boundary);
     return content;
 }
@@ -174,33 +168,27 @@ Result<ComposedMail> composeMail(const Mail &mail, const QDateTime &date)
         return Error{ErrorCode::Invalid,
                      u"the headers Content-Type and Content-Transfer-Encoding cannot be set"_s};
     }
-    Result<MimeHeaders> headers = addressMail(mail, custom, composed);
-    if (!headers)
-        return headers.error();
-    headers->emplace_back("Date", date.toString(Qt::RFC2822Date).toLatin1());
-    headers->emplace_back("Message-ID",
-                          '<' + QUuid::createUuid().toByteArray(QUuid::WithoutBraces)
-                              + composed.sender.sliced(composed.sender.indexOf('@')));
-    headers->emplace_back("MIME-Version", "1.0");
+    ASSIGN_OR_RETURN(MimeHeaders headers, addressMail(mail, custom, composed));
+    headers.emplace_back("Date", date.toString(Qt::RFC2822Date).toLatin1());
+    headers.emplace_back("Message-ID",
+                         '<' + QUuid::createUuid().toByteArray(QUuid::WithoutBraces)
+                             + composed.sender.sliced(composed.sender.indexOf('@')));
+    headers.emplace_back("MIME-Version", "1.0");
     if (!hasHeader(custom, "Subject"))
         custom.emplace_back("Subject", mail.subject.toUtf8());
-    std::erase_if(*headers, [&custom](const auto &each) { return hasHeader(custom, each.first); });
+    std::erase_if(headers, [&custom](const auto &each) { return hasHeader(custom, each.first); });
     for (const auto &[name, value] : custom) {
         const QByteArray line = value.trimmed();
         if (line.contains('\r') || line.contains('\n'))
             return Error{ErrorCode::Invalid, u"the subject or a header contains a line break"_s};
-        headers->emplace_back(name, mailHeaderText(line));
+        headers.emplace_back(name, mailHeaderText(line));
     }
-    composed.messageId = headerValue(*headers, "Message-ID");
+    composed.messageId = headerValue(headers, "Message-ID");
 
-    Result<MimePart> content = mailContent(mail);
-    if (!content)
-        return content.error();
-    content->headers.insert(content->headers.begin(), headers->begin(), headers->end());
-    const Result<QByteArray> text = writeMimePart(*content);
-    if (!text)
-        return text.error();
-    composed.text = *text;
+    ASSIGN_OR_RETURN(MimePart content, mailContent(mail));
+    content.headers.insert(content.headers.begin(), headers.begin(), headers.end());
+    ASSIGN_OR_RETURN(const QByteArray text, writeMimePart(content));
+    composed.text = text;
     return composed;
 }
 

@@ -217,12 +217,10 @@ Result<QByteArray> writeMultipart(const std::vector<MimePart> &parts, const QByt
     const QByteArray delimiter = "--" + boundary;
     QByteArray out;
     for (const MimePart &part : parts) {
-        const Result<QByteArray> text = writeMimePart(part);
-        if (!text)
-            return text.error();
-        if (text->contains(delimiter))
+        ASSIGN_OR_RETURN(const QByteArray text, writeMimePart(part));
+        if (text.contains(delimiter))
             return Error{ErrorCode::Invalid, u"a part contains the multipart boundary"_s};
-        out.append(delimiter).append("\r\n").append(*text).append("\r\n");
+        out.append(delimiter).append("\r\n").append(text).append("\r\n");
     }
     out.append(delimiter).append("--\r\n");
     return out;

@@ -201,12 +201,9 @@ Result<SmtpServer> SmtpServer::from(const Settings &settings)
 Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
                             const Cancellation &cancellation)
 {
-    const Result<ComposedMail> composed = composeMail(mail, QDateTime::currentDateTime());
-    if (!composed)
-        return composed.error();
-    if (const Result<void> sent = SmtpDialog(server).send(*composed, cancellation); !sent)
-        return sent.error();
-    return composed->messageId;
+    ASSIGN_OR_RETURN(const ComposedMail composed, composeMail(mail, QDateTime::currentDateTime()));
+    RETURN_IF_ERROR(SmtpDialog(server).send(composed, cancellation));
+    return composed.messageId;
 }
 
 Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation)

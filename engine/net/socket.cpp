@@ -109,11 +109,9 @@ void configureStream(const FileDescriptor &fd)
 Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port,
                     const StopSignal &stop)
 {
-    const Result<AddressList> local = resolveUnlessStopped(host, port, AI_PASSIVE, stop);
-    if (!local)
-        return local.error();
+    ASSIGN_OR_RETURN(const AddressList local, resolveUnlessStopped(host, port, AI_PASSIVE, stop));
     setSocketOption(fd, SOL_SOCKET, SO_REUSEADDR, 1);
-    if (::bind(fd.get(), (*local)->ai_addr, (*local)->ai_addrlen) != 0)
+    if (::bind(fd.get(), local->ai_addr, local->ai_addrlen) != 0)
         return Error{
             ErrorCode::Io,
             u"cannot use the local address %1:%2: %3"_s.arg(host).arg(port).arg(systemText(errno))};
@@ -212,10 +210,8 @@ Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QStrin
             continue;
         }
         configureStream(socket.m_fd);
-        if (!localHost.isEmpty() || localPort != 0) {
-            if (const Result<void> bound = bindTo(socket.m_fd, localHost, localPort, stop); !bound)
-                return bound.error();
-        }
+        if (!localHost.isEmpty() || localPort != 0)
+            RETURN_IF_ERROR(bindTo(socket.m_fd, localHost, localPort, stop));
         if (::connect(socket.m_fd.get(), address->ai_addr, address->ai_addrlen) == 0)
             return socket;
         int error = errno;

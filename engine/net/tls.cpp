@@ -55,16 +55,14 @@ bool expectPeerHost(X509_VERIFY_PARAM *parameters, const QByteArray &host)
 
 Result<openssl::Owned<X509_STORE>> createTrustStore(const TlsConfig &config)
 {
-    const auto trusted = openssl::readCertificates(config.trustedCertificates);
-    if (!trusted)
-        return trusted.error();
-    if (trusted->empty() && !config.trustsSystemAuthorities)
+    ASSIGN_OR_RETURN(const auto trusted, openssl::readCertificates(config.trustedCertificates));
+    if (trusted.empty() && !config.trustsSystemAuthorities)
         return Error{ErrorCode::Invalid,
                      u"no certificate is trusted, so every peer would be rejected"_s};
     openssl::Owned<X509_STORE> store(X509_STORE_new());
     bool ok = store
         && (!config.trustsSystemAuthorities || X509_STORE_set_default_paths(store.get()));
-    for (const auto &certificate : *trusted)
+    for (const auto &certificate : trusted)
         ok = ok && X509_STORE_add_cert(store.get(), certificate.get());
     if (!ok)
         return openssl::takeError(u"the trusted certificates cannot be loaded"_s);
@@ -132,31 +130,24 @@ Result<SharedTls> TlsContext::create(const TlsConfig &config, TlsRole role)
     Data &data = *context->d;
     data.config = config;
     data.role = role;
-    auto chain = openssl::readCertificates(config.identity.certificates);
-    if (!chain)
-        return chain.error();
-    data.chain = std::move(*chain);
+    ASSIGN_OR_RETURN(auto chain, openssl::readCertificates(config.identity.certificates));
+    data.chain = std::move(chain);
     if (!data.chain.empty()) {
         if (config.identity.privateKey.isEmpty())
             return Error{ErrorCode::Invalid, u"the local certificate has no private key"_s};
-        auto key = openssl::readPrivateKey(config.identity.privateKey);
-        if (!key)
-            return key.error();
-        data.key = std::move(*key);
+        ASSIGN_OR_RETURN(auto key, openssl::readPrivateKey(config.identity.privateKey));
+        data.key = std::move(key);
     } else if (role == TlsRole::Server) {
         return Error{ErrorCode::Invalid, u"a TLS server needs a local certificate"_s};
     }
     if (config.verifiesPeer && tlsVerifyMode(config, role) != SSL_VERIFY_NONE) {
-        auto trusted = createTrustStore(config);
-        if (!trusted)
-            return trusted.error();
-        data.trusted = std::move(*trusted);
+        ASSIGN_OR_RETURN(auto trusted, createTrustStore(config));
+        data.trusted = std::move(trusted);
     }
     data.native.reset(SSL_CTX_new(TLS_method()));
     if (!data.native)
         return openssl::takeError(u"TLS is not available"_s);
-    if (const Result<void> applied = context->applyTo(data.native.get()); !applied)
-        return applied.error();
+    RETURN_IF_ERROR(context->applyTo(data.native.get()));
     return context;
 }
 

@@ -107,16 +107,12 @@ Result<void> checkName(const QString &what, const QString &name)
 
 Result<void> Catalog::load()
 {
-    const auto types = m_settings.settings(typeCategory);
-    if (!types)
-        return types.error();
-    const auto connections = m_settings.settings(connectionCategory);
-    if (!connections)
-        return connections.error();
+    ASSIGN_OR_RETURN(const auto types, m_settings.settings(typeCategory));
+    ASSIGN_OR_RETURN(const auto connections, m_settings.settings(connectionCategory));
     const std::lock_guard lock(m_mutex);
-    for (const auto &[name, text] : *connections)
+    for (const auto &[name, text] : connections)
         m_connections[name] = connectionFromSetting(name, text);
-    for (const auto &[name, text] : *types) {
+    for (const auto &[name, text] : types) {
         const DocumentType type = typeFromSetting(name, text);
         Result<DocumentValidator> validator = validatorFor(type);
         // A schema that a newer library refuses must not keep the workspace from opening.
@@ -147,9 +143,7 @@ Result<std::shared_ptr<const Catalog::CompiledType>> Catalog::type(const QString
 
 Result<void> Catalog::saveType(DocumentType changed)
 {
-    if (const Result<void> named = checkName(u"The name of a document type"_s, changed.name);
-        !named)
-        return named;
+    RETURN_IF_ERROR(checkName(u"The name of a document type"_s, changed.name));
     if (changed.timeToLive < 0 || changed.timeToLive > maxTimeToLive) {
         return Error{ErrorCode::Invalid,
                      u"The time to live must be from 0 to %1 seconds"_s.arg(maxTimeToLive)};
@@ -158,29 +152,23 @@ Result<void> Catalog::saveType(DocumentType changed)
         return Error{ErrorCode::Invalid,
                      u"There is no connection named %1"_s.arg(changed.connection)};
     }
-    const Result<DocumentValidator> validator = validatorFor(changed);
-    if (!validator)
-        return validator.error();
+    ASSIGN_OR_RETURN(const DocumentValidator validator, validatorFor(changed));
     changed.version = 1;
     if (const auto earlier = type(changed.name)) {
         const DocumentType &old = (*earlier)->type;
         changed.version = old.version
             + (old.format != changed.format || old.schema != changed.schema);
     }
-    if (auto saved = m_settings.saveSetting(typeCategory, changed.name, settingText(changed));
-        !saved)
-        return saved;
+    RETURN_IF_ERROR(m_settings.saveSetting(typeCategory, changed.name, settingText(changed)));
     const std::lock_guard lock(m_mutex);
-    m_types[changed.name] = std::make_shared<CompiledType>(CompiledType{changed, *validator});
+    m_types[changed.name] = std::make_shared<CompiledType>(CompiledType{changed, validator});
     return {};
 }
 
 Result<void> Catalog::removeType(const QString &name)
 {
-    if (const auto found = type(name); !found)
-        return found.error();
-    if (const Result<void> removed = m_settings.removeSetting(typeCategory, name); !removed)
-        return removed;
+    RETURN_IF_ERROR(type(name));
+    RETURN_IF_ERROR(m_settings.removeSetting(typeCategory, name));
     const std::lock_guard lock(m_mutex);
     m_types.erase(name);
     return {};
@@ -204,8 +192,7 @@ std::optional<Connection> Catalog::connection(const QString &name) const
 
 Result<Connection> Catalog::saveConnection(Connection changed)
 {
-    if (const Result<void> named = checkName(u"The name of a connection"_s, changed.name); !named)
-        return named.error();
+    RETURN_IF_ERROR(checkName(u"The name of a connection"_s, changed.name));
     if (const QString problem = problemOf(changed); !problem.isEmpty())
         return Error{ErrorCode::Invalid, problem};
     if (const auto old = connection(changed.name); old && !changed.password)
@@ -235,8 +222,7 @@ Result<void> Catalog::checkRemovable(const QString &connectionName) const
 
 Result<void> Catalog::removeConnection(const QString &name)
 {
-    if (const Result<void> removed = m_settings.removeSetting(connectionCategory, name); !removed)
-        return removed;
+    RETURN_IF_ERROR(m_settings.removeSetting(connectionCategory, name));
     const std::lock_guard lock(m_mutex);
     m_connections.erase(name);
     return {};

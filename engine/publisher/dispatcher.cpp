@@ -108,8 +108,7 @@ Result<Receipt> Dispatcher::publish(Document document, const Cancellation &cance
     const auto needsSpace = [&] {
         return (m_hasBacklog || !isDirect()) && indirectRoute(document) == Route::Store;
     };
-    if (const Result<void> space = waitForSpace(lock, needsSpace, cancellation); !space)
-        return space.error();
+    RETURN_IF_ERROR(waitForSpace(lock, needsSpace, cancellation));
     document.number = m_store.takeNumber();
     const auto direct = std::make_shared<Direct>(Direct{document});
     if (isDirect()) {

@@ -23,18 +23,17 @@ RowIdentity errorIdentity(const QString &documentId)
 
 Result<void> addDocument(StatementList &write, const ContentCodec &codec, const Document &document)
 {
-    const Result<QByteArray> content = codec.encode(
-        document.encoded, RowIdentity::document(document.id), Protection::Encryption);
-    if (!content)
-        return content.error();
-    write.bytes += content->size();
+    ASSIGN_OR_RETURN(
+        const QByteArray content,
+        codec.encode(document.encoded, RowIdentity::document(document.id), Protection::Encryption));
+    write.bytes += content.size();
     write.add("INSERT INTO outbound_document (number, connection_name, document_id, document_type,"
               " recipient, publisher, is_volatile, published, size, attempts, content)"
               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, 0, ?10) ON CONFLICT DO NOTHING",
               document.number, document.connection, document.id, document.documentType,
               document.recipient, document.publisher,
               qint64(document.storage == StorageType::Volatile), document.published, document.size,
-              *content);
+              content);
     return {};
 }
 
@@ -42,16 +41,15 @@ Result<void> addAuditRecord(StatementList &write, const ContentCodec &codec,
                             const AuditRecord &record, Timestamp time)
 {
     const Document &document = record.document;
-    const Result<QByteArray> error = codec.encode(record.error.toUtf8(), errorIdentity(document.id),
-                                                  Protection::Encryption);
-    if (!error)
-        return error.error();
+    ASSIGN_OR_RETURN(
+        const QByteArray error,
+        codec.encode(record.error.toUtf8(), errorIdentity(document.id), Protection::Encryption));
     write.add("INSERT INTO publish_audit (id, time, status, document_id, number, document_type,"
               " connection_name, recipient, publisher, attempt, error)"
               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11) ON CONFLICT DO NOTHING",
               record.id, time, storedStatuses[int(record.status)], document.id, document.number,
               document.documentType, document.connection, document.recipient, document.publisher,
-              qint64(document.attempts), *error);
+              qint64(document.attempts), error);
     if (record.status == AuditStatus::TooManyTries) {
         write.add("UPDATE publish_audit SET content ="
                   " (SELECT content FROM outbound_document WHERE number = ?2)"
@@ -61,11 +59,10 @@ Result<void> addAuditRecord(StatementList &write, const ContentCodec &codec,
         write.add("UPDATE outbound_document SET attempts = ?2 WHERE number = ?1", document.number,
                   qint64(document.attempts));
     } else if (!record.content.isEmpty()) {
-        const Result<QByteArray> content = codec.encode(
-            record.content, RowIdentity::document(document.id), Protection::Encryption);
-        if (!content)
-            return content.error();
-        write.add("UPDATE publish_audit SET content = ?2 WHERE id = ?1", record.id, *content);
+        ASSIGN_OR_RETURN(const QByteArray content,
+                         codec.encode(record.content, RowIdentity::document(document.id),
+                                      Protection::Encryption));
+        write.add("UPDATE publish_audit SET content = ?2 WHERE id = ?1", record.id, content);
     }
     return {};
 }
@@ -92,16 +89,13 @@ Result<void> DocumentStore::load()
 Result<void> DocumentStore::commit(StoreChanges &changes)
 {
     auto write = std::make_unique<StatementList>(u"outbound document store"_s);
-    for (const Document &document : changes.added) {
-        if (const Result<void> added = addDocument(*write, m_codec, document); !added)
-            return added;
-    }
+    for (const Document &document : changes.added)
+        RETURN_IF_ERROR(addDocument(*write, m_codec, document));
     const Timestamp now = m_now();
     for (AuditRecord &record : changes.audited) {
         if (record.id == 0)
             record.id = ++m_lastEntry;
-        if (const Result<void> added = addAuditRecord(*write, m_codec, record, now); !added)
-            return added;
+        RETURN_IF_ERROR(addAuditRecord(*write, m_codec, record, now));
     }
     for (const qint64 number : changes.removed)
         write->add("DELETE FROM outbound_document WHERE number = ?1", number);
@@ -167,19 +161,20 @@ Result<std::map<QString, DocumentStore::Backlog>> DocumentStore::backlogs()
 
 Result<std::vector<UndeliveredItem>> DocumentStore::undelivered(SqlConnection &connection)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT connection_name, max(waiting), max(parked) FROM ("
-        "SELECT connection_name, count(*) AS waiting, 0 AS parked FROM outbound_document"
-        " GROUP BY connection_name UNION ALL SELECT connection_name, 0, count(*) FROM publish_audit"
-        " WHERE status = ? AND content IS NOT NULL GROUP BY connection_name"
-        ") AS counts GROUP BY connection_name ORDER BY connection_name"_s,
-        {storedStatuses[int(AuditStatus::TooManyTries)]});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT connection_name, max(waiting), max(parked) FROM ("
+            "SELECT connection_name, count(*) AS waiting, 0 AS parked FROM outbound_document"
+            " GROUP BY connection_name UNION ALL SELECT connection_name, 0, count(*) FROM "
+            "publish_audit"
+            " WHERE status = ? AND content IS NOT NULL GROUP BY connection_name"
+            ") AS counts GROUP BY connection_name ORDER BY connection_name"_s,
+            {storedStatuses[int(AuditStatus::TooManyTries)]}));
     std::vector<UndeliveredItem> items;
-    while (rows->next()) {
-        items.push_back({UndeliveredStore::OutboundStore, rows->value(0).toString(),
-                         rows->value(1).toLongLong(), rows->value(2).toLongLong()});
+    while (rows.next()) {
+        items.push_back({UndeliveredStore::OutboundStore, rows.value(0).toString(),
+                         rows.value(1).toLongLong(), rows.value(2).toLongLong()});
     }
     return items;
 }

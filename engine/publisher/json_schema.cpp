@@ -258,8 +258,8 @@ Result<void> JsonSchema::validate(const QByteArray &document) const
 {
     if (const Result<JsonNode> tree = parseJson(document); !tree)
         return tree.error();
-    else if (const Result<void> names = d ? checkMemberNames(*tree) : Result<void>(); !names)
-        return names;
+    else
+        RETURN_IF_ERROR(d ? checkMemberNames(*tree) : Result<void>());
     if (!d)
         return {};
     valijson::ValidationResults results;

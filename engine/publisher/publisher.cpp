@@ -16,10 +16,8 @@ constexpr qsizetype maxAuditedInvalidBytes = 64 << 10;
 
 Result<void> checkRequest(const Catalog::CompiledType &type, const PublishRequest &request)
 {
-    if (!request.recipient.isEmpty()) {
-        if (const Result<void> named = checkName(u"A recipient"_s, request.recipient); !named)
-            return named;
-    }
+    if (!request.recipient.isEmpty())
+        RETURN_IF_ERROR(checkName(u"A recipient"_s, request.recipient));
     return type.validate(request.content);
 }
 
@@ -72,19 +70,16 @@ Result<void> Publisher::load()
 
 Result<void> Publisher::start(PreviousRun previousRun)
 {
-    if (const Result<void> loaded = m_store.load(); !loaded)
-        return loaded;
+    RETURN_IF_ERROR(m_store.load());
     // The engine must also start on a full disk, and neither of these protects a document.
     if (previousRun == PreviousRun::Crashed)
         (void)m_store.discardVolatile(u"The engine ended without an orderly shutdown"_s);
     (void)m_store.prune();
-    auto backlogs = m_store.backlogs();
-    if (!backlogs)
-        return backlogs.error();
+    ASSIGN_OR_RETURN(auto backlogs, m_store.backlogs());
     const std::lock_guard lock(m_mutex);
     for (const Connection &connection : m_catalog.connections()) {
         auto &each = m_dispatchers[connection.name];
-        each = std::make_shared<Dispatcher>(connection, (*backlogs)[connection.name], m_store,
+        each = std::make_shared<Dispatcher>(connection, backlogs[connection.name], m_store,
                                             m_options);
         each->resume();
     }
@@ -113,13 +108,9 @@ Result<std::shared_ptr<Dispatcher>> Publisher::dispatcher(const QString &connect
 
 Result<Receipt> Publisher::publish(const PublishRequest &request, const Cancellation &cancellation)
 {
-    const auto compiled = m_catalog.type(request.documentType);
-    if (!compiled)
-        return compiled.error();
-    const DocumentType &type = (*compiled)->type;
-    const auto target = dispatcher(type.connection);
-    if (!target)
-        return target.error();
+    ASSIGN_OR_RETURN(const auto compiled, m_catalog.type(request.documentType));
+    const DocumentType &type = compiled->type;
+    ASSIGN_OR_RETURN(const auto target, dispatcher(type.connection));
     Document document{{.id = QUuid::createUuid().toString(QUuid::WithoutBraces),
                        .documentType = type.name,
                        .storage = type.storage,
@@ -127,7 +118,7 @@ Result<Receipt> Publisher::publish(const PublishRequest &request, const Cancella
                        .size = request.content.size()},
                       type.connection,
                       request.publisher};
-    if (const Result<void> valid = checkRequest(**compiled, request); !valid) {
+    if (const Result<void> valid = checkRequest(*compiled, request); !valid) {
         StoreChanges changes{
             .audited = {
                 {AuditStatus::ValidationError, document, valid.error().message,
@@ -136,11 +127,9 @@ Result<Receipt> Publisher::publish(const PublishRequest &request, const Cancella
         return valid.error();
     }
     document.recipient = request.recipient;
-    const Result<QByteArray> encoded = encodeDocument(type, document, request.content);
-    if (!encoded)
-        return encoded.error();
-    document.encoded = *encoded;
-    return (*target)->publish(std::move(document), cancellation);
+    ASSIGN_OR_RETURN(const QByteArray encoded, encodeDocument(type, document, request.content));
+    document.encoded = encoded;
+    return target->publish(std::move(document), cancellation);
 }
 
 Result<void> Publisher::validate(const PublishRequest &request) const
@@ -178,28 +167,23 @@ std::vector<Connection> Publisher::connections() const
 Result<void> Publisher::saveConnection(const Connection &connection)
 {
     const std::lock_guard changing(m_settingsMutex);
-    const Result<Connection> saved = m_catalog.saveConnection(connection);
-    if (!saved)
-        return saved.error();
-    if (const auto existing = dispatcher(saved->name)) {
-        (*existing)->configure(*saved);
+    ASSIGN_OR_RETURN(const Connection saved, m_catalog.saveConnection(connection));
+    if (const auto existing = dispatcher(saved.name)) {
+        (*existing)->configure(saved);
         return {};
     }
     const std::lock_guard lock(m_mutex);
-    m_dispatchers[saved->name] = std::make_shared<Dispatcher>(*saved, DocumentStore::Backlog(),
-                                                              m_store, m_options);
+    m_dispatchers[saved.name] = std::make_shared<Dispatcher>(saved, DocumentStore::Backlog(),
+                                                             m_store, m_options);
     return {};
 }
 
 Result<void> Publisher::removeConnection(const QString &name)
 {
     const std::lock_guard changing(m_settingsMutex);
-    if (const Result<void> removable = m_catalog.checkRemovable(name); !removable)
-        return removable;
-    const auto removed = dispatcher(name);
-    if (!removed)
-        return removed.error();
-    if (const Result<void> retired = (*removed)->retire(
+    RETURN_IF_ERROR(m_catalog.checkRemovable(name));
+    ASSIGN_OR_RETURN(const auto removed, dispatcher(name));
+    if (const Result<void> retired = removed->retire(
             [&] { return m_catalog.removeConnection(name); });
         !retired)
         return retired;
@@ -230,21 +214,17 @@ Result<std::vector<StoredDocument>> Publisher::storedDocuments(const QString &co
     const std::vector<Connection> known = m_catalog.connections();
     if (std::ranges::find(known, connection, &Connection::name) == known.end())
         return Error{ErrorCode::NotFound, u"There is no connection named %1"_s.arg(connection)};
-    const auto documents = m_store.list(connection, after, limit);
-    if (!documents)
-        return documents.error();
-    return std::vector<StoredDocument>(documents->begin(), documents->end());
+    ASSIGN_OR_RETURN(const auto documents, m_store.list(connection, after, limit));
+    return std::vector<StoredDocument>(documents.begin(), documents.end());
 }
 
 Result<QByteArray> Publisher::storedContent(const QString &connection, qint64 number)
 {
-    const auto documents = m_store.read(connection, number - 1, number, 1);
-    if (!documents)
-        return documents.error();
-    if (documents->empty())
+    ASSIGN_OR_RETURN(const auto documents, m_store.read(connection, number - 1, number, 1));
+    if (documents.empty())
         return Error{ErrorCode::NotFound,
                      u"Document %1 is not in the outbound store"_s.arg(number)};
-    return contentOf(documents->front());
+    return contentOf(documents.front());
 }
 
 Result<std::vector<AuditEntry>> Publisher::auditLog(const AuditQuery &query)
@@ -254,49 +234,39 @@ Result<std::vector<AuditEntry>> Publisher::auditLog(const AuditQuery &query)
 
 Result<QByteArray> Publisher::auditContent(qint64 entryId)
 {
-    const Result<AuditRecord> record = m_store.auditRecordWithContent(entryId);
-    if (!record)
-        return record.error();
-    return record->content.isEmpty() ? contentOf(record->document) : record->content;
+    ASSIGN_OR_RETURN(const AuditRecord record, m_store.auditRecordWithContent(entryId));
+    return record.content.isEmpty() ? contentOf(record.document) : record.content;
 }
 
 Result<Receipt> Publisher::resubmit(qint64 entryId, const Cancellation &cancellation)
 {
     const std::lock_guard changing(m_auditMutex);
-    const Result<AuditRecord> record = m_store.auditRecordWithContent(entryId);
-    if (!record)
-        return record.error();
-    if (record->status != AuditStatus::TooManyTries) {
+    ASSIGN_OR_RETURN(const AuditRecord record, m_store.auditRecordWithContent(entryId));
+    if (record.status != AuditStatus::TooManyTries) {
         return Error{ErrorCode::Invalid,
                      u"Only a document with STATUS_TOO_MANY_TRIES can be resubmitted"_s};
     }
-    Document document = record->document;
-    const Result<AmqpMessage> message = decodeDocument(document);
-    if (!message)
-        return message.error();
-    const auto target = dispatcher(document.connection);
-    if (!target)
-        return target.error();
-    document.storage = message->header.isDurable ? StorageType::Guaranteed : StorageType::Volatile;
+    Document document = record.document;
+    ASSIGN_OR_RETURN(const AmqpMessage message, decodeDocument(document));
+    ASSIGN_OR_RETURN(const auto target, dispatcher(document.connection));
+    document.storage = message.header.isDurable ? StorageType::Guaranteed : StorageType::Volatile;
     document.published = m_options.now();
-    document.size = message->body.size();
-    return (*target)->resubmit(std::move(document), entryId, cancellation);
+    document.size = message.body.size();
+    return target->resubmit(std::move(document), entryId, cancellation);
 }
 
 Result<qint64> Publisher::resubmitAll(const QString &documentType, const Cancellation &cancellation)
 {
-    const Result<std::vector<qint64>> entries = m_store.parkedEntries(documentType);
-    if (!entries)
-        return entries.error();
+    ASSIGN_OR_RETURN(const std::vector<qint64> entries, m_store.parkedEntries(documentType));
     qint64 count = 0;
-    for (const qint64 entry : *entries) {
+    for (const qint64 entry : entries) {
         const Result<Receipt> receipt = cancellation.isRequested()
             ? Error{ErrorCode::Stopped, u"Publishing was interrupted"_s}
             : resubmit(entry, cancellation);
         if (!receipt) {
             return Error{receipt.error().code,
                          u"Resubmitted %1 of %2 documents, and stopped at entry %3: %4"_s.arg(count)
-                             .arg(entries->size())
+                             .arg(entries.size())
                              .arg(entry)
                              .arg(receipt.error().message)};
         }
@@ -308,10 +278,8 @@ Result<qint64> Publisher::resubmitAll(const QString &documentType, const Cancell
 Result<void> Publisher::deleteAudited(qint64 entryId)
 {
     const std::lock_guard changing(m_auditMutex);
-    const Result<AuditRecord> record = m_store.auditRecordWithContent(entryId);
-    if (!record)
-        return record.error();
-    StoreChanges changes{.audited = {{AuditStatus::Deleted, record->document}},
+    ASSIGN_OR_RETURN(const AuditRecord record, m_store.auditRecordWithContent(entryId));
+    StoreChanges changes{.audited = {{AuditStatus::Deleted, record.document}},
                          .clearedEntry = entryId};
     return m_store.commit(changes);
 }

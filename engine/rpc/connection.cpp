@@ -141,10 +141,8 @@ Error Connection::runSession(int socket, const std::stop_token &stop)
             continue;
         if (!input.append({buffer.constData(), size}))
             return {ErrorCode::Exhausted, u"The engine sent a message that is too large"_s};
-        while (const std::optional<QByteArray> line = input.take()) {
-            if (const Result<void> handled = handle(*line); !handled)
-                return handled.error();
-        }
+        while (const std::optional<QByteArray> line = input.take())
+            RETURN_IF_ERROR(handle(*line));
     }
     return {ErrorCode::Stopped, {}};
 }
@@ -214,8 +212,7 @@ Result<void> Connection::finishOpening(qint64 id, const Result<QJsonValue> &outc
     EngineInfo info;
     if (!Codec<EngineInfo>::decode(*outcome, info, conversion))
         return conversion.error();
-    if (const Result<void> accepted = m_events.accept(info); !accepted)
-        return accepted;
+    RETURN_IF_ERROR(m_events.accept(info));
     {
         const std::lock_guard lock(m_mutex);
         m_isOpen = true;

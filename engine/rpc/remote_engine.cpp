@@ -48,13 +48,12 @@ private:
         Result<qsizetype> read(char *buffer, qsizetype size) override
         {
             if (m_fetched.isEmpty() && m_offset < m_blob.m_size) {
-                const auto json = callAndWait(*m_blob.m_connection, u"blob.read"_s,
-                                              {m_blob.m_handle, m_offset});
-                if (!json)
-                    return json.error();
+                ASSIGN_OR_RETURN(
+                    const auto json,
+                    callAndWait(*m_blob.m_connection, u"blob.read"_s, {m_blob.m_handle, m_offset}));
                 const References none;
                 Conversion conversion{none};
-                if (!Codec<QByteArray>::decode(*json, m_fetched, conversion))
+                if (!Codec<QByteArray>::decode(json, m_fetched, conversion))
                     return conversion.error();
                 m_offset += m_fetched.size();
             }
@@ -106,12 +105,10 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
 
     Connection::Events events;
     events.accept = [this](const EngineInfo &info) -> Result<void> {
-        const Result<SecretKey> key = SecretKey::fromText(info.recoveryKey);
-        if (!key)
-            return key.error();
+        ASSIGN_OR_RETURN(const SecretKey key, SecretKey::fromText(info.recoveryKey));
         if (!d->services)
-            d->services.emplace(d->proxies.all(info.dataDir, *key));
-        else if (key->id() != d->services->recoveryKey.id())
+            d->services.emplace(d->proxies.all(info.dataDir, key));
+        else if (key.id() != d->services->recoveryKey.id())
             return Error{ErrorCode::Invalid, u"The engine now runs another workspace"_s};
         return d->mirror.apply(std::exchange(d->firstUpdate, {}));
     };

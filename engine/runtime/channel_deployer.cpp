@@ -242,10 +242,8 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
     case Task::Start:
         if (!channel)
             return deploy(config, scope);
-        if (channel->state() == ChannelState::Paused) {
-            if (const Result<void> resumed = channel->resume(); !resumed)
-                return resumed;
-        }
+        if (channel->state() == ChannelState::Paused)
+            RETURN_IF_ERROR(channel->resume());
         return channel->state() == ChannelState::Started ? checkSourceRuns(*channel)
                                                          : channel->start();
     case Task::Drain:
@@ -259,10 +257,8 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
         task == Task::Stop ? channel->stop() : channel->halt();
         return {};
     case Task::StartConnector:
-        if (channel && connector == sourceMetaDataId && channel->state() == ChannelState::Started) {
-            if (const Result<void> runs = checkSourceRuns(*channel); !runs)
-                return runs;
-        }
+        if (channel && connector == sourceMetaDataId && channel->state() == ChannelState::Started)
+            RETURN_IF_ERROR(checkSourceRuns(*channel));
         return channel ? channel->startConnector(connector) : notDeployed(config.name);
     case Task::StopConnector:
         return channel ? channel->stopConnector(connector) : notDeployed(config.name);
@@ -387,8 +383,7 @@ Result<void> ChannelDeployer::remove(const ChannelId &id)
         m_events.publish(auditEvent(u"Remove all messages"_s, {},
                                     {{u"channelId"_s, id}, {u"count"_s, QString::number(*count)}}));
     }
-    if (auto removed = m_repository.remove(id); !removed)
-        return removed;
+    RETURN_IF_ERROR(m_repository.remove(id));
     Worker &worker = workerFor(id);
     ++worker.generation;
     worker.globalChannelMap.clear();

@@ -25,16 +25,12 @@ QStringList recordedStateNames()
 
 Result<void> DeploymentRecord::load(ChannelRepository &channels, MessageStore &messages)
 {
-    const auto marker = m_store.setting(recordMarkerCategory, recordMarkerName);
-    if (!marker)
-        return marker.error();
-    if (!marker->has_value())
+    ASSIGN_OR_RETURN(const auto marker, m_store.setting(recordMarkerCategory, recordMarkerName));
+    if (!marker.has_value())
         return create(channels, messages);
-    const auto stored = m_store.settings(deploymentsCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_store.settings(deploymentsCategory));
     const std::lock_guard lock(m_mutex);
-    for (const auto &[id, name] : *stored) {
+    for (const auto &[id, name] : stored) {
         const qsizetype index = recordedStateNames().indexOf(name);
         m_states[id] = index < 0 ? InitialState::Stopped : InitialState(index);
     }

@@ -43,12 +43,10 @@ GlobalScripts::GlobalScripts(ConfigurationStore &store, EventBus &events,
 
 Result<void> GlobalScripts::load()
 {
-    auto stored = m_store.settings(storeCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(auto stored, m_store.settings(storeCategory));
     const std::lock_guard lock(m_mutex);
     for (const GlobalScriptSlot &place : scriptSlots())
-        m_texts.*place.text = (*stored)[place.storeName];
+        m_texts.*place.text = stored[place.storeName];
     return {};
 }
 
@@ -74,10 +72,8 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCau
     const RevisionLog::Version before = versionOf(this->texts());
     const RevisionLog::Version after = versionOf(texts);
     StoredSettings changes;
-    if (before.document != after.document) {
-        if (auto added = RevisionLog(m_store).add(before, after, cause, changes); !added)
-            return added.error();
-    }
+    if (before.document != after.document)
+        RETURN_IF_ERROR(RevisionLog(m_store).add(before, after, cause, changes));
     QStringList problems;
     const auto pool = ScriptPool::create(u"Global scripts"_s, m_workspace.scriptLimits());
     for (const GlobalScriptSlot &place : scriptSlots()) {
@@ -85,8 +81,7 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCau
             problems << compiled.error().message;
         changes.push_back({storeCategory, place.storeName, texts.*place.text});
     }
-    if (auto saved = m_store.saveSettings(changes); !saved)
-        return saved.error();
+    RETURN_IF_ERROR(m_store.saveSettings(changes));
     const std::lock_guard lock(m_mutex);
     m_texts = texts;
     ++m_version;

@@ -52,10 +52,8 @@ Result<MessageRouter::Entrance> MessageRouter::tryEnter(const ChannelId &id,
     const auto channel = m_deployments.channel(id);
     if (!channel)
         return unavailable(id);
-    auto entered = channel->enterBatch(admission);
-    if (!entered)
-        return entered.error();
-    return Entrance{channel, std::move(*entered)};
+    ASSIGN_OR_RETURN(auto entered, channel->enterBatch(admission));
+    return Entrance{channel, std::move(entered)};
 }
 
 Result<MessageRouter::Entrance> MessageRouter::enter(const ChannelId &id,
@@ -100,15 +98,12 @@ Result<MessageRouter::Entrance> MessageRouter::enter(const ChannelId &id,
 
 MessageRouter::Reply MessageRouter::deliver(const ChannelId &target, RawMessage message)
 {
-    const auto entrance = enter(target, message.trail.get());
-    if (!entrance)
-        return entrance.error();
-    auto result = entrance->channel->dispatchPayload(std::move(message),
-                                                     Channel::Admission::NextOfBatch);
-    if (!result)
-        return result.error();
-    result->delivered({}); // Returning the response counts as delivering it.
-    return result->response;
+    ASSIGN_OR_RETURN(const auto entrance, enter(target, message.trail.get()));
+    ASSIGN_OR_RETURN(
+        auto result,
+        entrance.channel->dispatchPayload(std::move(message), Channel::Admission::NextOfBatch));
+    result.delivered({}); // Returning the response counts as delivering it.
+    return result.response;
 }
 
 // Delivers on another thread, so that halting the sender neither waits for the target nor

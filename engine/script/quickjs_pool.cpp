@@ -262,12 +262,12 @@ Result<ScriptId, CompileError> QuickJsPool::compile(const Source &...source)
             return {std::nullopt, realm->takeFailure(program)};
         return {bytecode, std::nullopt};
     };
-    auto script = ScriptCompiler(m_templates, m_options.trace.get(), m_limits.memoryBytes, inRealm)
-                      .compile(source...);
-    if (!script)
-        return script.error();
+    ASSIGN_OR_RETURN(
+        auto script,
+        ScriptCompiler(m_templates, m_options.trace.get(), m_limits.memoryBytes, inRealm)
+            .compile(source...));
     const std::lock_guard lock(m_mutex);
-    m_scripts.push_back(std::move(*script));
+    m_scripts.push_back(std::move(script));
     return ScriptId{int(m_scripts.size()) - 1};
 }
 

@@ -56,23 +56,19 @@ void addSites(ScriptTrace &trace, const SourceLocation &origin, const e4x::Rewri
 
 Result<CompiledScript, CompileError> ScriptCompiler::compile(const FilterTransformerSource &source)
 {
-    const auto rules = elementFragments(source, SourceLocation::Kind::Rule);
-    if (!rules)
-        return rules.error();
-    const auto steps = elementFragments(source, SourceLocation::Kind::Step);
-    if (!steps)
-        return steps.error();
+    ASSIGN_OR_RETURN(const auto rules, elementFragments(source, SourceLocation::Kind::Rule));
+    ASSIGN_OR_RETURN(const auto steps, elementFragments(source, SourceLocation::Kind::Step));
 
     CompiledScript script;
     script.name = source.name;
-    script.hasSteps = !steps->empty();
+    script.hasSteps = !steps.empty();
     std::vector<Fragments> parts{templatesFor(source.context)};
-    for (const ScriptFragment &rule : *rules) {
+    for (const ScriptFragment &rule : rules) {
         parts.push_back({rule});
         script.ruleOperators.push_back(source.rules[size_t(rule.origin.index)].ruleOperator);
     }
     if (script.hasSteps)
-        parts.push_back(*steps);
+        parts.push_back(steps);
     return link(std::move(script), std::move(parts));
 }
 
@@ -145,10 +141,8 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
     script.program.addShared(parts.front());
     for (size_t i = 1; i < parts.size(); ++i)
         script.program.addFunction(parts[i]);
-    const auto bytecode = toBytecode(script.name, script.program);
-    if (!bytecode)
-        return bytecode.error();
-    script.bytecode = *bytecode;
+    ASSIGN_OR_RETURN(const auto bytecode, toBytecode(script.name, script.program));
+    script.bytecode = bytecode;
     return script;
 }
 

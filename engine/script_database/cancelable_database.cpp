@@ -40,10 +40,8 @@ CancelableDatabase::~CancelableDatabase()
 Result<void> CancelableDatabase::open(const Connect &connect)
 {
     return call([connect, abandoned = m_abandoned.get_token()](Real &real) -> Result<void> {
-        auto connected = connect(abandoned);
-        if (!connected)
-            return connected.error();
-        real = std::move(*connected);
+        ASSIGN_OR_RETURN(auto connected, connect(abandoned));
+        real = std::move(connected);
         return {};
     });
 }

@@ -236,8 +236,7 @@ OpenedDatabase openBuiltIn(JdbcUrl url, const ScriptDatabases::Address &address,
             || !file.setPermissions(QFile::ReadOwner) || file.write(content) != content.size()
             || !file.flush())
             return Error{ErrorCode::Io, u"The certificates could not be passed to the driver"_s};
-        if (const auto applied = url.apply(name, u"/proc/self/fd/%1"_s.arg(descriptor)); !applied)
-            return applied.error();
+        RETURN_IF_ERROR(url.apply(name, u"/proc/self/fd/%1"_s.arg(descriptor)));
     }
     return ExternalDatabase::open(
         url, address.fileFilter ? address.fileFilter : address.access.fileFilter(), abandoned);
@@ -248,16 +247,13 @@ Result<JdbcUrl> builtInUrl(const ScriptDatabases::Address &address)
     Result<JdbcUrl> url = JdbcUrl::parse(address.url, address.driver);
     if (!url)
         return url;
-    for (const auto &[name, value] : address.properties) {
-        if (const Result<void> applied = url->apply(name, value); !applied)
-            return applied.error();
-    }
+    for (const auto &[name, value] : address.properties)
+        RETURN_IF_ERROR(url->apply(name, value));
     if (!address.user.isEmpty())
         url->user = address.user;
     if (!address.password.isEmpty())
         url->password = address.password;
-    if (const Result<void> restricted = restrictCredentials(*url, address.access); !restricted)
-        return restricted.error();
+    RETURN_IF_ERROR(restrictCredentials(*url, address.access));
     return url;
 }
 
@@ -313,10 +309,8 @@ bool isOtherDriver(const QString &className)
 Result<ScriptDatabases::Address> withLocalPaths(ScriptDatabases::Address address)
 {
     const PathMap &paths = address.access.pathMap();
-    const Result<QString> url = withLocalJdbcPaths(address.url, paths);
-    if (!url)
-        return url.error();
-    address.url = *url;
+    ASSIGN_OR_RETURN(const QString url, withLocalJdbcPaths(address.url, paths));
+    address.url = url;
     for (auto &[name, value] : address.properties) {
         const Result<QString> local = isJdbcFileProperty(name) ? paths.toLocal(value) : value;
         if (!local)
@@ -370,18 +364,15 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
 {
     const auto openReal =
         [address](const std::stop_token &abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
-        const Result<Address> local = withLocalPaths(address);
-        if (!local)
-            return local.error();
-        OpenedDatabase opened = openDatabase(*local, abandoned);
+        ASSIGN_OR_RETURN(const Address local, withLocalPaths(address));
+        OpenedDatabase opened = openDatabase(local, abandoned);
         if (!opened)
             return opened.error();
         return std::unique_ptr<ScriptDatabase>(
             std::make_unique<SqlScriptDatabase>(std::move(*opened), address));
     };
     auto database = std::make_unique<CancelableDatabase>(std::move(isCanceled));
-    if (const auto opened = database->open(openReal); !opened)
-        return opened.error();
+    RETURN_IF_ERROR(database->open(openReal));
     return std::unique_ptr<ScriptDatabase>(std::move(database));
 }
 

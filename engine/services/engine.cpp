@@ -119,8 +119,7 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
         return Error{lock.error().code,
                      u"%1: %2"_s.arg(store.error().message, lock.error().message)};
     (*lock)->passOnAbandonment();
-    if (const auto upgraded = open(DatabaseAccess::ReadWrite); !upgraded)
-        return upgraded.error();
+    RETURN_IF_ERROR(open(DatabaseAccess::ReadWrite));
     return open(DatabaseAccess::ReadOnly);
 }
 
@@ -151,22 +150,14 @@ struct Engine::Components
     Result<void> load()
     {
         globalScripts.setServices(scriptServices(), router);
-        if (auto loaded = workspace.load(); !loaded)
-            return loaded;
-        if (auto loaded = certificates.load(); !loaded)
-            return loaded;
-        if (auto loaded = documents.load(); !loaded)
-            return loaded;
-        if (auto loaded = as4Handler.load(); !loaded)
-            return loaded;
-        if (auto loaded = globalScripts.load(); !loaded)
-            return loaded;
-        if (auto loaded = repository.load(); !loaded)
-            return loaded;
-        if (options.access == EngineOptions::Access::Run) {
-            if (auto loaded = deploymentRecord.load(repository, *store); !loaded)
-                return loaded;
-        }
+        RETURN_IF_ERROR(workspace.load());
+        RETURN_IF_ERROR(certificates.load());
+        RETURN_IF_ERROR(documents.load());
+        RETURN_IF_ERROR(as4Handler.load());
+        RETURN_IF_ERROR(globalScripts.load());
+        RETURN_IF_ERROR(repository.load());
+        if (options.access == EngineOptions::Access::Run)
+            RETURN_IF_ERROR(deploymentRecord.load(repository, *store));
         return alerts.load();
     }
 
@@ -186,8 +177,7 @@ struct Engine::Components
                 const auto &event = std::get<ServerEvent>(*each);
                 if (options.forwardEvent && options.forwardEvent(event))
                     continue;
-                if (auto stored = appendEventTo(database, store->key(), event); !stored)
-                    return stored;
+                RETURN_IF_ERROR(appendEventTo(database, store->key(), event));
             }
             return {};
         };
@@ -340,39 +330,26 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     std::unique_ptr<FolderLock> lock;
     if (runs) {
         DiskReserve(options.dataDir).releaseIfLow();
-        auto taken = FolderLock::take(options.dataDir);
-        if (!taken)
-            return taken.error();
-        lock = std::move(*taken);
+        ASSIGN_OR_RETURN(auto taken, FolderLock::take(options.dataDir));
+        lock = std::move(taken);
     }
-    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
-    if (!database)
-        return database.error();
-    auto store = openWorkspaceStore(options, *database);
-    if (!store)
-        return store.error();
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    ASSIGN_OR_RETURN(auto store, openWorkspaceStore(options, database));
     std::unique_ptr<Heartbeat> heartbeat;
-    if (runs && SqlConnection::isAddress(*database)) {
-        auto started = Heartbeat::start(**store, options.onFenced);
-        if (!started)
-            return started.error();
-        heartbeat = std::move(*started);
+    if (runs && SqlConnection::isAddress(database)) {
+        ASSIGN_OR_RETURN(auto started, Heartbeat::start(*store, options.onFenced));
+        heartbeat = std::move(started);
     }
     if (runs) {
-        if (const Result<void> written = saveWorkspaceDatabase(options.dataDir, *database);
-            !written)
-            return written.error();
-        (*store)->spool().removeLeftovers();
+        RETURN_IF_ERROR(saveWorkspaceDatabase(options.dataDir, database));
+        store->spool().removeLeftovers();
     }
 
     auto components = std::make_unique<Components>(options, std::move(lock), std::move(heartbeat),
-                                                   std::move(*store));
-    if (auto loaded = components->load(); !loaded)
-        return loaded.error();
+                                                   std::move(store));
+    RETURN_IF_ERROR(components->load());
     if (runs) {
-        if (auto opened = components->attempts.open(options.dataDir + u"/millrace.attempts"_s);
-            !opened)
-            return opened.error();
+        RETURN_IF_ERROR(components->attempts.open(options.dataDir + u"/millrace.attempts"_s));
         PartialWriteRecord::undoAll(components->connectors.limits().recoveryFolder);
         components->eventLog.emplace(components->events, components->store->eventStore());
         const bool isTakeover = options.start == EngineOptions::Start::Takeover;
@@ -385,12 +362,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
         using enum publisher::Publisher::PreviousRun;
-        if (auto started = components->documents.start(hasCrashed ? Crashed : Orderly); !started)
-            return started.error();
+        RETURN_IF_ERROR(components->documents.start(hasCrashed ? Crashed : Orderly));
         components->alerts.start();
         components->pruner.start();
         components->certificates.startWatching();
-        if (!SqlConnection::isAddress(*database)) {
+        if (!SqlConnection::isAddress(database)) {
             components->diskMonitor.emplace(options.dataDir, *components->store,
                                             components->repository, components->deployments,
                                             components->events);
@@ -403,7 +379,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
             components->as4Handler.msh().start();
         }
     } else {
-        components->recordEventsWhileReadOnly(*database);
+        components->recordEventsWhileReadOnly(database);
     }
     return std::unique_ptr<Engine>(new Engine(std::move(components)));
 }
@@ -415,26 +391,18 @@ Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions 
 
 Result<qint64> Engine::compact(EngineOptions options)
 {
-    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
-    if (!database)
-        return database.error();
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
     options.access = EngineOptions::Access::ReadOnly; // Checks the version, and creates nothing.
-    if (const auto store = openWorkspaceStore(options, *database); !store)
-        return store.error();
-    const auto lock = FolderLock::take(options.dataDir);
-    if (!lock)
-        return lock.error();
-    (*lock)->passOnAbandonment();
-    return compactDatabase(*database);
+    RETURN_IF_ERROR(openWorkspaceStore(options, database));
+    ASSIGN_OR_RETURN(const auto lock, FolderLock::take(options.dataDir));
+    lock->passOnAbandonment();
+    return compactDatabase(database);
 }
 
 Result<RotatedKey> Engine::rotateKey(const EngineOptions &options)
 {
-    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
-    if (!database)
-        return database.error();
-    return millrace::rotateKey(*database,
-                               {options.dataDir, options.keyFile, options.keyring.get()});
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    return millrace::rotateKey(database, {options.dataDir, options.keyFile, options.keyring.get()});
 }
 
 std::shared_ptr<TestPeerService> Engine::createTestPeer()

@@ -36,8 +36,7 @@ Result<void> writeMimeFile(const as4::Package &package, const QString &path,
     if (QFileInfo::exists(path))
         return Error{ErrorCode::Invalid, u"%1 already exists"_s.arg(path)};
     AtomicFile file(path, FileAccess::OwnerOnly);
-    if (Result<void> opened = file.open(); !opened)
-        return opened;
+    RETURN_IF_ERROR(file.open());
     Blob content("Content-Type: " + package.contentType + "\r\n\r\n");
     content += package.body;
     const Result<void> copied = content.copyTo([&](QByteArrayView bytes) -> Result<void> {
@@ -126,8 +125,7 @@ QFuture<Result<QByteArray>> LocalAs4Service::envelope(as4::TransferId id, qint64
 QFuture<Result<void>> LocalAs4Service::exportSourceMessage(as4::TransferId id, const QString &path)
 {
     const auto work = [this, id, path](const std::stop_token &stop) -> Result<void> {
-        if (Result<void> allowed = m_reservedFiles.check(QFile::encodeName(path)); !allowed)
-            return allowed;
+        RETURN_IF_ERROR(m_reservedFiles.check(QFile::encodeName(path)));
         const Result<as4::Package> package = m_as4.msh().sourceMessage(id);
         return package ? writeMimeFile(*package, path, stop) : package.error();
     };

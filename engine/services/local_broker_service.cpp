@@ -31,12 +31,10 @@ template<typename T, typename Task>
 auto LocalBrokerService::onBroker(Task task)
 {
     return [this, task]() -> Result<T> {
-        const Result<broker::Server *> server = m_embedded.server();
-        if (!server)
-            return server.error();
+        ASSIGN_OR_RETURN(broker::Server *const server, m_embedded.server());
         const auto promise = std::make_shared<std::promise<Result<T>>>();
         std::future<Result<T>> future = promise->get_future();
-        (*server)->post([task, promise](broker::Broker &running) {
+        server->post([task, promise](broker::Broker &running) {
             task(running.administration(),
                  [promise](const Result<T> &result) { promise->set_value(result); });
         });

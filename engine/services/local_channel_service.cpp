@@ -93,10 +93,8 @@ ChannelId LocalChannelService::channelIdByName(const QString &name) const
 QFuture<Result<void>> LocalChannelService::saveChannel(const ChannelConfig &channel)
 {
     const auto save = [this, channel]() -> Result<void> {
-        const auto warnings = m_repository.save(channel);
-        if (!warnings)
-            return warnings.error();
-        for (const QString &warning : *warnings)
+        ASSIGN_OR_RETURN(const auto warnings, m_repository.save(channel));
+        for (const QString &warning : warnings)
             Log::warning("engine", warning, {{"channel", channel.name}});
         return {};
     };

@@ -121,12 +121,10 @@ FolderStatus LocalFolderService::status() const
 
 Result<void> LocalFolderService::saveLink(const QString &folder)
 {
-    Result<StoredSettings> changes = FolderSync::resetChanges(m_store);
-    if (!changes)
-        return changes.error();
-    changes->push_back({folderLinkCategory, u"folder"_s, folder});
-    changes->push_back({folderLinkCategory, u"workspace"_s, m_dataDir});
-    const Result<void> saved = m_store.saveSettings(*changes);
+    ASSIGN_OR_RETURN(StoredSettings changes, FolderSync::resetChanges(m_store));
+    changes.push_back({folderLinkCategory, u"folder"_s, folder});
+    changes.push_back({folderLinkCategory, u"workspace"_s, m_dataDir});
+    const Result<void> saved = m_store.saveSettings(changes);
     if (saved)
         useFolder(folder);
     return saved;
@@ -144,15 +142,11 @@ QFuture<Result<void>> LocalFolderService::link(const QString &folder)
                          u"%1 contains the workspace's database and key, which must stay out of "
                          "version control. Choose another folder."_s.arg(tree.root())};
         }
-        if (auto marked = markFolder(tree); !marked)
-            return marked;
-        if (const auto readable = readFolder(tree); !readable)
-            return readable.error();
+        RETURN_IF_ERROR(markFolder(tree));
+        RETURN_IF_ERROR(readFolder(tree));
         const std::lock_guard syncing(m_syncMutex);
-        if (!m_sync || m_sync->tree().root() != tree.root()) {
-            if (auto saved = saveLink(tree.root()); !saved)
-                return saved;
-        }
+        if (!m_sync || m_sync->tree().root() != tree.root())
+            RETURN_IF_ERROR(saveLink(tree.root()));
         synchronizeNow();
         return {};
     };
@@ -201,11 +195,9 @@ QFuture<Result<void>> LocalFolderService::resolve(const QString &item, const QBy
 QFuture<Result<void>> LocalFolderService::load(const QString &folder)
 {
     const auto work = [this, folder]() -> Result<void> {
-        const auto all = readFolder(FolderTree(folder));
-        if (!all)
-            return all.error();
+        ASSIGN_OR_RETURN(const auto all, readFolder(FolderTree(folder)));
         std::set<FolderKey> loaded;
-        for (const FoundItem &found : *all) {
+        for (const FoundItem &found : all) {
             if (!found.item)
                 return found.item.error();
             const QString file = found.folder + mainFileOf(found.key.kind);

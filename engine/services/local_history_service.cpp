@@ -83,10 +83,8 @@ QFuture<Result<void>> LocalHistoryService::revert(const HistorySubject &subject,
 QFuture<Result<void>> LocalHistoryService::clear(const HistorySubject &subject)
 {
     const auto work = [this, subject]() -> Result<void> {
-        if (subject.kind == HistorySubject::Kind::Channel) {
-            if (auto cleared = m_tests.clearHistory(subject.id); !cleared)
-                return cleared;
-        }
+        if (subject.kind == HistorySubject::Kind::Channel)
+            RETURN_IF_ERROR(m_tests.clearHistory(subject.id));
         return m_log.clear(subject);
     };
     return m_runner.change(changeKeyOf(subject), historyAudit(u"Clear history"_s, subject), work);
@@ -94,45 +92,35 @@ QFuture<Result<void>> LocalHistoryService::clear(const HistorySubject &subject)
 
 Result<void> LocalHistoryService::saveAgain(const HistorySubject &subject, qint64 number)
 {
-    const Result<PropertyTree> document = m_log.document(subject, number);
-    if (!document)
-        return document.error();
+    ASSIGN_OR_RETURN(const PropertyTree document, m_log.document(subject, number));
     const RevisionCause cause{RevisionCause::Kind::Reverted, number};
     if (subject.kind == HistorySubject::Kind::Channel)
-        return saveChannelAgain(*document, cause);
+        return saveChannelAgain(document, cause);
     if (subject.kind == HistorySubject::Kind::Library) {
-        const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(*document);
+        const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(document);
         return library ? m_workspace.saveLibrary(*library, cause) : library.error();
     }
-    const Result<ChannelScripts> scripts = readGlobalScriptsDocument(*document);
-    if (!scripts)
-        return scripts.error();
-    const Result<QStringList> saved = m_globalScripts.save(*scripts, cause);
+    ASSIGN_OR_RETURN(const ChannelScripts scripts, readGlobalScriptsDocument(document));
+    const Result<QStringList> saved = m_globalScripts.save(scripts, cause);
     return saved ? Result<void>() : saved.error();
 }
 
 Result<void> LocalHistoryService::saveChannelAgain(const PropertyTree &document,
                                                    RevisionCause cause)
 {
-    const Result<ReadChannel> read = readChannel(document);
-    if (!read)
-        return read.error();
-    const ChannelId id = read->channel.id;
-    const auto all = m_log.revisions({HistorySubject::Kind::Channel, id});
-    if (!all)
-        return all.error();
+    ASSIGN_OR_RETURN(const ReadChannel read, readChannel(document));
+    const ChannelId id = read.channel.id;
+    ASSIGN_OR_RETURN(const auto all, m_log.revisions({HistorySubject::Kind::Channel, id}));
     // Going back must not make the code of an import trusted.
-    const auto revision = std::ranges::find(*all, cause.revertedTo, &Revision::number);
-    const auto origin = revision == all->end() || revision->needsReview
+    const auto revision = std::ranges::find(all, cause.revertedTo, &Revision::number);
+    const auto origin = revision == all.end() || revision->needsReview
         ? ChannelRepository::Origin::UntrustedFile
         : ChannelRepository::Origin::User;
     const ChannelRepository::ConfigPtr current = m_channels.find(id);
-    if (const auto saved = m_channels.replace(current, read->channel, origin, cause); !saved)
-        return saved;
+    RETURN_IF_ERROR(m_channels.replace(current, read.channel, origin, cause));
     if (current)
         return {};
-    if (auto restored = m_tests.restoreChannel(id); !restored)
-        return restored;
+    RETURN_IF_ERROR(m_tests.restoreChannel(id));
     return m_workspace.restoreChannel(id);
 }
 

@@ -35,11 +35,9 @@ QFuture<Result<SendOutcome>> LocalMessageService::send(const ChannelId &id, RawM
 {
     return m_runner.run([this, id, raw = std::move(message)]() -> Result<SendOutcome> {
         const ThreadName name(u"Message Sender Thread"_s);
-        auto result = m_router.dispatch(id, raw, Channel::Admission::Forced);
-        if (!result)
-            return result.error();
-        result->delivered({}); // Returning the response counts as delivering it.
-        return SendOutcome{result->messageId, result->sourceStatus, result->response};
+        ASSIGN_OR_RETURN(auto result, m_router.dispatch(id, raw, Channel::Admission::Forced));
+        result.delivered({}); // Returning the response counts as delivering it.
+        return SendOutcome{result.messageId, result.sourceStatus, result.response};
     });
 }
 
@@ -104,10 +102,8 @@ QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessReques
 QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest &request)
 {
     const auto work = [this, request](const JobControl &control) -> Result<qint64> {
-        const auto counts = m_jobs.deleteMessages(request, control);
-        if (!counts)
-            return counts.error();
-        return counts->messages;
+        ASSIGN_OR_RETURN(const auto counts, m_jobs.deleteMessages(request, control));
+        return counts.messages;
     };
     return m_runner.job(u"Message Delete Thread"_s,
                         channelAudit(u"Remove messages"_s, request.messages.query.channelId), work);

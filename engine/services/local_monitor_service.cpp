@@ -161,8 +161,7 @@ QFuture<Result<qint64>> LocalMonitorService::exportEvents(const EventQuery &quer
                                                           const QString &path)
 {
     const auto work = [this, query, path](const JobControl &control) -> Result<qint64> {
-        if (const Result<void> allowed = m_reserved.check(QFile::encodeName(path)); !allowed)
-            return allowed.error();
+        RETURN_IF_ERROR(m_reserved.check(QFile::encodeName(path)));
         return writeEventFile(m_events, query, path, control);
     };
     return m_runner.job(u"Event Export Thread"_s, {u"Export events"_s, {{u"path"_s, path}}}, work);

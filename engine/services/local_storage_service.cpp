@@ -29,8 +29,7 @@ CancellationCheck untilCanceled(const JobControl &control)
 QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder)
 {
     const auto work = [this, folder](const JobControl &control) -> Result<BackupReport> {
-        if (const Result<void> applied = m_store.applyJournal(); !applied)
-            return applied.error();
+        RETURN_IF_ERROR(m_store.applyJournal());
         return writeBackup(m_dataDir, m_store.database(), folder, untilCanceled(control));
     };
     return m_runner.job(u"Backup"_s, {u"Back up workspace"_s, {{u"path"_s, folder}}}, work);
@@ -70,13 +69,11 @@ QFuture<Result<void>> LocalStorageService::exportKey(const QString &path)
 QFuture<Result<std::vector<SearchIndexStatus>>> LocalStorageService::searchIndexes()
 {
     return m_runner.run([this]() -> Result<std::vector<SearchIndexStatus>> {
-        const Result<std::map<ChannelId, qint64>> pending = m_store.searchIndexes();
-        if (!pending)
-            return pending.error();
+        ASSIGN_OR_RETURN(const auto pending, m_store.searchIndexes());
         std::vector<SearchIndexStatus> all;
         for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
-            const auto index = pending->find(channel->id);
-            all.push_back(index == pending->end()
+            const auto index = pending.find(channel->id);
+            all.push_back(index == pending.end()
                               ? SearchIndexStatus{channel->id, channel->name}
                               : SearchIndexStatus{channel->id, channel->name, Indexing::Enabled,
                                                   index->second});
@@ -90,15 +87,13 @@ QFuture<Result<std::vector<SearchIndexStatus>>> LocalStorageService::searchIndex
 QFuture<Result<void>> LocalStorageService::setIndexing(const ChannelId &id, Indexing indexing)
 {
     const auto work = [this, id, indexing]() -> Result<void> {
-        const Result<ChannelConfig> channel = m_channels.config(id);
-        if (!channel)
-            return channel.error();
+        ASSIGN_OR_RETURN(const ChannelConfig channel, m_channels.config(id));
         if (indexing == Indexing::Disabled)
             return m_store.disableSearchIndex(id);
-        if (channel->encryption.content || channel->encryption.customMetaData) {
+        if (channel.encryption.content || channel.encryption.customMetaData) {
             return Error{ErrorCode::Invalid,
                          u"Channel \"%1\" encrypts its messages or custom metadata, and "
-                         "encrypted messages are never indexed"_s.arg(channel->name)};
+                         "encrypted messages are never indexed"_s.arg(channel.name)};
         }
         return m_store.enableSearchIndex(id);
     };

@@ -53,10 +53,8 @@ LocalTestService::LocalTestService(RequestRunner &runner, ReaderThread &reader, 
 QFuture<Result<std::vector<ChannelTest>>> LocalTestService::tests(const ChannelId &id)
 {
     return m_runner.run([this, id]() -> Result<std::vector<ChannelTest>> {
-        const Result<TestFiles> files = m_repository.read(id);
-        if (!files)
-            return files.error();
-        return readTests(*files);
+        ASSIGN_OR_RETURN(const TestFiles files, m_repository.read(id));
+        return readTests(files);
     });
 }
 
@@ -137,14 +135,12 @@ Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckR
                                                              const JobControl &control) const
 {
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<std::vector<MessageId>> ids = latestIds(*reader, request.setup.channel.id,
-                                                         request.count);
-    if (!ids)
-        return ids.error();
-    control.annotate(u"messageIds"_s, messageIdRanges(*ids));
-    control.setCount(qint64(ids->size()));
-    return checkAgainstHistory(request, *ids, *reader, m_open, control.stop,
-                               [&](qint64 done) { control.report(done, qint64(ids->size())); });
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+                     latestIds(*reader, request.setup.channel.id, request.count));
+    control.annotate(u"messageIds"_s, messageIdRanges(ids));
+    control.setCount(qint64(ids.size()));
+    return checkAgainstHistory(request, ids, *reader, m_open, control.stop,
+                               [&](qint64 done) { control.report(done, qint64(ids.size())); });
 }
 
 } // namespace millrace

@@ -25,10 +25,8 @@ constexpr std::chrono::seconds standbyReconnectInterval{1};
 
 Result<void> checkStandbyFolder(const QString &folder)
 {
-    const auto lock = FolderLock::take(folder);
-    if (!lock)
-        return lock.error();
-    (*lock)->passOnAbandonment();
+    ASSIGN_OR_RETURN(const auto lock, FolderLock::take(folder));
+    lock->passOnAbandonment();
     const QFileInfo spool(QDir(folder).filePath(QLatin1String(Spool::folderName)));
     if (spool.isSymLink() && !spool.isDir())
         return Error{ErrorCode::Io, u"%1 does not lead to a folder"_s.arg(spool.filePath())};
@@ -42,19 +40,14 @@ Result<std::unique_ptr<SqlConnection>> openCheckedDatabase(const QString &databa
     auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
     if (!connection)
         return connection;
-    const Result<int> version = Schema::storedVersion(**connection);
-    if (!version)
-        return version.error();
-    if (*version < 2) { // Version 1 has no key.
+    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(**connection));
+    if (version < 2) { // Version 1 has no key.
         return Error{ErrorCode::Invalid,
                      u"%1 has no workspace to stand by for. Start an engine on it first."_s.arg(
                          (*connection)->name())};
     }
-    const Result<QString> keyId = Schema::storedKeyId(**connection);
-    if (!keyId)
-        return keyId.error();
-    if (const Result<SecretKey> found = key.find(*keyId); !found)
-        return found.error();
+    ASSIGN_OR_RETURN(const QString keyId, Schema::storedKeyId(**connection));
+    RETURN_IF_ERROR(key.find(keyId));
     return connection;
 }
 
@@ -65,13 +58,12 @@ Result<void> outlastEngine(SqlConnection &connection)
     auto changed = std::chrono::steady_clock::now();
     for (;; std::this_thread::sleep_for(standbyPollInterval)) {
         const auto asked = std::chrono::steady_clock::now();
-        const Result<EnginePresence::Observation> seen = EnginePresence::observe(connection);
-        if (!seen)
-            return seen.error();
-        if (std::exchange(state, seen->state) != seen->state || seen->isStarting)
+        ASSIGN_OR_RETURN(const EnginePresence::Observation seen,
+                         EnginePresence::observe(connection));
+        if (std::exchange(state, seen.state) != seen.state || seen.isStarting)
             changed = std::chrono::steady_clock::now();
         else if (asked - changed >= silenceBeforeTakeover)
-            return EnginePresence::endSessions(connection, seen->sessions);
+            return EnginePresence::endSessions(connection, seen.sessions);
     }
 }
 
@@ -90,24 +82,18 @@ std::unique_ptr<SqlConnection> reconnectStandby(const QString &database)
 Result<void> Engine::awaitTakeover(const EngineOptions &options,
                                    const std::function<void()> &onWaiting)
 {
-    const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
-    if (!database)
-        return database.error();
-    if (!SqlConnection::isAddress(*database)) {
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    if (!SqlConnection::isAddress(database)) {
         return Error{ErrorCode::Invalid,
                      u"A standby needs a workspace on PostgreSQL; name it with --database"_s};
     }
-    if (const Result<void> usable = checkStandbyFolder(options.dataDir); !usable)
-        return usable;
-    auto opened = openCheckedDatabase(*database,
-                                      {options.dataDir, options.keyFile, options.keyring.get()});
-    if (!opened)
-        return opened.error();
-    std::unique_ptr<SqlConnection> connection = std::move(*opened);
-    if (const Result<void> saved = saveWorkspaceDatabase(options.dataDir, *database); !saved)
-        return saved;
-    if (const Result<void> announced = EnginePresence::announceStandby(*connection); !announced)
-        return announced;
+    RETURN_IF_ERROR(checkStandbyFolder(options.dataDir));
+    ASSIGN_OR_RETURN(
+        auto opened,
+        openCheckedDatabase(database, {options.dataDir, options.keyFile, options.keyring.get()}));
+    std::unique_ptr<SqlConnection> connection = std::move(opened);
+    RETURN_IF_ERROR(saveWorkspaceDatabase(options.dataDir, database));
+    RETURN_IF_ERROR(EnginePresence::announceStandby(*connection));
     onWaiting();
     if (!QDir(options.dataDir).exists(QLatin1String(Spool::folderName))) {
         Log::warning("engine",
@@ -121,7 +107,7 @@ Result<void> Engine::awaitTakeover(const EngineOptions &options,
         Log::error("engine", u"The standby cannot watch or replace the engine, and keeps trying"_s,
                    {{"reason", outlasted.error().message}});
         connection.reset();
-        connection = reconnectStandby(*database);
+        connection = reconnectStandby(database);
         Log::info("engine", u"The standby is watching again"_s);
     }
 }

@@ -312,8 +312,7 @@ Result<void> readItems(const QJsonValue &json, const QString &path, std::vector<
         return Error{ErrorCode::Invalid, path + u": An array is required"_s};
     for (const QJsonArray array = json.toArray(); const auto &entry : array) {
         const QString where = u"%1[%2]"_s.arg(path).arg(items.size());
-        if (Result<void> read = readFields(entry, where, items.emplace_back()); !read)
-            return read;
+        RETURN_IF_ERROR(readFields(entry, where, items.emplace_back()));
     }
     return {};
 }
@@ -500,8 +499,7 @@ Result<void> validate(const Configuration &configuration)
     const auto invalid = [](const QString &text) { return Error{ErrorCode::Invalid, text}; };
     QHash<QString, const Policy *> policies;
     for (const Policy &policy : configuration.policies) {
-        if (Result<void> valid = validate(policy); !valid)
-            return valid;
+        RETURN_IF_ERROR(validate(policy));
         if (std::exchange(policies[policy.name], &policy))
             return invalid(u"Two policies are named \"%1\""_s.arg(policy.name));
     }
@@ -510,8 +508,7 @@ Result<void> validate(const Configuration &configuration)
         if (!policy)
             return invalid(u"Profile \"%1\", policy: There is no policy \"%2\""_s.arg(
                 profile.name, profile.policy));
-        if (Result<void> valid = validate(profile, *policy); !valid)
-            return valid;
+        RETURN_IF_ERROR(validate(profile, *policy));
         for (const Profile *other = configuration.profiles.data(); other != &profile; ++other) {
             if (other->name == profile.name)
                 return invalid(u"Two profiles are named \"%1\""_s.arg(profile.name));

@@ -114,8 +114,7 @@ BatchApplier::BatchApplier(SqlConnection &connection, std::shared_ptr<const Chan
 
 Result<void> BatchApplier::apply(WriteBatch &batch)
 {
-    if (const Result<void> encoded = encodeContents(batch, m_tables->codec); !encoded)
-        return encoded;
+    RETURN_IF_ERROR(encodeContents(batch, m_tables->codec));
     m_encryption = batch.settings().encryption;
     for (WriteBatch::Operation &operation : batch.operations()) {
         const Result<void> ran = std::visit([this](auto &which) { return run(which); }, operation);
@@ -137,12 +136,9 @@ Result<void> BatchApplier::markPending(const WriteBatch &batch)
             operation);
     }
     for (const SearchIndex::Block block : blocks) {
-        const Result<SqlStatement *> sql = statement(Sql::MarkPending);
-        if (!sql)
-            return sql.error();
-        (*sql)->bind(1, block);
-        if (const Result<void> marked = (*sql)->post(); !marked)
-            return marked;
+        ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::MarkPending));
+        sql->bind(1, block);
+        RETURN_IF_ERROR(sql->post());
     }
     return {};
 }
@@ -169,25 +165,23 @@ Result<bool> BatchApplier::isApplied(const WriteBatch &batch)
 
 Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::InsertMessage);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bindText(2, m_serverId);
-    (*sql)->bind(3, operation.receivedDate);
-    (*sql)->bind(4, qint64(operation.processed));
-    bindOptional(**sql, 5, operation.originalId);
-    bindOptional(**sql, 6, operation.importId);
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::InsertMessage));
+    sql->bind(1, operation.messageId);
+    sql->bindText(2, m_serverId);
+    sql->bind(3, operation.receivedDate);
+    sql->bind(4, qint64(operation.processed));
+    bindOptional(*sql, 5, operation.originalId);
+    bindOptional(*sql, 6, operation.importId);
     const QByteArray importChannel = operation.importChannelId.isEmpty()
         ? QByteArray()
         : operation.importChannelId.toUtf8();
-    (*sql)->bindText(7, importChannel);
+    sql->bindText(7, importChannel);
     const std::optional<MessageOrigin> &origin = operation.origin;
     const QByteArray originChannel = origin ? origin->channelId.toUtf8() : QByteArray();
-    (*sql)->bindText(8, originChannel);
-    bindOptional(**sql, 9, origin ? std::optional(origin->messageId) : std::nullopt);
-    bindOptional(**sql, 10, origin ? std::optional<qint64>(origin->metaDataId) : std::nullopt);
-    return (*sql)->post();
+    sql->bindText(8, originChannel);
+    bindOptional(*sql, 9, origin ? std::optional(origin->messageId) : std::nullopt);
+    bindOptional(*sql, 10, origin ? std::optional<qint64>(origin->metaDataId) : std::nullopt);
+    return sql->post();
 }
 
 // This operation is rare, so its statements are not cached.
@@ -204,16 +198,15 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
     const QString byOwner = connectors.isEmpty() ? QString() : u" AND metadata_id"_s + connectors;
     operation.counted.clear(); // a batch may be applied again after its group was rolled back
     {
-        Result<QSqlQuery> rows = m_connection.query(
-            u"SELECT c.id, c.status FROM d_mm%1 c, d_m%1 m WHERE c.message_id = ? "
-            "AND m.id = c.message_id AND m.import_id IS NULL"
-            " AND c.server_id = ?"_s.arg(m_local)
-                + QString(byId).replace(u" id"_s, u" c.id"_s),
-            {operation.messageId, QString::fromUtf8(m_serverId)});
-        if (!rows)
-            return rows.error();
-        while (rows->next())
-            operation.counted.push_back({rows->value(0).toInt(), statusOf(rows->value(1))});
+        ASSIGN_OR_RETURN(QSqlQuery rows,
+                         m_connection.query(
+                             u"SELECT c.id, c.status FROM d_mm%1 c, d_m%1 m WHERE c.message_id = ? "
+                             "AND m.id = c.message_id AND m.import_id IS NULL"
+                             " AND c.server_id = ?"_s.arg(m_local)
+                                 + QString(byId).replace(u" id"_s, u" c.id"_s),
+                             {operation.messageId, QString::fromUtf8(m_serverId)}));
+        while (rows.next())
+            operation.counted.push_back({rows.value(0).toInt(), statusOf(rows.value(1))});
     }
     const std::pair<const char *, QString> tables[] = {
         {"d_ma", {}}, {"d_mcm", byOwner}, {"d_mc", byOwner}, {"d_mm", byId}};
@@ -227,14 +220,14 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
         if (!deleted)
             return deleted;
     }
-    const Result<int> reset = m_connection.change(
-        u"UPDATE d_m%1 SET processed = FALSE, import_id = NULL, import_channel_id = "
-        "NULL WHERE id = %2 AND processed = TRUE"_s.arg(m_local)
-            .arg(operation.messageId)
-            .toUtf8());
-    if (!reset)
-        return reset.error();
-    if (*reset == 0)
+    ASSIGN_OR_RETURN(
+        const int reset,
+        m_connection.change(
+            u"UPDATE d_m%1 SET processed = FALSE, import_id = NULL, import_channel_id = "
+            "NULL WHERE id = %2 AND processed = TRUE"_s.arg(m_local)
+                .arg(operation.messageId)
+                .toUtf8()));
+    if (reset == 0)
         return Error{ErrorCode::NotFound,
                      u"message %1 is gone, or still being processed"_s.arg(operation.messageId)};
     return {};
@@ -242,50 +235,44 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 
 Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::InsertConnectorMessage);
-    if (!sql)
-        return sql.error();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::InsertConnectorMessage));
     const QByteArray status(1, char(operation.status));
     const QByteArray name = operation.connectorName.toUtf8();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.metaDataId));
-    (*sql)->bindText(3, m_serverId);
-    (*sql)->bind(4, operation.receivedDate);
-    (*sql)->bindText(5, status);
-    (*sql)->bindText(6, name);
-    (*sql)->bind(7, qint64(operation.chainId));
-    (*sql)->bind(8, qint64(operation.orderId));
-    (*sql)->bind(9, qint64(operation.attempts));
-    bindTime(**sql, 10, operation.sendDate);
-    bindTime(**sql, 11, operation.responseDate);
-    (*sql)->bind(12, qint64(operation.errorCode));
-    return (*sql)->post();
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    sql->bindText(3, m_serverId);
+    sql->bind(4, operation.receivedDate);
+    sql->bindText(5, status);
+    sql->bindText(6, name);
+    sql->bind(7, qint64(operation.chainId));
+    sql->bind(8, qint64(operation.orderId));
+    sql->bind(9, qint64(operation.attempts));
+    bindTime(*sql, 10, operation.sendDate);
+    bindTime(*sql, 11, operation.responseDate);
+    sql->bind(12, qint64(operation.errorCode));
+    return sql->post();
 }
 
 Result<void> BatchApplier::run(const WriteBatch::StoreContent &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::StoreContent);
-    if (!sql)
-        return sql.error();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreContent));
     const QByteArray dataType = operation.dataType.isEmpty() ? QByteArray()
                                                              : operation.dataType.toUtf8();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.metaDataId));
-    (*sql)->bind(3, qint64(operation.type));
-    (*sql)->bindText(4, dataType);
-    (*sql)->bindBytes(5, operation.content);
-    return (*sql)->post();
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    sql->bind(3, qint64(operation.type));
+    sql->bindText(4, dataType);
+    sql->bindBytes(5, operation.content);
+    return sql->post();
 }
 
 Result<void> BatchApplier::run(const WriteBatch::DeleteContent &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::DeleteContent);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.metaDataId));
-    (*sql)->bind(3, qint64(operation.type));
-    return (*sql)->post();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::DeleteContent));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    sql->bind(3, qint64(operation.type));
+    return sql->post();
 }
 
 Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
@@ -295,27 +282,24 @@ Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
         any = any || !operation.columns.value(column.name).isNull();
     if (!any)
         return {};
-    const Result<SqlStatement *> sql = statement(Sql::StoreMetaData);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.metaDataId));
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreMetaData));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
     int parameter = 3;
     for (const MetaDataColumn &column : m_columns)
-        bindValue(**sql, parameter++,
+        bindValue(*sql, parameter++,
                   m_encryption.customMetaData ? Value() : operation.columns.value(column.name));
     if (!m_encryption.customMetaData) {
-        (*sql)->bindNull(parameter);
-        return (*sql)->post();
+        sql->bindNull(parameter);
+        return sql->post();
     }
     const auto row = RowIdentity::metaData(m_tables->channelId, operation.messageId,
                                            operation.metaDataId);
-    const Result<QByteArray> stored = m_tables->codec.encode(mapToStored(operation.columns), row,
-                                                             Protection::Encryption);
-    if (!stored)
-        return stored.error();
-    (*sql)->bindBytes(parameter, *stored);
-    return (*sql)->post();
+    ASSIGN_OR_RETURN(
+        const QByteArray stored,
+        m_tables->codec.encode(mapToStored(operation.columns), row, Protection::Encryption));
+    sql->bindBytes(parameter, stored);
+    return sql->post();
 }
 
 Result<void> BatchApplier::run(const WriteBatch::UpdateStatus &operation)
@@ -338,42 +322,35 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateStatus &operation)
 
 Result<void> BatchApplier::run(const WriteBatch::UpdateErrorCode &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::UpdateErrorCode);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.metaDataId));
-    (*sql)->bind(3, qint64(operation.errorCode));
-    (*sql)->bind(4, qint64(operation.preservedBits));
-    return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::UpdateErrorCode));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    sql->bind(3, qint64(operation.errorCode));
+    sql->bind(4, qint64(operation.preservedBits));
+    return sql->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::UpdateSend &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::UpdateSend);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.metaDataId));
-    (*sql)->bind(3, qint64(operation.attempts));
-    bindTime(**sql, 4, operation.sendDate);
-    bindTime(**sql, 5, operation.responseDate);
-    return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::UpdateSend));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    sql->bind(3, qint64(operation.attempts));
+    bindTime(*sql, 4, operation.sendDate);
+    bindTime(*sql, 5, operation.responseDate);
+    return sql->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::MarkProcessed &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::MarkProcessed);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    return (*sql)->post(missingRow(operation.messageId, sourceMetaDataId));
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::MarkProcessed));
+    sql->bind(1, operation.messageId);
+    return sql->post(missingRow(operation.messageId, sourceMetaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::RemoveContent &operation)
 {
-    if (const Result<void> locked = lockBefore(operation.when, operation.messageId); !locked)
-        return locked;
+    RETURN_IF_ERROR(lockBefore(operation.when, operation.messageId));
     const bool all = operation.scope == WriteBatch::RemovalScope::All;
     const Result<SqlStatement *> sql = statement(all ? Sql::RemoveContent
                                                      : Sql::RemoveFilteredContent);
@@ -386,14 +363,11 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveContent &operation)
 
 Result<void> BatchApplier::run(const WriteBatch::RemoveAttachments &operation)
 {
-    if (const Result<void> locked = lockBefore(operation.when, operation.messageId); !locked)
-        return locked;
-    const Result<SqlStatement *> sql = statement(Sql::RemoveAttachments);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, operation.messageId);
-    (*sql)->bind(2, qint64(operation.when == WriteBatch::RemovalCondition::Always));
-    return (*sql)->post();
+    RETURN_IF_ERROR(lockBefore(operation.when, operation.messageId));
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::RemoveAttachments));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.when == WriteBatch::RemovalCondition::Always));
+    return sql->post();
 }
 
 // One writer may finish the last destination while another marks the message processed. Locking the
@@ -403,11 +377,9 @@ Result<void> BatchApplier::lockBefore(WriteBatch::RemovalCondition when, Message
     if (when == WriteBatch::RemovalCondition::Always
         || m_connection.dialect().lockForUpdate.isEmpty())
         return {};
-    const Result<SqlStatement *> sql = statement(Sql::LockMessage);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, messageId);
-    return (*sql)->post();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::LockMessage));
+    sql->bind(1, messageId);
+    return sql->post();
 }
 
 // Stores the attachment in segments numbered from 1. An empty attachment has one segment. The
@@ -422,8 +394,7 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
     const QByteArray type = operation.attachment.type.toUtf8();
     (*remove)->bind(1, operation.messageId);
     (*remove)->bindText(2, id);
-    if (const Result<void> removed = (*remove)->post(); !removed)
-        return removed;
+    RETURN_IF_ERROR((*remove)->post());
 
     const QByteArray &content = operation.attachment.content;
     const qsizetype segmentCount = std::max<qsizetype>(
@@ -456,25 +427,21 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
 
 Result<void> BatchApplier::run(const WriteBatch::StoreBatchPosition &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::StoreBatchPosition);
-    if (!sql)
-        return sql.error();
-    (*sql)->bindCopy(1, operation.channelId);
-    (*sql)->bindCopy(2, operation.position.inputId);
-    bindOptional(**sql, 3, operation.position.firstId);
-    (*sql)->bind(4, qint64(operation.position.sequenceId));
-    (*sql)->bind(5, operation.position.bytes);
-    return (*sql)->post();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreBatchPosition));
+    sql->bindCopy(1, operation.channelId);
+    sql->bindCopy(2, operation.position.inputId);
+    bindOptional(*sql, 3, operation.position.firstId);
+    sql->bind(4, qint64(operation.position.sequenceId));
+    sql->bind(5, operation.position.bytes);
+    return sql->post();
 }
 
 Result<void> BatchApplier::run(const WriteBatch::RemoveBatchPosition &operation)
 {
-    const Result<SqlStatement *> sql = statement(Sql::RemoveBatchPosition);
-    if (!sql)
-        return sql.error();
-    (*sql)->bindCopy(1, operation.channelId);
-    (*sql)->bindCopy(2, operation.inputId);
-    return (*sql)->post();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::RemoveBatchPosition));
+    sql->bindCopy(1, operation.channelId);
+    sql->bindCopy(2, operation.inputId);
+    return sql->post();
 }
 
 Result<void> BatchApplier::updateTotals(const ChannelStatistics &difference, MessageId nextId)
@@ -492,30 +459,26 @@ Result<void> BatchApplier::updateTotals(const ChannelStatistics &difference, Mes
 Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector,
                                          const ConnectorStatistics &difference)
 {
-    const Result<SqlStatement *> sql = statement(Sql::AddStatistics);
-    if (!sql)
-        return sql.error();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::AddStatistics));
     if (connector)
-        (*sql)->bind(1, qint64(*connector));
+        sql->bind(1, qint64(*connector));
     else
-        (*sql)->bindNull(1);
-    (*sql)->bindText(2, m_serverId);
+        sql->bindNull(1);
+    sql->bindText(2, m_serverId);
     int parameter = 3;
     for (qint64 Counters::*counter :
          {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
-        (*sql)->bind(parameter++, difference.current.*counter);
-        (*sql)->bind(parameter++, difference.lifetime.*counter);
+        sql->bind(parameter++, difference.current.*counter);
+        sql->bind(parameter++, difference.lifetime.*counter);
     }
-    return (*sql)->post();
+    return sql->post();
 }
 
 Result<void> BatchApplier::storeNextId(MessageId next)
 {
-    const Result<SqlStatement *> sql = statement(Sql::StoreNextId);
-    if (!sql)
-        return sql.error();
-    (*sql)->bind(1, next);
-    return (*sql)->post();
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreNextId));
+    sql->bind(1, next);
+    return sql->post();
 }
 
 Result<SqlStatement *> BatchApplier::statement(Sql which)

@@ -76,10 +76,8 @@ Result<void> BatchHandler::apply(SqlConnection &connection, SqlWrite &write)
         return Error{ErrorCode::NotFound, u"the channel was removed"_s};
     BatchApplier &applier = applierFor(connection, item.channel);
     if (item.batch.isPossiblyStored()) {
-        const Result<bool> isApplied = applier.isApplied(item.batch);
-        if (!isApplied)
-            return isApplied.error();
-        item.wasStoredEarlier = *isApplied;
+        ASSIGN_OR_RETURN(const bool isApplied, applier.isApplied(item.batch));
+        item.wasStoredEarlier = isApplied;
     }
     if (item.wasStoredEarlier)
         return {};
@@ -95,8 +93,7 @@ Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
         if (item.wasStoredEarlier)
             continue;
         if (*item.lease) { // PostgreSQL reports only now whether the batch has failed.
-            if (const Result<void> flushed = connection.flush(); !flushed)
-                return flushed;
+            RETURN_IF_ERROR(connection.flush());
             (*item.lease)->setCommitting();
         }
         ChannelUpdate &update = m_uncommitted[item.channel->tables->local];
@@ -193,10 +190,8 @@ BatchApplier &BatchHandler::applierFor(SqlConnection &connection,
 Result<void> BatchHandler::store(SqlConnection &connection, const ChannelUpdates &updates)
 {
     for (const auto &[local, update] : updates) {
-        if (const Result<void> stored =
-                applierFor(connection, update.channel).updateTotals(update.change, update.nextId);
-            !stored)
-            return stored;
+        RETURN_IF_ERROR(
+            applierFor(connection, update.channel).updateTotals(update.change, update.nextId));
     }
     return {};
 }

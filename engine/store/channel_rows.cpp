@@ -66,17 +66,14 @@ Result<void> ChannelRows::forEachId(const QString &table, const QString &column,
     const QString sql = u"SELECT DISTINCT %1 FROM %2%3 WHERE %1 > ? ORDER BY %1 LIMIT 1000"_s.arg(
         column, table, QString::number(local));
     for (MessageId after = 0;;) {
-        const Result<std::vector<MessageId>> ids = idList(sql, {after});
-        if (!ids)
-            return ids.error();
-        if (ids->empty())
+        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, idList(sql, {after}));
+        if (ids.empty())
             return {};
-        for (const MessageId messageId : *ids) {
+        for (const MessageId messageId : ids) {
             if (std::exchange(after, messageId) >= messageId)
                 return Error{ErrorCode::Corrupt,
                              u"the IDs of %1%2 are out of order"_s.arg(table).arg(local)};
-            if (const Result<void> visited = visit(messageId); !visited)
-                return visited;
+            RETURN_IF_ERROR(visit(messageId));
         }
     }
 }
@@ -84,51 +81,44 @@ Result<void> ChannelRows::forEachId(const QString &table, const QString &column,
 Result<std::vector<MessageId>> ChannelRows::idList(const QString &sql,
                                                    const QVariantList &values) const
 {
-    Result<QSqlQuery> rows = connection.query(sql, values);
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(QSqlQuery rows, connection.query(sql, values));
     std::vector<MessageId> ids;
-    while (rows->next())
-        ids.push_back(rows->value(0).toLongLong());
+    while (rows.next())
+        ids.push_back(rows.value(0).toLongLong());
     return ids;
 }
 
 Result<QString> ChannelRows::channelName() const
 {
-    Result<QSqlQuery> row = connection.query(u"SELECT name FROM channel WHERE id = ?"_s, {id});
-    if (!row)
-        return row.error();
-    return row->next() ? row->value(0).toString() : QString();
+    ASSIGN_OR_RETURN(QSqlQuery row,
+                     connection.query(u"SELECT name FROM channel WHERE id = ?"_s, {id}));
+    return row.next() ? row.value(0).toString() : QString();
 }
 
 Result<MetaDataRows> ChannelRows::metaData(const QString &ids) const
 {
-    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection, local);
-    if (!columns)
-        return columns.error();
+    ASSIGN_OR_RETURN(const std::vector<MetaDataColumn> columns,
+                     Schema::metaDataColumns(connection, local));
     QString names;
-    for (const MetaDataColumn &column : *columns)
+    for (const MetaDataColumn &column : columns)
         names += u", "_s + QString::fromUtf8(Schema::quoted(column.name));
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT message_id, metadata_id, millrace_encrypted"_s + names + u" FROM d_mcm"_s
-        + QString::number(local) + u" WHERE message_id IN ("_s + ids + u")"_s);
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     connection.query(u"SELECT message_id, metadata_id, millrace_encrypted"_s
+                                      + names + u" FROM d_mcm"_s + QString::number(local)
+                                      + u" WHERE message_id IN ("_s + ids + u")"_s));
     MetaDataRows result;
-    while (rows->next()) {
-        result.emplace(std::pair(rows->value(0).toLongLong(), rows->value(1).toInt()),
-                       metaDataOf(*this, *rows, *columns));
+    while (rows.next()) {
+        result.emplace(std::pair(rows.value(0).toLongLong(), rows.value(1).toInt()),
+                       metaDataOf(*this, rows, columns));
     }
     return result;
 }
 
 Result<qint64> ChannelRows::number(const QString &sql) const
 {
-    Result<QSqlQuery> row = connection.query(sql);
-    if (!row)
-        return row.error();
-    row->next();
-    return row->value(0).toLongLong();
+    ASSIGN_OR_RETURN(QSqlQuery row, connection.query(sql));
+    row.next();
+    return row.value(0).toLongLong();
 }
 
 } // namespace millrace

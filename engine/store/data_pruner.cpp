@@ -27,17 +27,15 @@ Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive,
         && (!rules.messagesBefore || *rules.contentsBefore > *rules.messagesBefore);
 
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    const Result<MessageId> highest = reader->highestId(rules.channelId);
-    if (!highest)
-        return highest.error();
+    ASSIGN_OR_RETURN(const MessageId highest, reader->highestId(rules.channelId));
     Result<std::vector<MessageId>> whole = std::vector<MessageId>();
     if (rules.messagesBefore)
-        whole = candidates(*reader, messages, *highest, stop);
+        whole = candidates(*reader, messages, highest, stop);
     if (!whole)
         return whole.error();
     Result<std::vector<MessageId>> stripped = std::vector<MessageId>();
     if (prunesContents)
-        stripped = candidates(*reader, contents, *highest, stop);
+        stripped = candidates(*reader, contents, highest, stop);
     if (!stripped)
         return stripped.error();
     std::vector<MessageId> staying; // Excludes messages that are deleted anyway.
@@ -48,8 +46,7 @@ Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive,
         std::vector<MessageId> all;
         std::merge(whole->begin(), whole->end(), staying.begin(), staying.end(),
                    std::back_inserter(all));
-        if (const Result<void> archived = archive(*reader, all); !archived)
-            return archived;
+        RETURN_IF_ERROR(archive(*reader, all));
     }
     const Result<void> removed = remove(std::move(messages), *whole, rules.blockSize, stop,
                                         statistics.messages);
@@ -67,20 +64,16 @@ Result<std::vector<MessageId>> DataPruner::candidates(MessageReader &reader,
 {
     std::vector<MessageId> ids;
     // A source is never received before its message, so this range covers all candidates.
-    const Result<std::optional<IdRange>> range = reader.idsReceived(removal.channelId, {},
-                                                                    removal.receivedBefore);
-    if (!range)
-        return range.error();
-    if (!range->has_value())
+    ASSIGN_OR_RETURN(const std::optional<IdRange> range,
+                     reader.idsReceived(removal.channelId, {}, removal.receivedBefore));
+    if (!range.has_value())
         return ids;
-    upTo = std::min(upTo, (*range)->highest);
-    for (MessageId after = (*range)->lowest - 1; after < upTo && !stop.stop_requested();
+    upTo = std::min(upTo, range->highest);
+    for (MessageId after = range->lowest - 1; after < upTo && !stop.stop_requested();
          after += idsPerRead) {
-        const Result<std::vector<MessageId>> found = reader.removableIds(
-            removal, after, std::min(after + idsPerRead, upTo));
-        if (!found)
-            return found.error();
-        ids.insert(ids.end(), found->begin(), found->end());
+        ASSIGN_OR_RETURN(const std::vector<MessageId> found,
+                         reader.removableIds(removal, after, std::min(after + idsPerRead, upTo)));
+        ids.insert(ids.end(), found.begin(), found.end());
     }
     return ids;
 }
@@ -92,10 +85,8 @@ Result<void> DataPruner::remove(MessageRemoval removal, const std::vector<Messag
     for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += block) {
         const auto first = ids.begin() + qsizetype(start);
         removal.ids.assign(first, first + qsizetype(std::min(block, ids.size() - start)));
-        const Result<RemovalCounts> counts = m_store.removeMessages(removal);
-        if (!counts)
-            return counts.error();
-        removed += counts->messages;
+        ASSIGN_OR_RETURN(const RemovalCounts counts, m_store.removeMessages(removal));
+        removed += counts.messages;
     }
     return {};
 }

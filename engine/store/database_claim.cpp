@@ -14,11 +14,10 @@ Result<QString> claimDatabase(SqlConnection &connection, const ContentCodec &cod
     Result<void> state = connection.lock(SqlConnection::EngineLock::Exclusive);
     if (!state)
         return state.error();
-    const auto stored = selectSetting(connection, codec, u"core"_s, u"server.id"_s);
-    if (!stored)
-        return stored.error();
-    const QString serverId = stored->value_or(QUuid::createUuid().toString(QUuid::WithoutBraces));
-    if (!stored->has_value())
+    ASSIGN_OR_RETURN(const auto stored,
+                     selectSetting(connection, codec, u"core"_s, u"server.id"_s));
+    const QString serverId = stored.value_or(QUuid::createUuid().toString(QUuid::WithoutBraces));
+    if (!stored.has_value())
         state = upsertSetting(connection, codec, u"core"_s, u"server.id"_s, serverId);
     if (state)
         state = upsertSetting(connection, codec, claimCategory, claimName, runId);
@@ -31,12 +30,9 @@ Result<QString> claimDatabase(SqlConnection &connection, const ContentCodec &cod
 
 Result<bool> joinClaim(SqlConnection &connection, const ContentCodec &codec, const QString &runId)
 {
-    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Shared); !locked)
-        return locked.error();
-    const auto owner = selectSetting(connection, codec, claimCategory, claimName);
-    if (!owner)
-        return owner.error();
-    return *owner == runId;
+    RETURN_IF_ERROR(connection.lock(SqlConnection::EngineLock::Shared));
+    ASSIGN_OR_RETURN(const auto owner, selectSetting(connection, codec, claimCategory, claimName));
+    return owner == runId;
 }
 
 Error claimLostError(const QString &database)

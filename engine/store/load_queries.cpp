@@ -18,18 +18,18 @@ namespace {
 Result<std::map<QString, Result<SpoolReference>>> spoolReferences(const ChannelRows &channel,
                                                                   MessageId messageId)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT id, type, content FROM d_ma%1 WHERE message_id = ? AND segment_id = ?"_s.arg(
-            channel.local),
-        {messageId, SpoolReference::segment});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT id, type, content FROM d_ma%1 WHERE message_id = ? AND segment_id = ?"_s.arg(
+                channel.local),
+            {messageId, SpoolReference::segment}));
     std::map<QString, Result<SpoolReference>> references;
-    while (rows->next()) {
-        const QString id = rows->value(0).toString();
+    while (rows.next()) {
+        const QString id = rows.value(0).toString();
         const Result<QByteArray> stored = channel.codec.decode(
-            rows->value(2).toByteArray(),
-            RowIdentity::attachment(channel.id, messageId, id, rows->value(1).toString(),
+            rows.value(2).toByteArray(),
+            RowIdentity::attachment(channel.id, messageId, id, rows.value(1).toString(),
                                     SpoolReference::segment, 1));
         references.emplace(id,
                            stored ? Result<SpoolReference>(SpoolReference::fromStored(*stored))
@@ -53,28 +53,27 @@ std::optional<qint64> optionalNumber(const QVariant &value)
 
 Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    Result<QSqlQuery> connectors = channel.connection.query(
-        u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
-        "send_attempts, error_code, send_date,"
-        " response_date, received_date FROM d_mm%1 WHERE message_id IN (%2) ORDER "
-        "BY message_id, id"_s.arg(QString::number(channel.local), ids));
-    if (!connectors)
-        return connectors.error();
-    while (connectors->next()) {
-        const auto row = rows.find(connectors->value(0).toLongLong());
+    ASSIGN_OR_RETURN(QSqlQuery connectors,
+                     channel.connection.query(
+                         u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
+                         "send_attempts, error_code, send_date,"
+                         " response_date, received_date FROM d_mm%1 WHERE message_id IN (%2) ORDER "
+                         "BY message_id, id"_s.arg(QString::number(channel.local), ids)));
+    while (connectors.next()) {
+        const auto row = rows.find(connectors.value(0).toLongLong());
         if (row == rows.end()) // removed since its id was found
             continue;
         ConnectorSummary connector;
-        connector.metaDataId = connectors->value(1).toInt();
-        connector.connectorName = connectors->value(2).toString();
-        connector.status = statusOf(connectors->value(3));
-        connector.chainId = connectors->value(4).toInt();
-        connector.orderId = connectors->value(5).toInt();
-        connector.sendAttempts = connectors->value(6).toInt();
-        connector.errorCode = connectors->value(7).toInt();
-        connector.sendDate = connectors->value(8).toLongLong();
-        connector.responseDate = connectors->value(9).toLongLong();
-        connector.receivedDate = connectors->value(10).toLongLong();
+        connector.metaDataId = connectors.value(1).toInt();
+        connector.connectorName = connectors.value(2).toString();
+        connector.status = statusOf(connectors.value(3));
+        connector.chainId = connectors.value(4).toInt();
+        connector.orderId = connectors.value(5).toInt();
+        connector.sendAttempts = connectors.value(6).toInt();
+        connector.errorCode = connectors.value(7).toInt();
+        connector.sendDate = connectors.value(8).toLongLong();
+        connector.responseDate = connectors.value(9).toLongLong();
+        connector.receivedDate = connectors.value(10).toLongLong();
         row->second.connectors.push_back(std::move(connector));
     }
     return {};
@@ -82,17 +81,17 @@ Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summa
 
 Result<void> addRawSizes(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    Result<QSqlQuery> sizes = channel.connection.query(
-        u"SELECT message_id, substr(content, 1, %4) FROM d_mc%1"
-        " WHERE message_id IN (%2) AND metadata_id = 0 AND content_type = %3"_s.arg(
-            QString::number(channel.local), ids, QString::number(int(ContentType::Raw)),
-            QString::number(ContentCodec::headerBytes)));
-    if (!sizes)
-        return sizes.error();
-    while (sizes->next()) {
-        const auto row = rows.find(sizes->value(0).toLongLong());
+    ASSIGN_OR_RETURN(
+        QSqlQuery sizes,
+        channel.connection.query(
+            u"SELECT message_id, substr(content, 1, %4) FROM d_mc%1"
+            " WHERE message_id IN (%2) AND metadata_id = 0 AND content_type = %3"_s.arg(
+                QString::number(channel.local), ids, QString::number(int(ContentType::Raw)),
+                QString::number(ContentCodec::headerBytes))));
+    while (sizes.next()) {
+        const auto row = rows.find(sizes.value(0).toLongLong());
         if (row != rows.end())
-            row->second.rawSize = ContentCodec::originalSize(sizes->value(1).toByteArray());
+            row->second.rawSize = ContentCodec::originalSize(sizes.value(1).toByteArray());
     }
     return {};
 }
@@ -107,18 +106,17 @@ Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
     }
     if (ids.isEmpty())
         return {};
-    Result<QSqlQuery> errors = channel.connection.query(
-        u"SELECT %3 FROM d_mc%1 x WHERE message_id IN "
-        "(%2) AND content_type IN (12, 13, 14)"
-        " ORDER BY message_id, metadata_id, content_type"_s.arg(QString::number(channel.local),
-                                                                ids.join(u','), contentColumns));
-    if (!errors)
-        return errors.error();
-    while (errors->next()) {
-        const auto row = rows.find(errors->value(0).toLongLong());
+    ASSIGN_OR_RETURN(QSqlQuery errors,
+                     channel.connection.query(
+                         u"SELECT %3 FROM d_mc%1 x WHERE message_id IN "
+                         "(%2) AND content_type IN (12, 13, 14)"
+                         " ORDER BY message_id, metadata_id, content_type"_s.arg(
+                             QString::number(channel.local), ids.join(u','), contentColumns)));
+    while (errors.next()) {
+        const auto row = rows.find(errors.value(0).toLongLong());
         if (row == rows.end() || !row->second.note.isEmpty())
             continue;
-        const Result<QByteArray> content = contentOf(channel, *errors);
+        const Result<QByteArray> content = contentOf(channel, errors);
         row->second.note = content ? errorSummary(QString::fromUtf8(*content))
                                    : damageText(content.error());
     }
@@ -127,22 +125,22 @@ Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
 
 Result<void> addRulesAndWarnings(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    Result<QSqlQuery> found = channel.connection.query(
-        u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4, %5)"_s.arg(
-            contentColumns, QString::number(channel.local), ids,
-            QString::number(int(ContentType::FilteredBy)),
-            QString::number(int(ContentType::Warnings))));
-    if (!found)
-        return found.error();
-    while (found->next()) {
-        const auto row = rows.find(found->value(0).toLongLong());
-        const Result<QByteArray> content = contentOf(channel, *found);
+    ASSIGN_OR_RETURN(
+        QSqlQuery found,
+        channel.connection.query(
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4, %5)"_s.arg(
+                contentColumns, QString::number(channel.local), ids,
+                QString::number(int(ContentType::FilteredBy)),
+                QString::number(int(ContentType::Warnings)))));
+    while (found.next()) {
+        const auto row = rows.find(found.value(0).toLongLong());
+        const Result<QByteArray> content = contentOf(channel, found);
         if (row == rows.end() || !content)
             continue;
         for (ConnectorSummary &connector : row->second.connectors) {
-            if (connector.metaDataId != found->value(1).toInt())
+            if (connector.metaDataId != found.value(1).toInt())
                 continue;
-            if (ContentType(found->value(2).toInt()) == ContentType::Warnings)
+            if (ContentType(found.value(2).toInt()) == ContentType::Warnings)
                 connector.warnings = QString::fromUtf8(*content).split(u'\n');
             else
                 connector.filteredBy = rulesFromStored(*content);
@@ -164,20 +162,20 @@ using Messages = std::map<MessageId, Message>;
 
 Result<Messages> loadMessageRows(const ChannelRows &channel, const QString &ids)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT id, processed, received_date, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s
-            .arg(QString::number(channel.local), ids));
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT id, processed, received_date, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s
+                .arg(QString::number(channel.local), ids)));
     Messages messages;
-    while (rows->next()) {
-        Message &message = messages[rows->value(0).toLongLong()];
-        message.messageId = rows->value(0).toLongLong();
+    while (rows.next()) {
+        Message &message = messages[rows.value(0).toLongLong()];
+        message.messageId = rows.value(0).toLongLong();
         message.channelId = channel.id;
-        message.processed = rows->value(1).toBool();
-        message.receivedDate = rows->value(2).toLongLong();
-        message.originalId = optionalNumber(rows->value(3));
-        message.importId = optionalNumber(rows->value(4));
+        message.processed = rows.value(1).toBool();
+        message.receivedDate = rows.value(2).toLongLong();
+        message.originalId = optionalNumber(rows.value(3));
+        message.importId = optionalNumber(rows.value(4));
     }
     return messages;
 }
@@ -185,18 +183,16 @@ Result<Messages> loadMessageRows(const ChannelRows &channel, const QString &ids)
 Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &ids,
                                    Messages &messages)
 {
-    const Result<QString> name = channel.channelName();
-    if (!name)
-        return name.error();
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT %1 FROM d_mm%2 c WHERE c.message_id IN (%3) ORDER BY c.message_id, c.id"_s.arg(
-            connectorMessageColumns, QString::number(channel.local), ids));
-    if (!rows)
-        return rows.error();
-    while (rows->next()) {
-        ConnectorMessage connector = connectorMessageOf(*rows);
+    ASSIGN_OR_RETURN(const QString name, channel.channelName());
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT %1 FROM d_mm%2 c WHERE c.message_id IN (%3) ORDER BY c.message_id, c.id"_s.arg(
+                connectorMessageColumns, QString::number(channel.local), ids)));
+    while (rows.next()) {
+        ConnectorMessage connector = connectorMessageOf(rows);
         connector.channelId = channel.id;
-        connector.channelName = *name;
+        connector.channelName = name;
         if (const auto message = messages.find(connector.messageId); message != messages.end())
             message->second.connectorMessages.push_back(std::move(connector));
     }
@@ -205,11 +201,10 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
 
 Result<void> loadMetaData(const ChannelRows &channel, Message &message)
 {
-    const Result<MetaDataRows> columns = channel.metaData(QString::number(message.messageId));
-    if (!columns)
-        return columns.error();
+    ASSIGN_OR_RETURN(const MetaDataRows columns,
+                     channel.metaData(QString::number(message.messageId)));
     for (ConnectorMessage &connector : message.connectorMessages)
-        readMetaData(*columns, connector);
+        readMetaData(columns, connector);
     return {};
 }
 
@@ -220,18 +215,16 @@ Result<void> loadContents(const ChannelRows &channel, const QString &ids,
         contentColumns, QString::number(channel.local), ids);
     if (!omitted.empty())
         sql += u" AND content_type NOT IN (%1)"_s.arg(sqlList(omitted));
-    Result<QSqlQuery> rows = channel.connection.query(sql);
-    if (!rows)
-        return rows.error();
-    while (rows->next()) {
-        const auto message = messages.find(rows->value(0).toLongLong());
+    ASSIGN_OR_RETURN(QSqlQuery rows, channel.connection.query(sql));
+    while (rows.next()) {
+        const auto message = messages.find(rows.value(0).toLongLong());
         if (message == messages.end())
             continue;
         std::vector<ConnectorMessage> &connectors = message->second.connectorMessages;
-        const auto owner = std::ranges::find(connectors, rows->value(1).toInt(),
+        const auto owner = std::ranges::find(connectors, rows.value(1).toInt(),
                                              &ConnectorMessage::metaDataId);
         if (owner != connectors.end())
-            readContent(channel, *rows, *owner);
+            readContent(channel, rows, *owner);
     }
     for (auto &[id, message] : messages)
         shareSourceContent(message);
@@ -270,8 +263,7 @@ Result<std::span<const MessageId>> idsThatFit(const ChannelRows &channel,
     Summaries sizes;
     for (const MessageId id : messageIds)
         sizes[id].rawSize = 0;
-    if (const Result<void> added = addRawSizes(channel, sqlList(messageIds), sizes); !added)
-        return added.error();
+    RETURN_IF_ERROR(addRawSizes(channel, sqlList(messageIds), sizes));
     size_t count = 0;
     for (; count < messageIds.size(); ++count) {
         maxBytes -= sizes[messageIds[count]].rawSize;
@@ -287,12 +279,10 @@ Result<std::vector<Result<Message>>> loadTogether(const ChannelRows &channel,
                                                   qint64 maxBytes)
 {
     SqlTransaction snapshot(channel.connection);
-    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-        return begun.error();
-    const Result<std::span<const MessageId>> fitting = idsThatFit(channel, messageIds, maxBytes);
-    if (!fitting)
-        return fitting.error();
-    const QString ids = sqlList(*fitting);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    ASSIGN_OR_RETURN(const std::span<const MessageId> fitting,
+                     idsThatFit(channel, messageIds, maxBytes));
+    const QString ids = sqlList(fitting);
     Result<Messages> messages = loadMessageRows(channel, ids);
     Result<void> state = messages ? loadConnectorMessages(channel, ids, *messages)
                                   : messages.error();
@@ -301,7 +291,7 @@ Result<std::vector<Result<Message>>> loadTogether(const ChannelRows &channel,
     if (!state)
         return state.error();
     std::vector<Result<Message>> results;
-    for (const MessageId id : *fitting) {
+    for (const MessageId id : fitting) {
         if (const auto found = messages->find(id); found != messages->end())
             results.emplace_back(withDamageAsError(std::move(found->second)));
         else
@@ -315,18 +305,15 @@ Result<std::vector<Result<Message>>> loadTogether(const ChannelRows &channel,
 Result<Message> load(const ChannelRows &channel, MessageId messageId)
 {
     SqlTransaction snapshot(channel.connection);
-    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-        return begun.error();
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
     const QString id = QString::number(messageId);
-    Result<Messages> messages = loadMessageRows(channel, id);
-    if (!messages)
-        return messages.error();
-    if (messages->empty())
+    ASSIGN_OR_RETURN(Messages messages, loadMessageRows(channel, id));
+    if (messages.empty())
         return noSuchMessage(channel, messageId);
-    Message &message = messages->begin()->second;
-    Result<void> loaded = loadConnectorMessages(channel, id, *messages);
+    Message &message = messages.begin()->second;
+    Result<void> loaded = loadConnectorMessages(channel, id, messages);
     if (loaded)
-        loaded = loadContents(channel, id, {}, *messages);
+        loaded = loadContents(channel, id, {}, messages);
     if (loaded)
         loaded = loadMetaData(channel, message);
     if (loaded)
@@ -362,47 +349,43 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     if (messageIds.empty())
         return std::vector<MessageSummary>();
     SqlTransaction snapshot(channel.connection);
-    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-        return begun.error();
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
     const QString ids = sqlList(messageIds);
 
     Summaries rows;
     {
-        Result<QSqlQuery> messages = channel.connection.query(
-            u"SELECT id, processed, received_date, origin_channel_id, origin_message_id,"
-            " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s.arg(
-                QString::number(channel.local), ids));
-        if (!messages)
-            return messages.error();
-        while (messages->next()) {
-            MessageSummary &row = rows[messages->value(0).toLongLong()];
-            row.messageId = messages->value(0).toLongLong();
-            row.processed = messages->value(1).toBool();
-            row.receivedDate = messages->value(2).toLongLong();
-            if (!messages->isNull(4))
-                row.origin = MessageOrigin{messages->value(3).toString(),
-                                           messages->value(4).toLongLong(),
-                                           messages->value(5).toInt()};
-            if (messages->isNull(7)) // The original of an imported message is in another store.
-                row.originalId = optionalNumber(messages->value(6));
+        ASSIGN_OR_RETURN(
+            QSqlQuery messages,
+            channel.connection.query(
+                u"SELECT id, processed, received_date, origin_channel_id, origin_message_id,"
+                " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s.arg(
+                    QString::number(channel.local), ids)));
+        while (messages.next()) {
+            MessageSummary &row = rows[messages.value(0).toLongLong()];
+            row.messageId = messages.value(0).toLongLong();
+            row.processed = messages.value(1).toBool();
+            row.receivedDate = messages.value(2).toLongLong();
+            if (!messages.isNull(4))
+                row.origin = MessageOrigin{messages.value(3).toString(),
+                                           messages.value(4).toLongLong(),
+                                           messages.value(5).toInt()};
+            if (messages.isNull(7)) // The original of an imported message is in another store.
+                row.originalId = optionalNumber(messages.value(6));
         }
     }
-    if (const Result<void> added = addConnectors(channel, ids, rows); !added)
-        return added.error();
+    RETURN_IF_ERROR(addConnectors(channel, ids, rows));
     // A damaged page of content must not hide the list. load() reports it for each message.
     for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows),
                                       addRulesAndWarnings(channel, ids, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }
-    const Result<MetaDataRows> columns = channel.metaData(ids);
-    if (!columns)
-        return columns.error();
+    ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(ids));
 
     std::vector<MessageSummary> result;
     for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
-        if (const auto found = columns->find({row->first, sourceMetaDataId});
-            found != columns->end() && found->second)
+        if (const auto found = columns.find({row->first, sourceMetaDataId});
+            found != columns.end() && found->second)
             row->second.metaData = *found->second;
         result.push_back(std::move(row->second));
     }
@@ -411,24 +394,21 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
 
 Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel, MessageId messageId)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT id, max(type), sum(attachment_size), min(segment_id) FROM d_ma%1 "
-        "WHERE message_id = ? GROUP BY id ORDER BY id"_s.arg(channel.local),
-        {messageId});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     channel.connection.query(
+                         u"SELECT id, max(type), sum(attachment_size), min(segment_id) FROM d_ma%1 "
+                         "WHERE message_id = ? GROUP BY id ORDER BY id"_s.arg(channel.local),
+                         {messageId}));
     std::vector<AttachmentInfo> attachments;
-    while (rows->next())
-        attachments.push_back({rows->value(0).toString(), rows->value(1).toString(),
-                               rows->value(2).toLongLong(),
-                               rows->value(3).toInt() == SpoolReference::segment});
+    while (rows.next())
+        attachments.push_back({rows.value(0).toString(), rows.value(1).toString(),
+                               rows.value(2).toLongLong(),
+                               rows.value(3).toInt() == SpoolReference::segment});
     if (std::ranges::none_of(attachments, &AttachmentInfo::isStreamed))
         return attachments;
-    const auto references = spoolReferences(channel, messageId);
-    if (!references)
-        return references.error();
+    ASSIGN_OR_RETURN(const auto references, spoolReferences(channel, messageId));
     for (AttachmentInfo &info : attachments) { // Damage is reported when the content is read.
-        if (const auto found = references->find(info.id); found != references->end())
+        if (const auto found = references.find(info.id); found != references.end())
             info.size = found->second ? found->second->size : 0;
     }
     return attachments;
@@ -436,11 +416,9 @@ Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel, 
 
 Result<QStringList> spoolNames(const ChannelRows &channel, MessageId messageId)
 {
-    const auto references = spoolReferences(channel, messageId);
-    if (!references)
-        return references.error();
+    ASSIGN_OR_RETURN(const auto references, spoolReferences(channel, messageId));
     QStringList names;
-    for (const auto &[id, reference] : *references) {
+    for (const auto &[id, reference] : references) {
         if (!reference)
             return reference.error();
         names << reference->name;
@@ -451,24 +429,24 @@ Result<QStringList> spoolNames(const ChannelRows &channel, MessageId messageId)
 Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, const QString &id,
                               const Spool &spool)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT type, content, segment_id FROM d_ma%1 WHERE message_id = ? AND id = ? ORDER BY segment_id"_s
-            .arg(channel.local),
-        {messageId, id});
-    if (!rows)
-        return rows.error();
-    if (!rows->last())
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT type, content, segment_id FROM d_ma%1 WHERE message_id = ? AND id = ? ORDER BY segment_id"_s
+                .arg(channel.local),
+            {messageId, id}));
+    if (!rows.last())
         return Error{ErrorCode::NotFound,
                      u"channel %1, message %2 has no attachment %3"_s.arg(channel.id)
                          .arg(messageId)
                          .arg(id)};
-    const int segmentCount = rows->at() + 1;
-    const bool isStreamed = rows->value(2).toInt() == SpoolReference::segment;
-    Attachment attachment{id, rows->value(0).toString(), {}};
+    const int segmentCount = rows.at() + 1;
+    const bool isStreamed = rows.value(2).toInt() == SpoolReference::segment;
+    Attachment attachment{id, rows.value(0).toString(), {}};
     for (int segment = 1; segment <= segmentCount; ++segment) {
-        rows->seek(segment - 1);
+        rows.seek(segment - 1);
         const Result<QByteArray> part = channel.codec.decode(
-            rows->value(1).toByteArray(),
+            rows.value(1).toByteArray(),
             RowIdentity::attachment(channel.id, messageId, id, attachment.type,
                                     isStreamed ? SpoolReference::segment : segment, segmentCount));
         if (!part)

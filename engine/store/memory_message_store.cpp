@@ -35,15 +35,13 @@ public:
     template<typename Operation>
     Result<void> operator()(const Operation &operation)
     {
-        const Result<Stored *> stored = m_store.find(m_channelId, operation.messageId);
-        if (!stored)
-            return stored.error();
+        ASSIGN_OR_RETURN(Stored *const stored, m_store.find(m_channelId, operation.messageId));
         if constexpr (requires { operation.metaDataId; })
-            change((*stored)->connectors[operation.metaDataId], operation);
+            change(stored->connectors[operation.metaDataId], operation);
         else if constexpr (std::is_same_v<Operation, WriteBatch::MarkProcessed>)
-            (*stored)->message.processed = true;
+            stored->message.processed = true;
         else if constexpr (std::is_same_v<Operation, WriteBatch::StoreAttachment>)
-            (*stored)->attachments[operation.attachment.id] = operation.attachment;
+            stored->attachments[operation.attachment.id] = operation.attachment;
         else if constexpr (std::is_same_v<Operation, WriteBatch::ReopenMessage>)
             return notInPreview();
         return {};
@@ -105,10 +103,8 @@ public:
     Result<Message> load(const ChannelId &channelId, MessageId messageId) override
     {
         const std::lock_guard lock(m_store.m_mutex);
-        const Result<Stored *> stored = m_store.find(channelId, messageId);
-        if (!stored)
-            return stored.error();
-        return decode(**stored);
+        ASSIGN_OR_RETURN(Stored *const stored, m_store.find(channelId, messageId));
+        return decode(*stored);
     }
 
     // A preview leaves no message in a queue, so only the newest one can be waiting.
@@ -141,11 +137,8 @@ public:
                                   const QString &id) override
     {
         const std::lock_guard lock(m_store.m_mutex);
-        const Result<Stored *> stored = m_store.find(channelId, messageId);
-        if (!stored)
-            return stored.error();
-        if (const auto found = (*stored)->attachments.find(id);
-            found != (*stored)->attachments.end())
+        ASSIGN_OR_RETURN(Stored *const stored, m_store.find(channelId, messageId));
+        if (const auto found = stored->attachments.find(id); found != stored->attachments.end())
             return found->second;
         return Error{ErrorCode::NotFound,
                      u"message %1 has no attachment %2"_s.arg(QString::number(messageId), id)};

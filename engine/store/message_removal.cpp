@@ -23,28 +23,27 @@ Result<std::vector<MessageId>> removableIds(SqlConnection &connection, LocalChan
                                             const MessageRemoval &removal,
                                             std::span<const MessageId> ids)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)"_s.arg(QString::number(local), listOf(ids))
-        + removableCondition(local, removal));
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     connection.query(u"SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)"_s.arg(
+                                          QString::number(local), listOf(ids))
+                                      + removableCondition(local, removal)));
     std::vector<MessageId> found;
-    while (rows->next())
-        found.push_back(rows->value(0).toLongLong());
+    while (rows.next())
+        found.push_back(rows.value(0).toLongLong());
     return found;
 }
 
 Result<std::map<MetaDataId, qint64>> queuedRows(SqlConnection &connection, LocalChannelId local,
                                                 const QString &where)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT id, count(*) FROM d_mm%1 WHERE %2 AND status = 'Q' AND id <> 0 GROUP BY id"_s.arg(
-            QString::number(local), where));
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT id, count(*) FROM d_mm%1 WHERE %2 AND status = 'Q' AND id <> 0 GROUP BY id"_s
+                .arg(QString::number(local), where)));
     std::map<MetaDataId, qint64> queued;
-    while (rows->next())
-        queued[rows->value(0).toInt()] = rows->value(1).toLongLong();
+    while (rows.next())
+        queued[rows.value(0).toInt()] = rows.value(1).toLongLong();
     return queued;
 }
 
@@ -83,17 +82,15 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
 {
     using Part = MessageRemoval::Part;
     SqlTransaction transaction(connection);
-    if (const Result<void> begun = transaction.begin(); !begun)
-        return begun.error();
-    const Result<std::vector<MessageId>> removable = removableIds(connection, local, removal, ids);
-    if (!removable)
-        return removable.error();
+    RETURN_IF_ERROR(transaction.begin());
+    ASSIGN_OR_RETURN(const std::vector<MessageId> removable,
+                     removableIds(connection, local, removal, ids));
     RemovedSlice slice;
-    slice.counts.messages = qint64(removable->size());
-    if (removable->empty())
+    slice.counts.messages = qint64(removable.size());
+    if (removable.empty())
         return slice;
 
-    const QString messages = u"message_id IN (%1)"_s.arg(listOf(*removable));
+    const QString messages = u"message_id IN (%1)"_s.arg(listOf(removable));
     const bool someConnectors = removal.part == Part::ConnectorMessages;
     const QString connectors = someConnectors ? u" IN (%1)"_s.arg(listOf(removal.connectors))
                                               : QString();
@@ -118,20 +115,16 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
         {"d_mcm", byOwner, removal.part != Part::Contents},
         {"d_mc", byOwner, true},
         {"d_mm", byId, removal.part != Part::Contents},
-        {"d_m", u"id IN (%1)"_s.arg(listOf(*removable)), removal.part == Part::Messages},
+        {"d_m", u"id IN (%1)"_s.arg(listOf(removable)), removal.part == Part::Messages},
     };
     for (const Step &step : steps) {
         if (!step.isWanted)
             continue;
-        const Result<int> deleted = deleteFrom(connection, step.table, local, step.where);
-        if (!deleted)
-            return deleted.error();
+        ASSIGN_OR_RETURN(const int deleted, deleteFrom(connection, step.table, local, step.where));
         if (qstrcmp(step.table, "d_mc") == 0)
-            slice.counts.contents = *deleted;
+            slice.counts.contents = deleted;
     }
-    if (const Result<void> marked = SearchIndex::markPending(connection, local, *removable);
-        !marked)
-        return marked.error();
+    RETURN_IF_ERROR(SearchIndex::markPending(connection, local, removable));
     const Result<void> committed = transaction.commit();
     return committed ? Result<RemovedSlice>(std::move(slice))
                      : Result<RemovedSlice>(committed.error());

@@ -67,21 +67,19 @@ QueueRows queueContentsOf(LocalChannelId local, const ConnectorMessageQuery &que
 Result<std::vector<ConnectorMessage>> queueRows(const ChannelRows &channel,
                                                 const ConnectorMessageQuery &query)
 {
-    const Result<QString> name = channel.channelName();
-    if (!name)
-        return name.error();
+    ASSIGN_OR_RETURN(const QString name, channel.channelName());
     const QueueRows wanted = queueRowsOf(channel.local, query, channel.serverId);
-    Result<QSqlQuery> found = channel.connection.query(
-        u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4 LIMIT ?"_s.arg(
-            connectorMessageColumns, wanted.from, wanted.where, orderOf(query.status)),
-        wanted.values + QVariantList{std::max(1, query.limit)});
-    if (!found)
-        return found.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery found,
+        channel.connection.query(
+            u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4 LIMIT ?"_s.arg(
+                connectorMessageColumns, wanted.from, wanted.where, orderOf(query.status)),
+            wanted.values + QVariantList{std::max(1, query.limit)}));
     std::vector<ConnectorMessage> rows;
-    while (found->next()) {
-        ConnectorMessage row = connectorMessageOf(*found);
+    while (found.next()) {
+        ConnectorMessage row = connectorMessageOf(found);
         row.channelId = query.channelId;
-        row.channelName = *name;
+        row.channelName = name;
         rows.push_back(std::move(row));
     }
     return rows;
@@ -93,19 +91,19 @@ Result<void> dropBeyondBytes(const ChannelRows &channel, const ConnectorMessageQ
 {
     const QueueRows wanted = queueContentsOf(channel.local, query, channel.serverId,
                                              rows.back().messageId);
-    Result<QSqlQuery> sizes = channel.connection.query(
-        u"SELECT x.message_id, sum(length(x.content) - %3) FROM %1 WHERE %2 GROUP BY "
-        "x.message_id ORDER BY x.message_id"_s.arg(
-            wanted.from, wanted.where,
-            QString::number(ContentCodec::headerBytes + ContentCodec::checksumBytes)),
-        wanted.values);
-    if (!sizes)
-        return sizes.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery sizes,
+        channel.connection.query(
+            u"SELECT x.message_id, sum(length(x.content) - %3) FROM %1 WHERE %2 GROUP BY "
+            "x.message_id ORDER BY x.message_id"_s.arg(
+                wanted.from, wanted.where,
+                QString::number(ContentCodec::headerBytes + ContentCodec::checksumBytes)),
+            wanted.values));
     qint64 bytes = 0;
-    while (sizes->next() && bytes <= query.maxBytes) {
-        bytes += sizes->value(1).toLongLong();
+    while (sizes.next() && bytes <= query.maxBytes) {
+        bytes += sizes.value(1).toLongLong();
         if (bytes > query.maxBytes) {
-            const MessageId last = sizes->value(0).toLongLong();
+            const MessageId last = sizes.value(0).toLongLong();
             std::erase_if(rows,
                           [last](const ConnectorMessage &row) { return row.messageId > last; });
         }
@@ -119,22 +117,21 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
 {
     const QueueRows wanted = queueContentsOf(channel.local, query, channel.serverId,
                                              rows.back().messageId);
-    Result<QSqlQuery> contents = channel.connection.query(
-        u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4"_s.arg(contentColumns, wanted.from, wanted.where,
-                                                        orderOf(query.status)),
-        wanted.values);
-    if (!contents)
-        return contents.error();
+    ASSIGN_OR_RETURN(QSqlQuery contents,
+                     channel.connection.query(
+                         u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4"_s.arg(
+                             contentColumns, wanted.from, wanted.where, orderOf(query.status)),
+                         wanted.values));
     qint64 bytes = 0;
     auto row = rows.begin();
-    while (contents->next()) {
-        const MessageId id = contents->value(0).toLongLong();
+    while (contents.next()) {
+        const MessageId id = contents.value(0).toLongLong();
         if (row->messageId != id && bytes > query.maxBytes)
             break;
         row = std::ranges::find(row, rows.end(), id, &ConnectorMessage::messageId);
         if (row == rows.end())
             return Error{ErrorCode::Corrupt, u"the content rows are out of order"_s};
-        bytes += readContent(channel, *contents, *row);
+        bytes += readContent(channel, contents, *row);
     }
     if (bytes > query.maxBytes)
         rows.erase(row + 1, rows.end());
@@ -144,18 +141,14 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
 Result<void> fillQueueRows(const ChannelRows &channel, const ConnectorMessageQuery &query,
                            std::vector<ConnectorMessage> &rows)
 {
-    if (const Result<void> dropped = dropBeyondBytes(channel, query, rows); !dropped)
-        return dropped;
-    if (const Result<void> added = addQueueContents(channel, query, rows); !added)
-        return added;
+    RETURN_IF_ERROR(dropBeyondBytes(channel, query, rows));
+    RETURN_IF_ERROR(addQueueContents(channel, query, rows));
     QStringList ids;
     for (const ConnectorMessage &row : rows)
         ids += QString::number(row.messageId);
-    const Result<MetaDataRows> columns = channel.metaData(ids.join(u','));
-    if (!columns)
-        return columns.error();
+    ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(ids.join(u',')));
     for (ConnectorMessage &row : rows)
-        readMetaData(*columns, row);
+        readMetaData(columns, row);
     return {};
 }
 
@@ -168,8 +161,7 @@ Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &chann
     // or is one damaged message.
     for (ConnectorMessageQuery page = query;;) {
         SqlTransaction snapshot(channel.connection);
-        if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-            return begun.error();
+        RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
         Result<std::vector<ConnectorMessage>> rows = queueRows(channel, page);
         if (!rows || rows->empty())
             return rows;
@@ -195,15 +187,15 @@ Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataI
     query.metaDataId = metaDataId;
     query.status = status;
     const QueueRows wanted = queueRowsOf(channel.local, query, channel.serverId);
-    Result<QSqlQuery> row = channel.connection.query(
-        u"SELECT count(*), min(c.message_id), max(c.message_id) FROM %1 WHERE %2"_s.arg(
-            wanted.from, wanted.where),
-        wanted.values);
-    if (!row)
-        return row.error();
-    row->next();
-    return QueueExtent{row->value(0).toLongLong(), row->value(1).toLongLong(),
-                       row->value(2).toLongLong()};
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        channel.connection.query(
+            u"SELECT count(*), min(c.message_id), max(c.message_id) FROM %1 WHERE %2"_s.arg(
+                wanted.from, wanted.where),
+            wanted.values));
+    row.next();
+    return QueueExtent{row.value(0).toLongLong(), row.value(1).toLongLong(),
+                       row.value(2).toLongLong()};
 }
 
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,

@@ -175,12 +175,10 @@ QByteArray withTypes(const char *sql, const SqlDialect &dialect)
 Result<std::optional<qint64>> firstNumber(SqlConnection &connection, const QString &sql,
                                           const QVariantList &values = {})
 {
-    Result<QSqlQuery> query = connection.query(sql, values);
-    if (!query)
-        return query.error();
-    if (!query->next() || query->isNull(0))
+    ASSIGN_OR_RETURN(QSqlQuery query, connection.query(sql, values));
+    if (!query.next() || query.isNull(0))
         return std::optional<qint64>();
-    return std::optional<qint64>(query->value(0).toLongLong());
+    return std::optional<qint64>(query.value(0).toLongLong());
 }
 
 QStringList tablesCreatedBy(const char *sql)
@@ -214,16 +212,14 @@ bool isRetired(const MetaDataColumn &column)
 // Includes the retired columns.
 Result<std::vector<MetaDataColumn>> storedColumns(SqlConnection &connection, LocalChannelId local)
 {
-    Result<QSqlQuery> query = connection.query(
-        connection.dialect().columnsOf.arg(u"d_mcm%1"_s.arg(local)));
-    if (!query)
-        return query.error();
+    ASSIGN_OR_RETURN(QSqlQuery query,
+                     connection.query(connection.dialect().columnsOf.arg(u"d_mcm%1"_s.arg(local))));
     std::vector<MetaDataColumn> columns;
-    while (query->next()) {
-        const QString name = query->value(0).toString();
+    while (query.next()) {
+        const QString name = query.value(0).toString();
         if (!isReservedColumnName(name))
             columns.push_back(
-                {name, columnType(query->value(1).toByteArray(), connection.dialect()), {}});
+                {name, columnType(query.value(1).toByteArray(), connection.dialect()), {}});
     }
     return columns;
 }
@@ -277,40 +273,35 @@ QByteArray quoted(const QString &name)
 
 Result<int> storedVersion(SqlConnection &connection)
 {
-    const auto allTables = firstNumber(connection, connection.dialect().tableCount);
-    if (!allTables)
-        return allTables.error();
-    if (*allTables == 0)
+    ASSIGN_OR_RETURN(const auto allTables,
+                     firstNumber(connection, connection.dialect().tableCount));
+    if (allTables == 0)
         return 0;
-    const auto tables = firstNumber(connection,
-                                    connection.dialect().tableCountLike.arg(u"schema\\_version"_s));
-    if (!tables)
-        return tables.error();
-    if (*tables != 1)
+    ASSIGN_OR_RETURN(
+        const auto tables,
+        firstNumber(connection, connection.dialect().tableCountLike.arg(u"schema\\_version"_s)));
+    if (tables != 1)
         return Error{ErrorCode::Corrupt, u"%1 is not a Millrace database"_s.arg(connection.name())};
-    const auto version = firstNumber(connection, u"SELECT max(version) FROM schema_version"_s);
-    if (!version)
-        return version.error();
-    if (version->value_or(0) < 1)
+    ASSIGN_OR_RETURN(const auto version,
+                     firstNumber(connection, u"SELECT max(version) FROM schema_version"_s));
+    if (version.value_or(0) < 1)
         return Error{ErrorCode::Corrupt, u"%1 has no version"_s.arg(connection.name())};
-    if (**version > currentVersion)
+    if (*version > currentVersion)
         return Error{ErrorCode::Newer,
                      u"%1 was written by a newer version of Millrace (schema version "
                      "%2; this version supports %3)"_s.arg(connection.name())
-                         .arg(**version)
+                         .arg(*version)
                          .arg(currentVersion)};
-    return int(**version);
+    return int(*version);
 }
 
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
     const SqlDialect &dialect = connection.dialect();
-    if (const Result<void> created = connection.execute(
-            withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
-            + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
-            + withTypes(version6Tables, dialect));
-        !created)
-        return created;
+    RETURN_IF_ERROR(
+        connection.execute(withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
+                           + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
+                           + withTypes(version6Tables, dialect)));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -318,18 +309,15 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
 
 Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId)
 {
-    const auto channels = localChannelIds(connection);
-    if (!channels)
-        return channels.error();
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
     const SqlDialect &dialect = connection.dialect();
     QByteArray sql = withTypes(eventTable, dialect) + withTypes(workspaceChanges2, dialect);
-    for (const auto &[id, local] : *channels) {
+    for (const auto &[id, local] : channels) {
         // channelTables adds the new tables and indexes.
         for (const char *statements : {channelChanges2, channelTables})
             sql += withTypes(statements, dialect).replace('@', QByteArray::number(local));
     }
-    if (const Result<void> altered = connection.execute(sql); !altered)
-        return altered;
+    RETURN_IF_ERROR(connection.execute(sql));
     const auto updated = connection.query(u"UPDATE schema_version SET version = 2, key_id = ?"_s,
                                           {keyId});
     return updated ? Result<void>() : updated.error();
@@ -337,11 +325,9 @@ Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId)
 
 Result<void> alterToVersion3(SqlConnection &connection)
 {
-    const auto channels = localChannelIds(connection);
-    if (!channels)
-        return channels.error();
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
     QByteArray sql;
-    for (const auto &[id, local] : *channels)
+    for (const auto &[id, local] : channels)
         sql +=
             QByteArray(channelChanges3).append(originIndex).replace('@', QByteArray::number(local));
     return connection.execute(sql + "UPDATE schema_version SET version = 3;");
@@ -367,10 +353,8 @@ Result<void> alterToVersion6(SqlConnection &connection)
 
 Result<QString> storedKeyId(SqlConnection &connection)
 {
-    Result<QSqlQuery> row = connection.query(u"SELECT key_id FROM schema_version"_s);
-    if (!row)
-        return row.error();
-    return row->next() ? row->value(0).toString() : QString();
+    ASSIGN_OR_RETURN(QSqlQuery row, connection.query(u"SELECT key_id FROM schema_version"_s));
+    return row.next() ? row.value(0).toString() : QString();
 }
 
 QStringList workspaceTableNames(int version)
@@ -388,13 +372,11 @@ QStringList channelTableNames(LocalChannelId local)
 
 Result<std::map<ChannelId, LocalChannelId>> localChannelIds(SqlConnection &connection)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT channel_id, local_channel_id FROM d_channels"_s);
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     connection.query(u"SELECT channel_id, local_channel_id FROM d_channels"_s));
     std::map<ChannelId, LocalChannelId> channels;
-    while (rows->next())
-        channels[rows->value(0).toString()] = rows->value(1).toLongLong();
+    while (rows.next())
+        channels[rows.value(0).toString()] = rows.value(1).toLongLong();
     return channels;
 }
 
@@ -407,19 +389,17 @@ Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,
 
 Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId)
 {
-    auto existing = localChannelId(connection, channelId);
-    if (!existing)
-        return existing.error();
-    LocalChannelId local = existing->value_or(0);
-    if (!existing->has_value()) {
-        const auto next = firstNumber(
-            connection,
-            u"SELECT 1 + %1((SELECT coalesce(max(local_channel_id), 0) FROM d_channels),"
-            " (SELECT coalesce(max(local_channel_id), 0) FROM removed_channels))"_s.arg(
-                QLatin1String(connection.dialect().greatest)));
-        if (!next)
-            return next.error();
-        local = next->value_or(1);
+    ASSIGN_OR_RETURN(auto existing, localChannelId(connection, channelId));
+    LocalChannelId local = existing.value_or(0);
+    if (!existing.has_value()) {
+        ASSIGN_OR_RETURN(
+            const auto next,
+            firstNumber(
+                connection,
+                u"SELECT 1 + %1((SELECT coalesce(max(local_channel_id), 0) FROM d_channels),"
+                " (SELECT coalesce(max(local_channel_id), 0) FROM removed_channels))"_s.arg(
+                    QLatin1String(connection.dialect().greatest))));
+        local = next.value_or(1);
         const auto inserted = connection.query(u"INSERT INTO d_channels VALUES (?, ?)"_s,
                                                {local, channelId});
         if (!inserted)
@@ -427,26 +407,22 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
     }
     QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex;
     const QString &disableCompression = connection.dialect().disableCompression;
-    if (!existing->has_value() && !disableCompression.isEmpty()) {
+    if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})
             sql += disableCompression.arg(table, u"content"_s).toUtf8();
     }
     sql.replace('@', QByteArray::number(local));
-    if (const Result<void> made = connection.execute(sql); !made)
-        return made.error();
+    RETURN_IF_ERROR(connection.execute(sql));
     return local;
 }
 
 Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &channelId)
 {
-    const auto local = localChannelId(connection, channelId);
-    if (!local)
-        return local.error();
-    if (!local->has_value())
+    ASSIGN_OR_RETURN(const auto local, localChannelId(connection, channelId));
+    if (!local.has_value())
         return {};
-    if (const Result<void> disabled = SearchIndex::disable(connection, **local); !disabled)
-        return disabled;
-    const QByteArray number = QByteArray::number(**local);
+    RETURN_IF_ERROR(SearchIndex::disable(connection, *local));
+    const QByteArray number = QByteArray::number(*local);
     return connection.execute(QByteArray("INSERT INTO removed_channels VALUES (@);"
                                          "DELETE FROM journal_rejected WHERE local_channel_id = @;"
                                          "DELETE FROM d_channels WHERE local_channel_id = @;")
@@ -456,33 +432,25 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
 Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId,
                                              MessageId nextId)
 {
-    const auto old = localChannelId(connection, channelId);
-    if (!old)
-        return old.error();
-    if (!old->has_value())
+    ASSIGN_OR_RETURN(const auto old, localChannelId(connection, channelId));
+    if (!old.has_value())
         return Error{ErrorCode::NotFound, u"channel %1 has no tables"_s.arg(channelId)};
-    const Result<std::vector<MetaDataColumn>> columns = metaDataColumns(connection, **old);
-    if (!columns)
-        return columns.error();
-    const Result<bool> isIndexed = SearchIndex::isEnabled(connection, **old);
-    if (!isIndexed)
-        return isIndexed.error();
-    if (const Result<void> removed = removeChannelNumber(connection, channelId); !removed)
-        return removed.error();
+    ASSIGN_OR_RETURN(const std::vector<MetaDataColumn> columns, metaDataColumns(connection, *old));
+    ASSIGN_OR_RETURN(const bool isIndexed, SearchIndex::isEnabled(connection, *old));
+    RETURN_IF_ERROR(removeChannelNumber(connection, channelId));
     const Result<LocalChannelId> renewed = createChannelTables(connection, channelId);
     if (!renewed)
         return renewed.error();
-    if (const Result<void> made = reconcileMetaDataColumns(connection, *renewed, *columns); !made)
-        return made.error();
-    Result<void> indexed = *isIndexed ? SearchIndex::createTables(connection, *renewed)
-                                      : Result<void>();
-    if (*isIndexed && indexed)
+    RETURN_IF_ERROR(reconcileMetaDataColumns(connection, *renewed, columns));
+    Result<void> indexed = isIndexed ? SearchIndex::createTables(connection, *renewed)
+                                     : Result<void>();
+    if (isIndexed && indexed)
         indexed = SearchIndex::enable(connection, *renewed);
     if (!indexed)
         return indexed.error();
     const QByteArray number = QByteArray::number(*renewed);
     const Result<void> copied = connection.execute(
-        "INSERT INTO d_ms" + number + " SELECT * FROM d_ms" + QByteArray::number(**old)
+        "INSERT INTO d_ms" + number + " SELECT * FROM d_ms" + QByteArray::number(*old)
         + ";"
           "UPDATE d_msq"
         + number + " SET id = " + QByteArray::number(nextId));
@@ -515,16 +483,14 @@ Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice)
         sql += "DELETE FROM removed_channels WHERE local_channel_id = " + number + ";";
     }
     SqlTransaction transaction(connection);
-    if (const Result<void> begun = transaction.begin(); !begun)
-        return begun.error();
+    RETURN_IF_ERROR(transaction.begin());
     // The indexer, too, locks its tables before those of the messages.
     const Result<bool> hasIndexLeft = oldest->has_value()
         ? false
         : SearchIndex::freeSlice(connection, **local, messagesPerSlice);
     if (!hasIndexLeft)
         return hasIndexLeft;
-    if (const auto freed = *hasIndexLeft ? Result<void>() : connection.execute(sql); !freed)
-        return freed.error();
+    RETURN_IF_ERROR(*hasIndexLeft ? Result<void>() : connection.execute(sql));
     const Result<void> committed = transaction.commit();
     return committed ? Result<bool>(true) : Result<bool>(committed.error());
 }
@@ -532,11 +498,8 @@ Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice)
 Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local,
                                       const std::vector<MetaDataColumn> &columns)
 {
-    if (const Result<void> valid = checkColumnNames(columns, connection.dialect()); !valid)
-        return valid;
-    const auto existing = storedColumns(connection, local);
-    if (!existing)
-        return existing.error();
+    RETURN_IF_ERROR(checkColumnNames(columns, connection.dialect()));
+    ASSIGN_OR_RETURN(const auto existing, storedColumns(connection, local));
     const auto contains = [](const std::vector<MetaDataColumn> &list,
                              const MetaDataColumn &wanted) {
         return std::any_of(list.begin(), list.end(), [&wanted](const MetaDataColumn &column) {
@@ -548,16 +511,16 @@ Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId 
         column.name = column.name.toUpper();
 
     QByteArray sql;
-    for (const MetaDataColumn &column : *existing) {
+    for (const MetaDataColumn &column : existing) {
         if (!isRetired(column) && !contains(wanted, column))
             sql += renameColumnSql(local, column.name, retiredName(column));
     }
     bool restoresValues = false;
     for (const MetaDataColumn &column : wanted) {
-        if (contains(*existing, column))
+        if (contains(existing, column))
             continue;
         if (const QString retired = retiredName(column);
-            contains(*existing, {retired, column.type, {}})) {
+            contains(existing, {retired, column.type, {}})) {
             sql += renameColumnSql(local, retired, column.name);
             restoresValues = true;
         } else {
@@ -571,13 +534,10 @@ Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId 
 
 Result<void> copyMetaDataColumns(SqlConnection &source, SqlConnection &target, LocalChannelId local)
 {
-    const auto columns = storedColumns(source, local);
-    if (!columns)
-        return columns.error();
-    if (const Result<void> valid = checkColumnNames(*columns, target.dialect()); !valid)
-        return valid;
+    ASSIGN_OR_RETURN(const auto columns, storedColumns(source, local));
+    RETURN_IF_ERROR(checkColumnNames(columns, target.dialect()));
     QByteArray sql;
-    for (const MetaDataColumn &column : *columns)
+    for (const MetaDataColumn &column : columns)
         sql += addColumnSql(local, column, target.dialect());
     return sql.isEmpty() ? Result<void>() : target.execute(sql);
 }

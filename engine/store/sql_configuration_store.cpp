@@ -39,29 +39,26 @@ Result<void> clearEngineRun(SqlConnection &connection)
 Result<std::optional<QString>> selectSetting(SqlConnection &connection, const ContentCodec &codec,
                                              const QString &category, const QString &name)
 {
-    Result<QSqlQuery> row = connection.query(
-        u"SELECT value FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
-    if (!row)
-        return row.error();
-    if (!row->next())
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        connection.query(u"SELECT value FROM configuration WHERE category = ? AND name = ?"_s,
+                         {category, name}));
+    if (!row.next())
         return std::optional<QString>();
-    const Result<QString> value = decodeSetting(codec, category, name, row->value(0));
-    if (!value)
-        return value.error();
-    return std::optional(*value);
+    ASSIGN_OR_RETURN(const QString value, decodeSetting(codec, category, name, row.value(0)));
+    return std::optional(value);
 }
 
 Result<void> upsertSetting(SqlConnection &connection, const ContentCodec &codec,
                            const QString &category, const QString &name, const QString &value)
 {
-    const Result<QByteArray> stored = codec.encode(
-        value.toUtf8(), RowIdentity::setting(category, name), Protection::Encryption);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(
+        const QByteArray stored,
+        codec.encode(value.toUtf8(), RowIdentity::setting(category, name), Protection::Encryption));
     const Result<QSqlQuery> saved = connection.query(
         u"INSERT INTO configuration (category, name, value) VALUES (?, ?, ?)"
         " ON CONFLICT (category, name) DO UPDATE SET value = excluded.value"_s,
-        {category, name, QString::fromLatin1(stored->toBase64())});
+        {category, name, QString::fromLatin1(stored.toBase64())});
     return saved ? Result<void>() : saved.error();
 }
 
@@ -70,17 +67,17 @@ Result<std::vector<StoredChannel>> SqlConfigurationStore::channels()
     std::vector<StoredChannel> channels;
     const Result<void> read = m_writers.read([this, &channels](
                                                  SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> query = connection.query(
-            u"SELECT id, name, revision, channel FROM channel ORDER BY name, id"_s);
-        if (!query)
-            return query.error();
-        while (query->next()) {
-            const ChannelId id = query->value(0).toString();
-            const QString name = query->value(1).toString();
-            const Result<QByteArray> xml = m_codec.decode(query->value(3).toByteArray(),
+        ASSIGN_OR_RETURN(
+            QSqlQuery query,
+            connection.query(
+                u"SELECT id, name, revision, channel FROM channel ORDER BY name, id"_s));
+        while (query.next()) {
+            const ChannelId id = query.value(0).toString();
+            const QString name = query.value(1).toString();
+            const Result<QByteArray> xml = m_codec.decode(query.value(3).toByteArray(),
                                                           RowIdentity::channelDefinition(id));
             if (xml)
-                channels.push_back({id, name, query->value(2).toInt(), *xml});
+                channels.push_back({id, name, query.value(2).toInt(), *xml});
             else
                 Log::error("store", u"A stored channel is damaged; it is preserved but not used"_s,
                            {{"channel", name}, {"reason", xml.error().message}});
@@ -95,15 +92,14 @@ Result<std::vector<StoredChannel>> SqlConfigurationStore::channels()
 Result<void> SqlConfigurationStore::saveChannel(const StoredChannel &channel,
                                                 const StoredSettings &settings)
 {
-    const Result<QByteArray> xml = m_codec.encode(
-        channel.xml, RowIdentity::channelDefinition(channel.id), Protection::Encryption);
-    if (!xml)
-        return xml.error();
+    ASSIGN_OR_RETURN(const QByteArray xml,
+                     m_codec.encode(channel.xml, RowIdentity::channelDefinition(channel.id),
+                                    Protection::Encryption));
     return write(
         u"INSERT INTO channel (id, name, revision, channel) VALUES (?, ?, ?, ?) ON CONFLICT "
         "(id) DO UPDATE"
         " SET name = excluded.name, revision = excluded.revision, channel = excluded.channel"_s,
-        {channel.id, channel.name, channel.revision, *xml}, settings);
+        {channel.id, channel.name, channel.revision, xml}, settings);
 }
 
 Result<void> SqlConfigurationStore::removeStoredChannel(const ChannelId &id)
@@ -115,14 +111,12 @@ Result<std::optional<QString>> SqlConfigurationStore::setting(const QString &cat
                                                               const QString &name)
 {
     std::optional<QString> value;
-    const Result<void> read = m_writers.read(
-        [this, &category, &name, &value](SqlConnection &connection) -> Result<void> {
-            const auto selected = selectSetting(connection, m_codec, category, name);
-            if (!selected)
-                return selected.error();
-            value = *selected;
-            return {};
-        });
+    const Result<void> read = m_writers.read([this, &category, &name,
+                                              &value](SqlConnection &connection) -> Result<void> {
+        ASSIGN_OR_RETURN(const auto selected, selectSetting(connection, m_codec, category, name));
+        value = selected;
+        return {};
+    });
     if (!read)
         return read.error();
     return value;
@@ -131,21 +125,20 @@ Result<std::optional<QString>> SqlConfigurationStore::setting(const QString &cat
 Result<std::map<QString, QString>> SqlConfigurationStore::settings(const QString &category)
 {
     std::map<QString, QString> values;
-    const Result<void> read = m_writers.read([this, &category,
-                                              &values](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> query = connection.query(
-            u"SELECT name, value FROM configuration WHERE category = ?"_s, {category});
-        if (!query)
-            return query.error();
-        while (query->next()) {
-            const QString name = query->value(0).toString();
-            const Result<QString> value = decodeSetting(m_codec, category, name, query->value(1));
-            if (!value)
-                return value.error();
-            values[name] = *value;
-        }
-        return {};
-    });
+    const Result<void> read = m_writers.read(
+        [this, &category, &values](SqlConnection &connection) -> Result<void> {
+            ASSIGN_OR_RETURN(
+                QSqlQuery query,
+                connection.query(u"SELECT name, value FROM configuration WHERE category = ?"_s,
+                                 {category}));
+            while (query.next()) {
+                const QString name = query.value(0).toString();
+                ASSIGN_OR_RETURN(const QString value,
+                                 decodeSetting(m_codec, category, name, query.value(1)));
+                values[name] = value;
+            }
+            return {};
+        });
     if (!read)
         return read.error();
     return values;

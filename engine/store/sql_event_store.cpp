@@ -35,11 +35,10 @@ QMap<QString, QString> attributesFromText(const QString &text)
 
 Result<qint64> highestEventId(SqlConnection &connection)
 {
-    Result<QSqlQuery> query = connection.query(u"SELECT coalesce(max(id), 0) FROM event"_s);
-    if (!query)
-        return query.error();
-    query->next();
-    return query->value(0).toLongLong();
+    ASSIGN_OR_RETURN(QSqlQuery query,
+                     connection.query(u"SELECT coalesce(max(id), 0) FROM event"_s));
+    query.next();
+    return query.value(0).toLongLong();
 }
 
 Result<void> insertEvent(SqlConnection &connection, qint64 id, const ServerEvent &event,
@@ -59,21 +58,14 @@ Result<void> insertEvents(SqlConnection &connection, const std::vector<ServerEve
                           const QByteArray &serverId)
 {
     SqlTransaction transaction(connection);
-    if (const Result<void> begun = transaction.begin(); !begun)
-        return begun;
+    RETURN_IF_ERROR(transaction.begin());
     // Another process may be choosing an ID too. On SQLite the transaction already excludes it.
-    if (SqlConnection::isAddress(connection.name())) {
-        if (const auto locked = connection.execute("LOCK TABLE event IN EXCLUSIVE MODE"); !locked)
-            return locked;
-    }
-    const Result<qint64> highest = highestEventId(connection);
-    if (!highest)
-        return highest.error();
-    qint64 id = *highest;
-    for (const ServerEvent &event : events) {
-        if (const Result<void> inserted = insertEvent(connection, ++id, event, serverId); !inserted)
-            return inserted;
-    }
+    if (SqlConnection::isAddress(connection.name()))
+        RETURN_IF_ERROR(connection.execute("LOCK TABLE event IN EXCLUSIVE MODE"));
+    ASSIGN_OR_RETURN(const qint64 highest, highestEventId(connection));
+    qint64 id = highest;
+    for (const ServerEvent &event : events)
+        RETURN_IF_ERROR(insertEvent(connection, ++id, event, serverId));
     return transaction.commit();
 }
 
@@ -138,11 +130,9 @@ Result<void> addMatchingEvents(SqlConnection &connection, const EventQuery &want
     sql += wanted.order == EventQuery::Order::OldestFirst ? u" ORDER BY id LIMIT ?"_s
                                                           : u" ORDER BY id DESC LIMIT ?"_s;
     values << qint64(wanted.limit - std::ssize(found));
-    Result<QSqlQuery> rows = connection.query(sql, values);
-    if (!rows)
-        return rows.error();
-    while (rows->next())
-        found.push_back(eventFromRow(*rows));
+    ASSIGN_OR_RETURN(QSqlQuery rows, connection.query(sql, values));
+    while (rows.next())
+        found.push_back(eventFromRow(rows));
     return {};
 }
 
@@ -161,12 +151,11 @@ Result<std::vector<ServerEvent>> SqlEventStore::events(const EventQuery &wanted)
     constexpr qint64 sliceSize = 2000;
     IdRange left;
     Result<void> state = m_writers.read([&left](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> row = connection.query(
-            u"SELECT (SELECT min(id) FROM event), (SELECT max(id) FROM event)"_s);
-        if (!row)
-            return row.error();
-        row->next();
-        left = {row->value(0).toLongLong(), row->value(1).toLongLong()};
+        ASSIGN_OR_RETURN(
+            QSqlQuery row,
+            connection.query(u"SELECT (SELECT min(id) FROM event), (SELECT max(id) FROM event)"_s));
+        row.next();
+        left = {row.value(0).toLongLong(), row.value(1).toLongLong()};
         return {};
     });
     left.lowest = std::max(left.lowest, wanted.after + 1);
@@ -194,16 +183,16 @@ Result<std::vector<ServerEvent>> SqlEventStore::events(const EventQuery &wanted)
 Result<int> SqlEventStore::pruneEvents(Timestamp before)
 {
     int count = 0;
-    const Result<void> pruned = m_writers.write(
-        [before, &count](SqlConnection &connection) -> Result<void> {
-            const Result<QSqlQuery> query = connection.query(
+    const Result<void> pruned = m_writers.write([before, &count](
+                                                    SqlConnection &connection) -> Result<void> {
+        ASSIGN_OR_RETURN(
+            const QSqlQuery query,
+            connection.query(
                 u"DELETE FROM event WHERE date_created < ? AND id < (SELECT max(id) FROM event)"_s,
-                {before});
-            if (!query)
-                return query.error();
-            count = query->numRowsAffected();
-            return {};
-        });
+                {before}));
+        count = query.numRowsAffected();
+        return {};
+    });
     if (!pruned)
         return pruned.error();
     return count;
@@ -211,13 +200,11 @@ Result<int> SqlEventStore::pruneEvents(Timestamp before)
 
 Result<void> appendEventTo(const QString &database, const SecretKey &key, const ServerEvent &event)
 {
-    const auto connection = SqlConnection::open(database, DatabaseAccess::ReadWrite);
-    if (!connection)
-        return connection.error();
-    const auto serverId = selectSetting(**connection, ContentCodec(key), u"core"_s, u"server.id"_s);
-    if (!serverId)
-        return serverId.error();
-    return insertEvents(**connection, {event}, serverId->value_or(QString()).toUtf8());
+    ASSIGN_OR_RETURN(const auto connection,
+                     SqlConnection::open(database, DatabaseAccess::ReadWrite));
+    ASSIGN_OR_RETURN(const auto serverId,
+                     selectSetting(*connection, ContentCodec(key), u"core"_s, u"server.id"_s));
+    return insertEvents(*connection, {event}, serverId.value_or(QString()).toUtf8());
 }
 
 } // namespace millrace

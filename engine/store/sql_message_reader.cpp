@@ -13,158 +13,125 @@ namespace millrace {
 
 Result<MessagePage> SqlMessageReader::find(const MessageQuery &query)
 {
-    const Result<ChannelRows> channel = rowsOf(query.channelId, Recent::Optional);
-    if (!channel)
-        return channel.error();
-    return SearchQueries::find(*channel, query);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId, Recent::Optional));
+    return SearchQueries::find(channel, query);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &query)
 {
-    const Result<ChannelRows> channel = rowsOf(query.channelId, Recent::Optional);
-    if (!channel)
-        return channel.error();
-    return SearchQueries::findIds(*channel, query);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId, Recent::Optional));
+    return SearchQueries::findIds(channel, query);
 }
 
 Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId,
                                                              std::optional<Timestamp> from,
                                                              std::optional<Timestamp> before)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId, Recent::Optional);
-    if (!channel)
-        return channel.error();
-    return SearchQueries::idsReceived(*channel, from, before);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId, Recent::Optional));
+    return SearchQueries::idsReceived(channel, from, before);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::removableIds(const MessageRemoval &removal,
                                                               MessageId after, MessageId upTo)
 {
-    const Result<ChannelRows> channel = rowsOf(removal.channelId, Recent::Optional);
-    if (!channel)
-        return channel.error();
-    return SearchQueries::removableIds(*channel, removal, after, upTo);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(removal.channelId, Recent::Optional));
+    return SearchQueries::removableIds(channel, removal, after, upTo);
 }
 
 Result<Message> SqlMessageReader::load(const ChannelId &channelId, MessageId messageId)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return LoadQueries::load(*channel, messageId);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return LoadQueries::load(channel, messageId);
 }
 
 Result<std::vector<Result<Message>>> SqlMessageReader::loadBatch(
     const ChannelId &channelId, std::span<const MessageId> messageIds,
     std::span<const ContentType> omitted, qint64 maxBytes)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return LoadQueries::loadBatch(*channel, messageIds, omitted, maxBytes);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes);
 }
 
 Result<std::vector<AttachmentInfo>> SqlMessageReader::attachments(const ChannelId &channelId,
                                                                   MessageId messageId)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return LoadQueries::listAttachments(*channel, messageId);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return LoadQueries::listAttachments(channel, messageId);
 }
 
 Result<Attachment> SqlMessageReader::attachment(const ChannelId &channelId, MessageId messageId,
                                                 const QString &id)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return LoadQueries::attachment(*channel, messageId, id, m_spool);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return LoadQueries::attachment(channel, messageId, id, m_spool);
 }
 
 Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(
     const ConnectorMessageQuery &query)
 {
-    const Result<ChannelRows> channel = rowsOf(query.channelId);
-    if (!channel)
-        return channel.error();
-    return QueueQueries::connectorMessages(*channel, query);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId));
+    return QueueQueries::connectorMessages(channel, query);
 }
 
 Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
                                                   MessageStatus status)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return QueueQueries::queueExtent(*channel, metaDataId, status);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return QueueQueries::queueExtent(channel, metaDataId, status);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::unfinishedIds(const ChannelId &channelId,
                                                                MessageId after, MessageId upTo,
                                                                int limit)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return QueueQueries::unfinishedIds(*channel, after, upTo, limit);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return QueueQueries::unfinishedIds(channel, after, upTo, limit);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::pendingIds(const ChannelId &channelId,
                                                             MessageId after, MessageId upTo,
                                                             int limit)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return QueueQueries::pendingIds(*channel, after, upTo, limit);
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return QueueQueries::pendingIds(channel, after, upTo, limit);
 }
 
 Result<std::vector<MessageId>> SqlMessageReader::ids(const ChannelId &channelId, MessageId since,
                                                      int limit)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return channel->idList(
-        u"SELECT id FROM d_m%1 WHERE id >= ? ORDER BY id LIMIT ?"_s.arg(channel->local),
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return channel.idList(
+        u"SELECT id FROM d_m%1 WHERE id >= ? ORDER BY id LIMIT ?"_s.arg(channel.local),
         {since, std::max(0, limit)});
 }
 
 Result<std::optional<BatchPosition>> SqlMessageReader::batchPosition(const ChannelId &channelId,
                                                                      const QString &inputId)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    Result<QSqlQuery> row = channel->connection.query(
-        u"SELECT first_id, sequence_id, total_size FROM batch_position"
-        " WHERE channel_id = ? AND input_id = ?"_s,
-        {channelId, inputId});
-    if (!row)
-        return row.error();
-    if (!row->next())
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        channel.connection.query(u"SELECT first_id, sequence_id, total_size FROM batch_position"
+                                 " WHERE channel_id = ? AND input_id = ?"_s,
+                                 {channelId, inputId}));
+    if (!row.next())
         return std::optional<BatchPosition>();
-    return std::optional(BatchPosition{.firstId = row->value(0).toLongLong(),
-                                       .sequenceId = row->value(1).toInt(),
+    return std::optional(BatchPosition{.firstId = row.value(0).toLongLong(),
+                                       .sequenceId = row.value(1).toInt(),
                                        .inputId = inputId,
-                                       .bytes = row->value(2).toLongLong()});
+                                       .bytes = row.value(2).toLongLong()});
 }
 
 Result<qint64> SqlMessageReader::count(const ChannelId &channelId)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId, Recent::Optional);
-    if (!channel)
-        return channel.error();
-    return channel->number(u"SELECT count(*) FROM d_m%1"_s.arg(channel->local));
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId, Recent::Optional));
+    return channel.number(u"SELECT count(*) FROM d_m%1"_s.arg(channel.local));
 }
 
 Result<MessageId> SqlMessageReader::highestId(const ChannelId &channelId)
 {
-    const Result<ChannelRows> channel = rowsOf(channelId);
-    if (!channel)
-        return channel.error();
-    return channel->number(u"SELECT max(id) FROM d_m%1"_s.arg(channel->local));
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    return channel.number(u"SELECT max(id) FROM d_m%1"_s.arg(channel.local));
 }
 
 Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId, Recent recent)
@@ -172,12 +139,10 @@ Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId, Recent 
     const Result<void> applied = m_journal ? m_journal->apply(channelId) : Result<void>();
     if (!applied && recent == Recent::Required)
         return applied.error();
-    if (const Result<void> connected = connect(); !connected)
-        return connected.error();
+    RETURN_IF_ERROR(connect());
     auto local = Schema::localChannelId(*m_connection, channelId);
     if (!local && m_connection->isLost()) { // The connection broke since the last call.
-        if (const Result<void> connected = connect(); !connected)
-            return connected.error();
+        RETURN_IF_ERROR(connect());
         local = Schema::localChannelId(*m_connection, channelId);
     }
     if (!local)
@@ -196,10 +161,9 @@ Result<void> SqlMessageReader::connect()
                                                                         DatabaseAccess::ReadOnly);
     if (!opened)
         return opened.error();
-    const auto serverId = selectSetting(**opened, m_codec, u"core"_s, u"server.id"_s);
-    if (!serverId)
-        return serverId.error();
-    m_serverId = serverId->value_or(QString());
+    ASSIGN_OR_RETURN(const auto serverId,
+                     selectSetting(**opened, m_codec, u"core"_s, u"server.id"_s));
+    m_serverId = serverId.value_or(QString());
     m_connection = std::move(opened).value();
     return {};
 }

@@ -54,29 +54,25 @@ Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreO
     KeyLocation location = options.key;
     if (location.folder.isEmpty() && connection.isSqlite())
         location.folder = QFileInfo(options.database).path();
-    const Result<int> version = Schema::storedVersion(connection);
-    if (!version)
-        return version.error();
+    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(connection));
     const auto existingKey = [&] {
         const Result<QString> keyId = Schema::storedKeyId(connection);
         return keyId ? location.find(*keyId) : Result<SecretKey>(keyId.error());
     };
-    if (*version == Schema::currentVersion)
+    if (version == Schema::currentVersion)
         return existingKey();
     if (options.access == DatabaseAccess::ReadOnly) {
-        return *version == 0
+        return version == 0
             ? Error{ErrorCode::Corrupt, u"%1 is not a Millrace database"_s.arg(connection.name())}
             : Error{ErrorCode::Invalid,
                     u"%1 must be upgraded before it can be read"_s.arg(connection.name())};
     }
     // Only version 1 has no key, and has all of its rows rewritten.
-    if (const auto intact = *version == 1 ? checkBeforeUpgrade(connection) : Result<void>();
-        !intact)
-        return intact.error();
-    const Result<SecretKey> key = *version > 1 ? existingKey() : location.findOrCreate();
+    RETURN_IF_ERROR(version == 1 ? checkBeforeUpgrade(connection) : Result<void>());
+    const Result<SecretKey> key = version > 1 ? existingKey() : location.findOrCreate();
     if (!key)
         return key;
-    const Result<void> upgraded = upgradeDatabase(connection, *version, ContentCodec(*key));
+    const Result<void> upgraded = upgradeDatabase(connection, version, ContentCodec(*key));
     return upgraded ? key : Result<SecretKey>(upgraded.error());
 }
 
@@ -90,24 +86,16 @@ struct InspectedDatabase
 Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
 {
     const bool hadLog = QFileInfo::exists(writeAheadLogPath(options.database));
-    const auto opened = SqlConnection::open(options.database, options.access);
-    if (!opened)
-        return opened.error();
-    SqlConnection &connection = **opened;
-    if (options.access == DatabaseAccess::ReadWrite) {
-        if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive);
-            !locked)
-            return locked.error();
-    }
-    const Result<SecretKey> key = prepareSchemaAndKey(connection, options);
-    if (!key)
-        return key.error();
+    ASSIGN_OR_RETURN(const auto opened, SqlConnection::open(options.database, options.access));
+    SqlConnection &connection = *opened;
+    if (options.access == DatabaseAccess::ReadWrite)
+        RETURN_IF_ERROR(connection.lock(SqlConnection::EngineLock::Exclusive));
+    ASSIGN_OR_RETURN(const SecretKey key, prepareSchemaAndKey(connection, options));
     // Finishes or undoes an interrupted key rotation.
-    if (const Result<void> adopted = adoptStagedFiles(workspaceFolderOf(options), *key); !adopted)
-        return adopted.error();
+    RETURN_IF_ERROR(adoptStagedFiles(workspaceFolderOf(options), key));
     if (options.access == DatabaseAccess::ReadWrite)
         discardStagedFiles(workspaceFolderOf(options));
-    const ContentCodec codec(*key);
+    const ContentCodec codec(key);
     const auto run = selectSetting(connection, codec, claimCategory, claimName);
     return InspectedDatabase{codec, connection.isSqlite() && !hadLog && run && run->has_value()};
 }
@@ -127,31 +115,30 @@ void reportLogProblem(SqlMessageStore &store, const QString &name, EventLevel le
 Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannelId local)
 {
     ChannelStatistics statistics;
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT metadata_id, received, received_lifetime, filtered, filtered_lifetime,"
-        " sent, sent_lifetime, error, error_lifetime FROM d_ms%1"_s.arg(local));
-    if (!rows)
-        return rows.error();
-    while (rows->next()) {
-        ConnectorStatistics &row = rows->isNull(0) ? statistics.channel
-                                                   : statistics.connectors[rows->value(0).toInt()];
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT metadata_id, received, received_lifetime, filtered, filtered_lifetime,"
+            " sent, sent_lifetime, error, error_lifetime FROM d_ms%1"_s.arg(local)));
+    while (rows.next()) {
+        ConnectorStatistics &row = rows.isNull(0) ? statistics.channel
+                                                  : statistics.connectors[rows.value(0).toInt()];
         int column = 1;
         for (qint64 Counters::*counter :
              {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
-            row.current.*counter = rows->value(column++).toLongLong();
-            row.lifetime.*counter = rows->value(column++).toLongLong();
+            row.current.*counter = rows.value(column++).toLongLong();
+            row.lifetime.*counter = rows.value(column++).toLongLong();
         }
     }
     // The redundant IN term lets SQLite use the partial index.
-    Result<QSqlQuery> queued = connection.query(
-        u"SELECT id, count(*) FROM d_mm%1 WHERE status = 'Q' AND status IN ('P', "
-        "'Q') AND id <> 0 GROUP BY id"_s.arg(local));
-    if (!queued)
-        return queued.error();
-    while (queued->next()) {
-        const qint64 count = queued->value(1).toLongLong();
+    ASSIGN_OR_RETURN(
+        QSqlQuery queued,
+        connection.query(u"SELECT id, count(*) FROM d_mm%1 WHERE status = 'Q' AND status IN ('P', "
+                         "'Q') AND id <> 0 GROUP BY id"_s.arg(local)));
+    while (queued.next()) {
+        const qint64 count = queued.value(1).toLongLong();
         for (ConnectorStatistics *row :
-             {&statistics.connectors[queued->value(0).toInt()], &statistics.channel}) {
+             {&statistics.connectors[queued.value(0).toInt()], &statistics.channel}) {
             row->current.queued += count;
             row->lifetime.queued += count;
         }
@@ -161,12 +148,12 @@ Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannel
 
 Result<MessageId> loadNextId(SqlConnection &connection, LocalChannelId local)
 {
-    Result<QSqlQuery> query = connection.query(
-        u"SELECT (SELECT max(id) FROM d_msq%1), (SELECT max(id) FROM d_m%1)"_s.arg(local));
-    if (!query)
-        return query.error();
-    query->next();
-    return std::max<MessageId>({1, query->value(0).toLongLong(), query->value(1).toLongLong() + 1});
+    ASSIGN_OR_RETURN(
+        QSqlQuery query,
+        connection.query(
+            u"SELECT (SELECT max(id) FROM d_msq%1), (SELECT max(id) FROM d_m%1)"_s.arg(local)));
+    query.next();
+    return std::max<MessageId>({1, query.value(0).toLongLong(), query.value(1).toLongLong() + 1});
 }
 
 Error noSuchChannel(const ChannelId &channelId)
@@ -287,15 +274,12 @@ Result<void> awaitJournal(const SqlStoreOptions &options)
     if (SqlConnection::isAddress(options.database)
         || !QFileInfo::exists(journalPath(options.database)))
         return {};
-    const auto reader = SqlConnection::open(options.database, DatabaseAccess::ReadOnly);
-    if (!reader)
-        return reader.error();
+    ASSIGN_OR_RETURN(const auto reader,
+                     SqlConnection::open(options.database, DatabaseAccess::ReadOnly));
     std::set<qint64> positions;
     for (int attempt = 0; attempt < 1500; ++attempt) {
-        const auto position = positionBehindJournal(options.database, **reader);
-        if (!position)
-            return position.error();
-        if (!*position || (positions.insert(**position).second && positions.size() == 3))
+        ASSIGN_OR_RETURN(const auto position, positionBehindJournal(options.database, *reader));
+        if (!position || (positions.insert(*position).second && positions.size() == 3))
             return {};
         const auto lock = FolderLock::take(workspaceFolderOf(options));
         if (lock)
@@ -329,15 +313,11 @@ Result<void> keepWriteAheadLogIfDamaged(const SqlStoreOptions &options)
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
 {
-    if (const Result<void> kept = keepWriteAheadLogIfDamaged(options); !kept)
-        return kept.error();
-    const Result<InspectedDatabase> inspected = inspectDatabase(options);
-    if (!inspected)
-        return inspected.error();
-    const ContentCodec &codec = inspected->codec;
+    RETURN_IF_ERROR(keepWriteAheadLogIfDamaged(options));
+    ASSIGN_OR_RETURN(const InspectedDatabase inspected, inspectDatabase(options));
+    const ContentCodec &codec = inspected.codec;
     const bool isWritable = options.access == DatabaseAccess::ReadWrite;
-    if (const Result<void> current = isWritable ? Result<void>() : awaitJournal(options); !current)
-        return current.error();
+    RETURN_IF_ERROR(isWritable ? Result<void>() : awaitJournal(options));
 
     WriterOptions pool;
     pool.database = options.database;
@@ -350,25 +330,19 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
     if (isWritable) {
         const QString runId = QUuid::createUuid().toString(QUuid::WithoutBraces);
         pool.initialize = [codec, runId, &serverId](SqlConnection &connection) -> Result<void> {
-            const Result<QString> claimed = claimDatabase(connection, codec, runId);
-            if (!claimed)
-                return claimed.error();
-            serverId = claimed->toUtf8();
+            ASSIGN_OR_RETURN(const QString claimed, claimDatabase(connection, codec, runId));
+            serverId = claimed.toUtf8();
             return {};
         };
         pool.attach = [codec, runId](SqlConnection &connection) -> Result<void> {
-            const Result<bool> isOwner = joinClaim(connection, codec, runId);
-            if (!isOwner)
-                return isOwner.error();
-            return *isOwner ? Result<void>() : claimLostError(connection.name());
+            ASSIGN_OR_RETURN(const bool isOwner, joinClaim(connection, codec, runId));
+            return isOwner ? Result<void>() : claimLostError(connection.name());
         };
         pool.idleWork = freeRemovedTables;
     }
-    auto writers = WriterPool::start(std::move(pool));
-    if (!writers)
-        return writers.error();
+    ASSIGN_OR_RETURN(auto writers, WriterPool::start(std::move(pool)));
     std::unique_ptr<SqlMessageStore> store(
-        new SqlMessageStore(options, std::move(*writers), serverId, codec));
+        new SqlMessageStore(options, std::move(writers), serverId, codec));
     if (isWritable) {
         qint64 position = 0;
         const Result<void> recovered = store->m_writers->write([&](SqlConnection &connection) {
@@ -388,7 +362,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
             return Result<void>();
         });
     }
-    if (inspected->hasLostLog) {
+    if (inspected.hasLostLog) {
         reportLogProblem(*store, u"Write-ahead log missing"_s, EventLevel::Warning,
                          u"The database was not closed and its write-ahead log is missing. If it "
                          "was copied from a running engine, it may lack recent messages; use "
@@ -457,24 +431,21 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
 {
     return changeChannels([this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
         SqlTransaction transaction(connection);
-        if (const Result<void> begun = transaction.begin(); !begun)
-            return begun;
-        const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
-        if (!local)
-            return local.error();
-        if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local,
+        RETURN_IF_ERROR(transaction.begin());
+        ASSIGN_OR_RETURN(const LocalChannelId local,
+                         Schema::createChannelTables(connection, channelId));
+        if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, local,
                                                                              columns);
             !reconciled)
             return Error{reconciled.error().code,
                          u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
-        const auto tables = ChannelTables::load(connection, *local, m_serverId, channelId, m_codec);
-        if (!tables)
-            return tables.error();
+        ASSIGN_OR_RETURN(const auto tables,
+                         ChannelTables::load(connection, local, m_serverId, channelId, m_codec));
 
         std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (!channel) { // a channel that is open already keeps its counters and its next id
-            const Result<ChannelStatistics> statistics = loadStatistics(connection, *local);
-            const Result<MessageId> nextId = loadNextId(connection, *local);
+            const Result<ChannelStatistics> statistics = loadStatistics(connection, local);
+            const Result<MessageId> nextId = loadNextId(connection, local);
             if (!statistics || !nextId)
                 return statistics ? nextId.error() : statistics.error();
             channel = std::make_shared<OpenChannel>();
@@ -482,9 +453,8 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
             channel->nextId = *nextId;
             channel->statistics = *statistics;
         }
-        if (const Result<void> committed = transaction.commit(); !committed)
-            return committed;
-        channel->tables = *tables;
+        RETURN_IF_ERROR(transaction.commit());
+        channel->tables = tables;
         const std::unique_lock lock(m_mutex);
         m_channels[channelId] = channel;
         m_closedStatistics.erase(channelId);
@@ -505,15 +475,10 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
             m_closedStatistics.erase(channelId);
         }
         SqlTransaction transaction(connection);
-        if (const Result<void> begun = transaction.begin(); !begun)
-            return begun;
-        if (const Result<void> removed = Schema::removeChannelNumber(connection, channelId);
-            !removed)
-            return removed;
-        if (const auto forgotten = connection.query(
-                u"DELETE FROM batch_position WHERE channel_id = ?"_s, {channelId});
-            !forgotten)
-            return forgotten.error();
+        RETURN_IF_ERROR(transaction.begin());
+        RETURN_IF_ERROR(Schema::removeChannelNumber(connection, channelId));
+        RETURN_IF_ERROR(
+            connection.query(u"DELETE FROM batch_position WHERE channel_id = ?"_s, {channelId}));
         const Result<void> committed = transaction.commit();
         m_writers->requestIdleWork();
         m_attachments->reviewChannel(channelId);
@@ -526,28 +491,19 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
     return changeChannels([this, &channelId](SqlConnection &connection) -> Result<void> {
         makeSpaceToDelete(connection);
         SqlTransaction transaction(connection);
-        if (const Result<void> begun = transaction.begin(); !begun)
-            return begun;
-        const auto old = Schema::localChannelId(connection, channelId);
-        if (!old)
-            return old.error();
-        if (!old->has_value())
+        RETURN_IF_ERROR(transaction.begin());
+        ASSIGN_OR_RETURN(const auto old, Schema::localChannelId(connection, channelId));
+        if (!old.has_value())
             return noSuchChannel(channelId);
-        const Result<MessageId> nextId = loadNextId(connection, **old);
-        if (!nextId)
-            return nextId.error();
-        const Result<LocalChannelId> local = Schema::recreateChannelTables(connection, channelId,
-                                                                           *nextId);
-        if (!local)
-            return local.error();
-        const auto tables = ChannelTables::load(connection, *local, m_serverId, channelId, m_codec);
-        if (!tables)
-            return tables.error();
-        if (const Result<void> committed = transaction.commit(); !committed)
-            return committed;
+        ASSIGN_OR_RETURN(const MessageId nextId, loadNextId(connection, *old));
+        ASSIGN_OR_RETURN(const LocalChannelId local,
+                         Schema::recreateChannelTables(connection, channelId, nextId));
+        ASSIGN_OR_RETURN(const auto tables,
+                         ChannelTables::load(connection, local, m_serverId, channelId, m_codec));
+        RETURN_IF_ERROR(transaction.commit());
 
         if (const std::shared_ptr<OpenChannel> channel = openedChannel(channelId))
-            channel->tables = *tables;
+            channel->tables = tables;
         changeStatistics(channelId, [](ChannelStatistics &statistics) {
             for (auto &[connector, row] : statistics.connectors)
                 takeFromQueue(statistics, connector, row.current.queued);
@@ -562,21 +518,19 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
 {
     // Each slice blocks all other commits for a few milliseconds.
     size_t messagesPerSlice = 200;
-    if (const Result<void> writable = m_writers->checkWritable(); !writable)
-        return writable.error();
+    RETURN_IF_ERROR(m_writers->checkWritable());
     RemovalCounts counts;
     const std::span<const MessageId> ids(removal.ids);
     for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
         const auto rest = ids.subspan(start);
         const Result<void> removed = changeChannels([&](SqlConnection &connection) -> Result<void> {
-            const auto local = Schema::localChannelId(connection, removal.channelId);
-            if (!local)
-                return local.error();
-            if (!local->has_value())
+            ASSIGN_OR_RETURN(const auto local,
+                             Schema::localChannelId(connection, removal.channelId));
+            if (!local.has_value())
                 return noSuchChannel(removal.channelId);
             const Result<RemovedSlice> done = removeWhatFits(
                 connection, messagesPerSlice, [&](size_t size) {
-                    return removeSlice(connection, **local, removal,
+                    return removeSlice(connection, *local, removal,
                                        rest.first(std::min(size, rest.size())));
                 });
             if (!done)
@@ -644,8 +598,7 @@ Result<void> SqlMessageStore::removeSearchIndex(const ChannelId &channelId)
             if (!local || !*local)
                 return local ? Result<void>() : local.error();
             return removeWhatFits(connection, rowsPerSlice, [&](size_t rows) -> Result<void> {
-                if (const auto disabled = SearchIndex::disable(connection, **local); !disabled)
-                    return disabled;
+                RETURN_IF_ERROR(SearchIndex::disable(connection, **local));
                 setMarking(openedChannel(channelId).get(), Marking::Off);
                 return inTransaction(connection, [&]() -> Result<void> {
                     const Result<bool> more = SearchIndex::freeSlice(connection, **local,
@@ -662,10 +615,9 @@ Result<void> SqlMessageStore::removeSearchIndex(const ChannelId &channelId)
 // Uses a connection of its own, because counting can take long enough to delay messages.
 Result<std::map<ChannelId, qint64>> SqlMessageStore::searchIndexes() const
 {
-    const auto opened = SqlConnection::open(m_options.database, DatabaseAccess::ReadOnly);
-    if (!opened)
-        return opened.error();
-    SqlConnection &connection = **opened;
+    ASSIGN_OR_RETURN(const auto opened,
+                     SqlConnection::open(m_options.database, DatabaseAccess::ReadOnly));
+    SqlConnection &connection = *opened;
     SqlTransaction snapshot(connection);
     const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read);
     const auto channels = begun ? SearchIndex::enabledChannels(connection) : begun.error();
@@ -673,10 +625,9 @@ Result<std::map<ChannelId, qint64>> SqlMessageStore::searchIndexes() const
         return channels.error();
     std::map<ChannelId, qint64> pending;
     for (const auto &[id, local] : *channels) {
-        const auto blocks = SearchIndex::pendingBlocks({connection, m_codec, id, local, {}});
-        if (!blocks)
-            return blocks.error();
-        pending[id] = *blocks * SearchIndex::blockMessages;
+        ASSIGN_OR_RETURN(const auto blocks,
+                         SearchIndex::pendingBlocks({connection, m_codec, id, local, {}}));
+        pending[id] = blocks * SearchIndex::blockMessages;
     }
     return pending;
 }
@@ -693,11 +644,11 @@ Result<qint64> SqlMessageStore::reclaimSpace()
     const Result<void> read = m_writers->write([&unused](
                                                    SqlConnection &connection) -> Result<void> {
         connection.truncateLog();
-        Result<QSqlQuery> row = connection.query(
-            u"SELECT freelist_count * page_size FROM pragma_freelist_count, pragma_page_size"_s);
-        if (!row)
-            return row.error();
-        unused = row->next() ? row->value(0).toLongLong() : 0;
+        ASSIGN_OR_RETURN(
+            QSqlQuery row,
+            connection.query(
+                u"SELECT freelist_count * page_size FROM pragma_freelist_count, pragma_page_size"_s));
+        unused = row.next() ? row.value(0).toLongLong() : 0;
         return {};
     });
     return read ? Result<qint64>(unused) : read.error();
@@ -761,12 +712,10 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
     ChannelStatistics statistics;
     const Result<void> read = m_writers->read(
         [&channelId, &statistics](SqlConnection &connection) -> Result<void> {
-            const auto local = Schema::localChannelId(connection, channelId);
-            if (!local)
-                return local.error();
-            if (!local->has_value())
+            ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
+            if (!local.has_value())
                 return {};
-            Result<ChannelStatistics> loaded = loadStatistics(connection, **local);
+            Result<ChannelStatistics> loaded = loadStatistics(connection, *local);
             if (!loaded)
                 return loaded.error();
             statistics = std::move(loaded).value();
@@ -789,15 +738,11 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
 Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)
 {
     return changeChannels([this, &clearing](SqlConnection &connection) -> Result<void> {
-        const auto local = Schema::localChannelId(connection, clearing.channelId);
-        if (!local)
-            return local.error();
-        if (!local->has_value())
+        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, clearing.channelId));
+        if (!local.has_value())
             return noSuchChannel(clearing.channelId);
-        if (const QByteArray sql = clearingSql(**local, clearing); !sql.isEmpty()) {
-            if (const Result<void> cleared = connection.execute(sql); !cleared)
-                return cleared;
-        }
+        if (const QByteArray sql = clearingSql(*local, clearing); !sql.isEmpty())
+            RETURN_IF_ERROR(connection.execute(sql));
         if (const std::shared_ptr<OpenChannel> channel = openedChannel(clearing.channelId)) {
             const std::lock_guard lock(channel->mutex);
             clearCounters(channel->unwritten, clearing);

@@ -23,21 +23,21 @@ Result<void> replaceValue(SqlConnection &connection, const QString &sql,
 
 Result<void> encodeOldContent(const ChannelRows &channel, MessageId id)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT metadata_id, content_type, data_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s
-            .arg(channel.local),
-        {id});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT metadata_id, content_type, data_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s
+                .arg(channel.local),
+            {id}));
     const QString sql =
         u"UPDATE d_mc%1 SET content = ? WHERE message_id = ? AND metadata_id = ? AND content_type = ?"_s
             .arg(channel.local);
     Result<void> state;
-    while (state && rows->next()) {
-        const MetaDataId connector = rows->value(0).toInt();
-        const int type = rows->value(1).toInt();
-        Result<QByteArray> content = rows->value(4).toByteArray();
-        if (rows->value(3).toBool())
+    while (state && rows.next()) {
+        const MetaDataId connector = rows.value(0).toInt();
+        const int type = rows.value(1).toInt();
+        Result<QByteArray> content = rows.value(4).toByteArray();
+        if (rows.value(3).toBool())
             content = decompressContent(*content);
         if (!content && content.error().code != ErrorCode::Corrupt)
             return content.error();
@@ -48,7 +48,7 @@ Result<void> encodeOldContent(const ChannelRows &channel, MessageId id)
             ? Protection::Encryption
             : Protection::Checksum;
         const auto row = RowIdentity::content(channel.id, id, connector, ContentType(type),
-                                              rows->value(2).toString());
+                                              rows.value(2).toString());
         state = replaceValue(channel.connection, sql,
                              channel.codec.encode(*content, row, protection),
                              {id, connector, type});
@@ -58,25 +58,24 @@ Result<void> encodeOldContent(const ChannelRows &channel, MessageId id)
 
 Result<void> encodeOldAttachments(const ChannelRows &channel, MessageId id)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT id, type, segment_id, max(segment_id) OVER (PARTITION BY id), content FROM d_ma%1 WHERE message_id = ?"_s
-            .arg(channel.local),
-        {id});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT id, type, segment_id, max(segment_id) OVER (PARTITION BY id), content FROM d_ma%1 WHERE message_id = ?"_s
+                .arg(channel.local),
+            {id}));
     const QString sql =
         u"UPDATE d_ma%1 SET content = ? WHERE message_id = ? AND id = ? AND segment_id = ?"_s.arg(
             channel.local);
     Result<void> state;
-    while (state && rows->next()) {
-        const QString attachmentId = rows->value(0).toString();
-        const int segment = rows->value(2).toInt();
-        const auto row = RowIdentity::attachment(channel.id, id, attachmentId,
-                                                 rows->value(1).toString(), segment,
-                                                 rows->value(3).toInt());
+    while (state && rows.next()) {
+        const QString attachmentId = rows.value(0).toString();
+        const int segment = rows.value(2).toInt();
+        const auto row = RowIdentity::attachment(
+            channel.id, id, attachmentId, rows.value(1).toString(), segment, rows.value(3).toInt());
         state = replaceValue(
             channel.connection, sql,
-            channel.codec.encode(rows->value(4).toByteArray(), row, Protection::Checksum),
+            channel.codec.encode(rows.value(4).toByteArray(), row, Protection::Checksum),
             {id, attachmentId, segment});
     }
     return state;
@@ -96,35 +95,29 @@ Result<void> encodeOldMessages(const ChannelRows &channel)
 
 Result<void> encryptOldConfiguration(SqlConnection &connection, const ContentCodec &codec)
 {
-    Result<QSqlQuery> channels = connection.query(u"SELECT id, channel FROM channel"_s);
-    if (!channels)
-        return channels.error();
-    Result<QSqlQuery> settings = connection.query(
-        u"SELECT category, name, value FROM configuration"_s);
-    if (!settings)
-        return settings.error();
+    ASSIGN_OR_RETURN(QSqlQuery channels, connection.query(u"SELECT id, channel FROM channel"_s));
+    ASSIGN_OR_RETURN(QSqlQuery settings,
+                     connection.query(u"SELECT category, name, value FROM configuration"_s));
     Result<void> state;
-    while (state && channels->next()) {
-        const ChannelId id = channels->value(0).toString();
+    while (state && channels.next()) {
+        const ChannelId id = channels.value(0).toString();
         state = replaceValue(connection, u"UPDATE channel SET channel = ? WHERE id = ?"_s,
-                             codec.encode(channels->value(1).toByteArray(),
+                             codec.encode(channels.value(1).toByteArray(),
                                           RowIdentity::channelDefinition(id),
                                           Protection::Encryption),
                              {id});
     }
-    while (state && settings->next())
-        state = upsertSetting(connection, codec, settings->value(0).toString(),
-                              settings->value(1).toString(), settings->value(2).toString());
+    while (state && settings.next())
+        state = upsertSetting(connection, codec, settings.value(0).toString(),
+                              settings.value(1).toString(), settings.value(2).toString());
     return state ? clearEngineRun(connection) : state;
 }
 
 Result<void> convertToVersion2(SqlConnection &connection, const ContentCodec &codec)
 {
-    const auto channels = Schema::localChannelIds(connection);
-    if (!channels)
-        return channels.error();
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
     Result<void> state = encryptOldConfiguration(connection, codec);
-    for (const auto &[id, local] : *channels) {
+    for (const auto &[id, local] : channels) {
         if (state)
             state = encodeOldMessages({connection, codec, id, local, {}});
     }
@@ -135,8 +128,7 @@ Result<void> convertToVersion2(SqlConnection &connection, const ContentCodec &co
 // ensures that a crash cannot skip it.
 Result<void> purgeVersion1(SqlConnection &connection)
 {
-    if (const Result<void> freed = freeAllRemovedSlices(connection); !freed)
-        return freed;
+    RETURN_IF_ERROR(freeAllRemovedSlices(connection));
     if (!connection.isSqlite())
         return {};
     return connection.execute("PRAGMA secure_delete = ON; PRAGMA temp_store = FILE; VACUUM");

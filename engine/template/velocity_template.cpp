@@ -66,10 +66,8 @@ private:
 
 Result<VelocityTemplate> VelocityTemplate::parse(const QByteArray &text)
 {
-    Result<TemplateTree> tree = TemplateParser(text).parse();
-    if (!tree)
-        return tree.error();
-    return VelocityTemplate(std::make_shared<const TemplateTree>(std::move(*tree)));
+    ASSIGN_OR_RETURN(TemplateTree tree, TemplateParser(text).parse());
+    return VelocityTemplate(std::make_shared<const TemplateTree>(std::move(tree)));
 }
 
 Result<QByteArray> VelocityTemplate::render(TemplateContext &context,

@@ -62,10 +62,8 @@ Result<void> TestListener::start(const TestListenerAddress &address)
                                    .connected = ignore,
                                    .disconnected = ignore});
     }
-    Result<Socket> opened = Socket::listenOn(address.host, quint16(address.port));
-    if (!opened)
-        return opened.error();
-    const auto listening = std::make_shared<Socket>(std::move(*opened));
+    ASSIGN_OR_RETURN(Socket opened, Socket::listenOn(address.host, quint16(address.port)));
+    const auto listening = std::make_shared<Socket>(std::move(opened));
     if (!m_mllpThreads.run([this, listening] { acceptMllp(*listening); }).valid())
         return Error{ErrorCode::Busy, u"No thread could be started for the listener"_s};
     return {};

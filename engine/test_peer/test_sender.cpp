@@ -40,9 +40,7 @@ QString missingReplyText(SocketOutcome outcome, const Socket &socket, const Test
 Result<void> exchangeByMllp(const TestRequest &request, const std::stop_token &stop,
                             TestExchange &exchange)
 {
-    const Result<SocketAddress> address = readMllpAddress(request.address);
-    if (!address)
-        return address.error();
+    ASSIGN_OR_RETURN(const SocketAddress address, readMllpAddress(request.address));
     const FrameFormat format;
     if (!format.canCarry(request.content))
         return Error{ErrorCode::Invalid,
@@ -51,7 +49,7 @@ Result<void> exchangeByMllp(const TestRequest &request, const std::stop_token &s
     exchange.message = mllpTestMessage(request.content, format.frame(request.content));
     StopSignal stopped;
     const std::stop_callback onStop(stop, [&stopped] { stopped.raise(); });
-    Result<Socket> socket = Socket::connectTo(address->host, address->port, {}, 0, request.timeout,
+    Result<Socket> socket = Socket::connectTo(address.host, address.port, {}, 0, request.timeout,
                                               stopped);
     if (!socket) {
         exchange.problem = socket.error().message;

@@ -86,10 +86,8 @@ public:
 
         constexpr size_t batchesAhead = 3;
         for (auto next = ids.begin(); next != ids.end() && !m_stop.stop_requested();) {
-            Result<std::vector<Rerun>> batch = read(next, ids.end());
-            if (!batch)
-                return batch.error();
-            if (auto started = start(std::move(*batch), [this](auto &reruns) { process(reruns); });
+            ASSIGN_OR_RETURN(std::vector<Rerun> batch, read(next, ids.end()));
+            if (auto started = start(std::move(batch), [this](auto &reruns) { process(reruns); });
                 !started)
                 return started.error();
             if (m_running.size() >= batchesAhead)
@@ -117,14 +115,13 @@ private:
     {
         constexpr std::ptrdiff_t maxMessages = 32;
         constexpr qsizetype maxBytes = 1 << 20;
-        Result<std::vector<Result<Message>>> batch = m_reader.loadBatch(
-            m_setup.channel.id, {next, next + std::min(maxMessages, end - next)},
-            unusedStoredContent, maxBytes);
-        if (!batch)
-            return batch.error();
+        ASSIGN_OR_RETURN(std::vector<Result<Message>> batch,
+                         m_reader.loadBatch(m_setup.channel.id,
+                                            {next, next + std::min(maxMessages, end - next)},
+                                            unusedStoredContent, maxBytes));
         std::vector<Rerun> reruns;
         qsizetype bytes = 0; // Includes attachments, which the reader has not counted.
-        for (Result<Message> &stored : *batch) {
+        for (Result<Message> &stored : batch) {
             if (bytes >= maxBytes)
                 break;
             const MessageId id = *next++;

@@ -93,27 +93,21 @@ Result<RawMessage> storedInput(MessageReader &reader, const Message &message,
 Result<TestDraft> draftFromStore(MessageReader &reader, const ChannelConfig &channel,
                                  MessageId messageId)
 {
-    Result<Message> message = reader.load(channel.id, messageId);
-    if (!message)
-        return message.error();
+    ASSIGN_OR_RETURN(Message message, reader.load(channel.id, messageId));
     TestDraft draft;
-    for (ConnectorMessage &connector : message->connectorMessages) {
+    for (ConnectorMessage &connector : message.connectorMessages) {
         if (connector.isSource())
             maskCredentials(connector);
         else if (connector.response && !connector.response->message.isEmpty())
             draft.storedReplies[connector.metaDataId] = connector.response->message;
     }
-    const Result<RawMessage> input = storedInput(reader, *message, channel);
-    if (!input)
-        return input.error();
-    draft.test.input = input->content;
-    for (const Attachment &streamed : input->attachments) {
-        const Result<Attachment> loaded = loadIntoMemory(streamed);
-        if (!loaded)
-            return loaded.error();
-        draft.test.input.replace(localAttachmentToken(streamed.id), loaded->content);
+    ASSIGN_OR_RETURN(const RawMessage input, storedInput(reader, message, channel));
+    draft.test.input = input.content;
+    for (const Attachment &streamed : input.attachments) {
+        ASSIGN_OR_RETURN(const Attachment loaded, loadIntoMemory(streamed));
+        draft.test.input.replace(localAttachmentToken(streamed.id), loaded.content);
     }
-    draft.test.sourceMap = input->sourceMap;
+    draft.test.sourceMap = input.sourceMap;
     maskQueryCredentials(draft.test.sourceMap);
     return draft;
 }

@@ -125,13 +125,11 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
 {
     QElapsedTimer timer;
     timer.start();
-    const Result<TestRecording> recording = process(setup, test, stop);
-    if (!recording)
-        return recording.error();
-    TestOutcome outcome{recording->obstacle};
+    ASSIGN_OR_RETURN(const TestRecording recording, process(setup, test, stop));
+    TestOutcome outcome{recording.obstacle};
     outcome.actual = test.expected;
     if (outcome.obstacle.text.isEmpty()) {
-        const TestResults &results = recording->results;
+        const TestResults &results = recording.results;
         outcome.differences = compareResults(test.expected, results, setup.channel,
                                              IgnoreRules(test.ignored));
         for (const TestDifference &difference : outcome.differences) {

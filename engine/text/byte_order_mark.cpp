@@ -8,10 +8,8 @@ Result<qsizetype> ByteOrderMarkFilter::read(char *buffer, qsizetype size)
     if (!m_head) {
         QByteArray head;
         while (!m_atEnd && byteOrderMark.startsWith(head)) {
-            const Result<bool> more = readMore(m_text, head);
-            if (!more)
-                return more.error();
-            m_atEnd = !*more;
+            ASSIGN_OR_RETURN(const bool more, readMore(m_text, head));
+            m_atEnd = !more;
         }
         m_head.emplace(withoutByteOrderMark(head));
     }

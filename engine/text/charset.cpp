@@ -224,11 +224,9 @@ Result<qsizetype> Utf8Source::read(char *buffer, qsizetype size)
     // A chunk may be too short to complete a character.
     while (m_offset == m_decoded.size() && !m_atEnd) {
         QByteArray bytes;
-        const Result<bool> more = readMore(m_bytes, bytes);
-        if (!more)
-            return more.error();
+        ASSIGN_OR_RETURN(const bool more, readMore(m_bytes, bytes));
         using Chunk = CharsetDecoder::Chunk;
-        m_atEnd = !*more;
+        m_atEnd = !more;
         m_decoded = m_decoder->decode(bytes, m_atEnd ? Chunk::Last : Chunk::More);
         m_offset = 0;
     }

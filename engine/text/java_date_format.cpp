@@ -127,13 +127,11 @@ template<typename ZoneName>
 Result<QString> formatFields(const QString &pattern, Timestamp time, int offset, WeekRules week,
                              const JavaLocale &locale, ZoneName zoneName)
 {
-    const Result<DateTokens> tokens = checkedTokens(pattern);
-    if (!tokens)
-        return tokens.error();
+    ASSIGN_OR_RETURN(const DateTokens tokens, checkedTokens(pattern));
     const CalendarFields fields = days::fieldsOf(time + offset, week);
     QString result;
-    for (const DatePatternToken &token : *tokens) {
-        const char letter = contextLetter(token, *tokens);
+    for (const DatePatternToken &token : tokens) {
+        const char letter = contextLetter(token, tokens);
         const int count = int(token.text.size());
         if (!letter)
             result += token.text;
@@ -490,10 +488,8 @@ Result<QString> formatJavaDate(const QString &pattern, Timestamp time,
 Result<ScannedDate> scanJavaDate(const QString &pattern, const QString &text,
                                  const CalendarSettings &settings, const JavaLocale &locale)
 {
-    const Result<DateTokens> tokens = checkedTokens(pattern);
-    if (!tokens)
-        return tokens.error();
-    return DateParser(text, settings, locale).parse(*tokens);
+    ASSIGN_OR_RETURN(const DateTokens tokens, checkedTokens(pattern));
+    return DateParser(text, settings, locale).parse(tokens);
 }
 
 Result<ParsedDate> parseJavaDate(const QString &pattern, const QString &text, const QTimeZone &zone,

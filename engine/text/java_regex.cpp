@@ -289,10 +289,8 @@ Result<QRegularExpressionMatch> JavaRegex::next(const QString &text,
 
 Result<bool> JavaRegex::matches(const QString &text) const
 {
-    const Result<QRegularExpressionMatch> result = match(text, Anchor::Both);
-    if (!result)
-        return result.error();
-    return result->hasMatch();
+    ASSIGN_OR_RETURN(const QRegularExpressionMatch result, match(text, Anchor::Both));
+    return result.hasMatch();
 }
 
 Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpressionMatch &match)
@@ -303,11 +301,9 @@ Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpr
         const QChar c = rest[0];
         rest = rest.sliced(1);
         if (c == u'$') {
-            const Result<int> group = takeGroupReference(rest, match.regularExpression());
-            if (!group)
-                return group.error();
-            Budget::charge(2 * match.capturedLength(*group));
-            result += match.capturedView(*group);
+            ASSIGN_OR_RETURN(const int group, takeGroupReference(rest, match.regularExpression()));
+            Budget::charge(2 * match.capturedLength(group));
+            result += match.capturedView(group);
             if (result.size() > maxReplacedLength)
                 return resultSizeError();
         } else if (c != u'\\') {
@@ -332,12 +328,10 @@ Result<QString> JavaRegex::replace(const QString &text, const QString &replaceme
             return found.error();
         if (!found->hasMatch())
             break;
-        const Result<QString> expanded = expand(replacement, *found);
-        if (!expanded)
-            return expanded.error();
-        Budget::charge(2 * (found->capturedStart() - copied + expanded->size()));
+        ASSIGN_OR_RETURN(const QString expanded, expand(replacement, *found));
+        Budget::charge(2 * (found->capturedStart() - copied + expanded.size()));
         result += QStringView(text).mid(copied, found->capturedStart() - copied);
-        result += *expanded;
+        result += expanded;
         copied = found->capturedEnd();
         if (result.size() > maxReplacedLength)
             return resultSizeError();

@@ -30,11 +30,9 @@ void replaceAs4Items(std::vector<T> &items, const std::vector<T> &added)
 
 Result<void> As4ConfigurationStore::load()
 {
-    const auto stored = m_settings.setting(as4Category, as4SettingName);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_settings.setting(as4Category, as4SettingName));
     const Result<as4::Configuration> read = as4::configurationFromJson(
-        stored->value_or(u"{}"_s).toUtf8());
+        stored.value_or(u"{}"_s).toUtf8());
     if (!read)
         return Error{ErrorCode::Corrupt,
                      u"The stored AS4 configuration is damaged: "_s + read.error().message};
@@ -94,8 +92,7 @@ Result<void> As4ConfigurationStore::removeProfile(const QString &name)
 
 Result<void> As4ConfigurationStore::store(as4::Configuration configuration)
 {
-    if (Result<void> valid = as4::validate(configuration); !valid)
-        return valid;
+    RETURN_IF_ERROR(as4::validate(configuration));
     Result<void> saved = m_settings.saveSetting(
         as4Category, as4SettingName,
         QString::fromUtf8(as4::toJson(configuration, as4::Passwords::Include)));

@@ -52,11 +52,9 @@ QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time)
 
 Result<void> CertificateStore::load()
 {
-    const auto stored = m_settings.settings(certificateCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_settings.settings(certificateCategory));
     const std::lock_guard lock(m_mutex);
-    for (const auto &[alias, setting] : *stored) {
+    for (const auto &[alias, setting] : stored) {
         const CertificateBundle bundle = bundleFromSetting(setting);
         const Result<CertificateInfo> info = describeCertificates(alias, bundle);
         if (!info)
@@ -121,45 +119,36 @@ Result<void> CertificateStore::add(const CertificateImport &request)
         if (request.files.size() > 1 && !file.contains("-----BEGIN "))
             return Error{ErrorCode::Invalid, u"only PEM files can be imported together"_s};
     }
-    const Result<CertificateBundle> bundle = parseKeyStore(request.files.join('\n'),
-                                                           request.access);
-    if (!bundle)
-        return bundle.error();
-    const Result<CertificateInfo> info = describeCertificates(alias, *bundle);
-    if (!info)
-        return info.error();
+    ASSIGN_OR_RETURN(const CertificateBundle bundle,
+                     parseKeyStore(request.files.join('\n'), request.access));
+    ASSIGN_OR_RETURN(const CertificateInfo info, describeCertificates(alias, bundle));
     if (const Result<CertificateBundle> existing = find(alias)) {
         if (!request.replaces)
             return Error{ErrorCode::Invalid, u"the alias \"%1\" is already in use"_s.arg(alias)};
-        if (!existing->privateKey.isEmpty() && !info->hasPrivateKey)
+        if (!existing->privateKey.isEmpty() && !info.hasPrivateKey)
             return Error{
                 ErrorCode::Invalid,
                 u"the file has no private key, so that of \"%1\" would be lost"_s.arg(alias)};
     }
-    if (auto saved = m_settings.saveSetting(certificateCategory, alias, bundleToSetting(*bundle));
-        !saved)
-        return saved;
-    reportExpiry(*info);
+    RETURN_IF_ERROR(m_settings.saveSetting(certificateCategory, alias, bundleToSetting(bundle)));
+    reportExpiry(info);
     const std::lock_guard lock(m_mutex);
-    m_entries[alias] = {*info, *bundle};
+    m_entries[alias] = {info, bundle};
     ++m_version;
     return {};
 }
 
 Result<void> CertificateStore::createSelfSigned(const QString &alias, const QStringList &hosts)
 {
-    const auto bundle = createSelfSignedCertificate(hosts, QDateTime::currentDateTimeUtc());
-    if (!bundle)
-        return bundle.error();
-    return add({alias, {bundle->certificates, bundle->privateKey}});
+    ASSIGN_OR_RETURN(const auto bundle,
+                     createSelfSignedCertificate(hosts, QDateTime::currentDateTimeUtc()));
+    return add({alias, {bundle.certificates, bundle.privateKey}});
 }
 
 Result<void> CertificateStore::remove(const QString &alias)
 {
-    if (const Result<CertificateBundle> existing = find(alias); !existing)
-        return existing.error();
-    if (auto removed = m_settings.removeSetting(certificateCategory, alias); !removed)
-        return removed;
+    RETURN_IF_ERROR(find(alias));
+    RETURN_IF_ERROR(m_settings.removeSetting(certificateCategory, alias));
     const std::lock_guard lock(m_mutex);
     m_entries.erase(alias);
     ++m_version;

@@ -33,13 +33,9 @@ Error noSuchChannel(const ChannelId &id)
 
 Result<void> ChannelRepository::load()
 {
-    const auto stored = m_store.channels();
-    if (!stored)
-        return stored.error();
-    auto modified = m_store.settings(modifiedCategory);
-    if (!modified)
-        return modified.error();
-    for (const StoredChannel &row : *stored) {
+    ASSIGN_OR_RETURN(const auto stored, m_store.channels());
+    ASSIGN_OR_RETURN(auto modified, m_store.settings(modifiedCategory));
+    for (const StoredChannel &row : stored) {
         auto file = readChannels(row.xml);
         if (!file || file->channels.size() != 1) {
             const QString reason = file ? u"It holds %1 channels"_s.arg(file->channels.size())
@@ -50,7 +46,7 @@ Result<void> ChannelRepository::load()
             continue;
         }
         ChannelConfig &config = file->channels.front();
-        config.lastModified = (*modified)[row.id].toLongLong();
+        config.lastModified = modified[row.id].toLongLong();
         Result<QStringList> warnings = migrate(config, row);
         if (!warnings)
             warnings = QStringList(u"Code templates and tags stay with the channel: "_s
@@ -65,10 +61,8 @@ Result<void> ChannelRepository::load()
 
 Result<void> ChannelRepository::loadReviewMarks()
 {
-    const auto marks = m_store.settings(unreviewedCategory);
-    if (!marks)
-        return marks.error();
-    for (const auto &[id, xml] : *marks) {
+    ASSIGN_OR_RETURN(const auto marks, m_store.settings(unreviewedCategory));
+    for (const auto &[id, xml] : marks) {
         ConfigPtr replaced;
         if (auto file = readChannels(xml.toUtf8()); file && file->channels.size() == 1)
             replaced = std::make_shared<const ChannelConfig>(std::move(file->channels.front()));
@@ -85,9 +79,7 @@ Result<QStringList> ChannelRepository::migrate(ChannelConfig &config, const Stor
     auto warnings = unbundle(config);
     if (!warnings || config.document == original)
         return warnings;
-    if (auto saved = m_store.saveChannel({row.id, row.name, row.revision, writeChannel(config)});
-        !saved)
-        return saved.error();
+    RETURN_IF_ERROR(m_store.saveChannel({row.id, row.name, row.revision, writeChannel(config)}));
     return warnings;
 }
 
@@ -103,10 +95,8 @@ Result<QStringList> ChannelRepository::unbundle(ChannelConfig &config)
             return merged;
         warnings += *merged;
     }
-    if (!bundled.tags.empty()) {
-        if (auto merged = m_workspace.importTags(bundled.tags); !merged)
-            return merged.error();
-    }
+    if (!bundled.tags.empty())
+        RETURN_IF_ERROR(m_workspace.importTags(bundled.tags));
     config = std::move(stripped);
     return warnings;
 }
@@ -217,8 +207,7 @@ Result<void> ChannelRepository::distrust(const ChannelId &id)
 Result<void> ChannelRepository::markForReview(const ChannelId &id, const ConfigPtr &replaced)
 {
     const QString xml = replaced ? QString::fromUtf8(writeChannel(*replaced)) : noTrustedVersion;
-    if (auto saved = m_store.saveSetting(unreviewedCategory, id, xml); !saved)
-        return saved;
+    RETURN_IF_ERROR(m_store.saveSetting(unreviewedCategory, id, xml));
     const std::lock_guard lock(m_mutex);
     m_unreviewed[id] = replaced;
     return {};
@@ -229,8 +218,7 @@ Result<void> ChannelRepository::clearReviewMark(const ChannelId &id)
 {
     if (!needsReview(id))
         return {};
-    if (auto removed = m_store.removeSetting(unreviewedCategory, id); !removed)
-        return removed;
+    RETURN_IF_ERROR(m_store.removeSetting(unreviewedCategory, id));
     const std::lock_guard lock(m_mutex);
     m_unreviewed.erase(id);
     return {};
@@ -289,44 +277,35 @@ Result<QStringList> ChannelRepository::saveRevision(ChannelConfig config, Origin
         setRevision(config, int(std::min<qint64>(*last + 1, std::numeric_limits<int>::max())));
     }
     // The mark comes first, so that a crash cannot leave an imported channel trusted.
-    if (origin == Origin::UntrustedFile) {
-        if (auto marked = markForReview(config.id, trusted(config.id)); !marked)
-            return marked.error();
-    }
+    if (origin == Origin::UntrustedFile)
+        RETURN_IF_ERROR(markForReview(config.id, trusted(config.id)));
     StoredSettings history;
-    if (auto added = m_log.add(before, versionOf(config), cause, history); !added)
-        return added.error();
-    if (auto stored = store(std::move(config), history); !stored)
-        return stored.error();
+    RETURN_IF_ERROR(m_log.add(before, versionOf(config), cause, history));
+    RETURN_IF_ERROR(store(std::move(config), history));
     return warnings;
 }
 
 Result<void> ChannelRepository::setEnabled(const ChannelId &id, bool enabled)
 {
     const std::lock_guard saving(m_saveMutex);
-    Result<ChannelConfig> channel = config(id);
-    if (!channel)
-        return channel.error();
+    ASSIGN_OR_RETURN(ChannelConfig channel, config(id));
     // The trusted version decides whether the channel is restored at startup.
     if (const ConfigPtr previous = trusted(id); previous && needsReview(id)) {
         const auto updated = std::make_shared<ChannelConfig>(*previous);
         millrace::setEnabled(*updated, enabled);
-        if (auto marked = markForReview(id, updated); !marked)
-            return marked;
+        RETURN_IF_ERROR(markForReview(id, updated));
     }
-    if (channel->enabled == enabled)
+    if (channel.enabled == enabled)
         return {};
-    millrace::setEnabled(*channel, enabled);
-    return store(std::move(*channel));
+    millrace::setEnabled(channel, enabled);
+    return store(std::move(channel));
 }
 
 // Requires m_saveMutex.
 Result<void> ChannelRepository::store(ChannelConfig config, const StoredSettings &history)
 {
-    if (auto saved = m_store.saveChannel(
-            {config.id, config.name, config.revision, writeChannel(config)}, history);
-        !saved)
-        return saved;
+    RETURN_IF_ERROR(m_store.saveChannel(
+        {config.id, config.name, config.revision, writeChannel(config)}, history));
     config.lastModified = QDateTime::currentMSecsSinceEpoch();
     if (const auto saved = m_store.saveSetting(modifiedCategory, config.id,
                                                QString::number(config.lastModified));
@@ -351,19 +330,15 @@ Result<void> ChannelRepository::remove(const ChannelId &id)
         if (!kept)
             return kept;
     }
-    if (auto removed = TestRepository::removeChannel(m_store, id); !removed)
-        return removed;
-    if (auto removed = m_store.removeStoredChannel(id); !removed)
-        return removed;
-    if (auto removed = m_workspace.removeChannel(id); !removed)
-        return removed;
+    RETURN_IF_ERROR(TestRepository::removeChannel(m_store, id));
+    RETURN_IF_ERROR(m_store.removeStoredChannel(id));
+    RETURN_IF_ERROR(m_workspace.removeChannel(id));
     {
         const std::lock_guard lock(m_mutex);
         m_channels.erase(id);
         ++m_version;
     }
-    if (auto removed = m_store.removeSetting(modifiedCategory, id); !removed)
-        return removed;
+    RETURN_IF_ERROR(m_store.removeSetting(modifiedCategory, id));
     return clearReviewMark(id);
 }
 

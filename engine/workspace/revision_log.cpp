@@ -81,33 +81,27 @@ Result<void> RevisionLog::add(const std::optional<Version> &before, const Versio
 
 Result<void> RevisionLog::preserve(const Version &version, StoredSettings &changes) const
 {
-    const Result<qint64> last = lastNumber(version.subject);
-    if (!last)
-        return last.error();
-    if (*last < 0)
-        appendRevision(version, *last, {RevisionCause::Kind::Earlier}, changes);
+    ASSIGN_OR_RETURN(const qint64 last, lastNumber(version.subject));
+    if (last < 0)
+        appendRevision(version, last, {RevisionCause::Kind::Earlier}, changes);
     return {};
 }
 
 // Reads only names, so that a damaged revision cannot prevent a save.
 Result<qint64> RevisionLog::lastNumber(const HistorySubject &subject) const
 {
-    const Result<QStringList> names = m_store.settingNames(descriptionsCategory(subject));
-    if (!names)
-        return names.error();
+    ASSIGN_OR_RETURN(const QStringList names, m_store.settingNames(descriptionsCategory(subject)));
     qint64 last = -1;
-    for (const QString &name : *names)
+    for (const QString &name : names)
         last = std::max(last, name.toLongLong());
     return last;
 }
 
 Result<std::vector<HistoryEntry>> RevisionLog::subjects() const
 {
-    const auto stored = m_store.settings(latestRevisionsCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_store.settings(latestRevisionsCategory));
     std::vector<HistoryEntry> entries;
-    for (const auto &[key, text] : *stored) {
+    for (const auto &[key, text] : stored) {
         const QJsonObject object = parseDescription(text);
         entries.push_back(
             {{HistorySubject::Kind(object["kind"_L1].toInt()), object["id"_L1].toString()},
@@ -118,11 +112,9 @@ Result<std::vector<HistoryEntry>> RevisionLog::subjects() const
 
 Result<std::vector<Revision>> RevisionLog::revisions(const HistorySubject &subject) const
 {
-    const auto stored = m_store.settings(descriptionsCategory(subject));
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_store.settings(descriptionsCategory(subject)));
     std::vector<Revision> all;
-    for (const auto &[number, text] : *stored) {
+    for (const auto &[number, text] : stored) {
         const QJsonObject object = parseDescription(text);
         all.push_back(
             {number.toLongLong(),
@@ -137,21 +129,19 @@ Result<std::vector<Revision>> RevisionLog::revisions(const HistorySubject &subje
 
 Result<PropertyTree> RevisionLog::document(const HistorySubject &subject, qint64 number) const
 {
-    const auto stored = m_store.setting(documentsCategory(subject), QString::number(number));
+    ASSIGN_OR_RETURN(const auto stored,
+                     m_store.setting(documentsCategory(subject), QString::number(number)));
     if (!stored)
-        return stored.error();
-    if (!*stored)
         return Error{ErrorCode::NotFound, u"There is no revision %1"_s.arg(number)};
-    return readXml((*stored)->toUtf8());
+    return readXml(stored->toUtf8());
 }
 
 Result<void> RevisionLog::clear(const HistorySubject &subject) const
 {
-    const Result<QStringList> numbers = m_store.settingNames(descriptionsCategory(subject));
-    if (!numbers)
-        return numbers.error();
+    ASSIGN_OR_RETURN(const QStringList numbers,
+                     m_store.settingNames(descriptionsCategory(subject)));
     StoredSettings removals{{latestRevisionsCategory, subjectKey(subject), std::nullopt}};
-    for (const QString &number : *numbers) {
+    for (const QString &number : numbers) {
         removals.push_back({descriptionsCategory(subject), number, std::nullopt});
         removals.push_back({documentsCategory(subject), number, std::nullopt});
     }

@@ -38,11 +38,9 @@ bool staysInFolder(const QString &path)
 
 Result<TestRepository::Files> TestRepository::read(const ChannelId &id) const
 {
-    const auto stored = m_store.setting(testFilesCategory, id);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_store.setting(testFilesCategory, id));
     const QJsonObject object =
-        QJsonDocument::fromJson(stored->value_or(QString()).toUtf8()).object();
+        QJsonDocument::fromJson(stored.value_or(QString()).toUtf8()).object();
     Files files;
     for (auto file = object.begin(); file != object.end(); ++file)
         files.insert(file.key(), QByteArray::fromBase64(file.value().toString().toLatin1()));
@@ -53,12 +51,9 @@ Result<void> TestRepository::modify(const ChannelId &id,
                                     const std::function<Result<void>(Files &)> &change)
 {
     const std::lock_guard lock(m_changeMutex);
-    Result<Files> files = read(id);
-    if (!files)
-        return files.error();
-    if (auto changed = change(*files); !changed)
-        return changed;
-    return write(id, *files);
+    ASSIGN_OR_RETURN(Files files, read(id));
+    RETURN_IF_ERROR(change(files));
+    return write(id, files);
 }
 
 // Requires m_changeMutex.

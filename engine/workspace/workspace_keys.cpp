@@ -22,11 +22,9 @@ QByteArray newEncryptionKey()
 
 Result<QByteArray> WorkspaceKeys::existingKey() const
 {
-    const Result<std::optional<QString>> saved = m_settings.setting(category, keyName);
-    if (!saved)
-        return saved.error();
-    QByteArray key = QByteArray::fromBase64(saved->value_or(QString()).toLatin1());
-    if (*saved && key.size() != keyBytes) // A new key could not decrypt existing data.
+    ASSIGN_OR_RETURN(const std::optional<QString> saved, m_settings.setting(category, keyName));
+    QByteArray key = QByteArray::fromBase64(saved.value_or(QString()).toLatin1());
+    if (saved && key.size() != keyBytes) // A new key could not decrypt existing data.
         return Error{ErrorCode::Corrupt,
                      u"The workspace's encryption key is damaged: the setting %1 of %2"_s.arg(
                          keyName, category)};
@@ -43,10 +41,8 @@ Result<QByteArray> WorkspaceKeys::encryptionKey()
         return key;
     if (key->isEmpty()) {
         key = newEncryptionKey();
-        if (const Result<void> written = m_settings.saveSetting(
-                category, keyName, QString::fromLatin1(key->toBase64()));
-            !written)
-            return written.error();
+        RETURN_IF_ERROR(
+            m_settings.saveSetting(category, keyName, QString::fromLatin1(key->toBase64())));
     }
     m_key = *key;
     return key;

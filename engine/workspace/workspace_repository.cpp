@@ -69,13 +69,10 @@ Result<StoredSettings> libraryHistory(const RevisionLog &log,
         const auto old = std::exchange(replaced[library.id], std::nullopt);
         if (old && withoutRevisions(old->document) == withoutRevisions(version.document))
             continue;
-        if (auto added = log.add(old, version, cause, history); !added)
-            return added.error();
+        RETURN_IF_ERROR(log.add(old, version, cause, history));
     }
-    for (const auto &[id, deleted] : replaced) {
-        if (auto kept = deleted ? log.preserve(*deleted, history) : Result<void>(); !kept)
-            return kept.error();
-    }
+    for (const auto &[id, deleted] : replaced)
+        RETURN_IF_ERROR(deleted ? log.preserve(*deleted, history) : Result<void>());
     return history;
 }
 
@@ -98,8 +95,7 @@ Result<void> WorkspaceRepository::store(StoredList<T> Parts::*part, std::vector<
         list.unread = (m_parts.*part).unread;
     }
     history.push_back({partsCategory, name, QString::fromUtf8(writeStored(list))});
-    if (auto saved = m_store.saveSettings(history); !saved)
-        return saved;
+    RETURN_IF_ERROR(m_store.saveSettings(history));
     const std::lock_guard lock(m_mutex);
     m_parts.*part = std::move(list);
     ++m_version;
@@ -125,21 +121,17 @@ void WorkspaceRepository::loadPart(StoredList<T> Parts::*part,
 
 Result<void> WorkspaceRepository::load()
 {
-    const auto settings = m_store.settings(settingsCategory);
-    if (!settings)
-        return settings.error();
-    const auto stored = m_store.settings(partsCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto settings, m_store.settings(settingsCategory));
+    ASSIGN_OR_RETURN(const auto stored, m_store.settings(partsCategory));
     {
         const std::lock_guard lock(m_mutex);
-        m_parts.settings = settingsFrom(*settings);
+        m_parts.settings = settingsFrom(settings);
     }
-    loadPart(&Parts::groups, *stored, groupsName, readStoredGroups);
-    loadPart(&Parts::tags, *stored, tagsName, readStoredTags);
-    loadPart(&Parts::libraries, *stored, librariesName, readStoredLibraries);
-    loadPart(&Parts::resources, *stored, resourcesName, readStoredResources);
-    loadPart(&Parts::configurationMap, *stored, configurationName, readStoredConfiguration);
+    loadPart(&Parts::groups, stored, groupsName, readStoredGroups);
+    loadPart(&Parts::tags, stored, tagsName, readStoredTags);
+    loadPart(&Parts::libraries, stored, librariesName, readStoredLibraries);
+    loadPart(&Parts::resources, stored, resourcesName, readStoredResources);
+    loadPart(&Parts::configurationMap, stored, configurationName, readStoredConfiguration);
     m_configurationValues.replace(valuesOf(configurationMap()));
     return {};
 }
@@ -158,13 +150,10 @@ WorkspaceSettings WorkspaceRepository::settings() const
 
 Result<void> WorkspaceRepository::saveSettings(const WorkspaceSettings &settings)
 {
-    if (auto checked = checkSettings(settings); !checked)
-        return checked;
+    RETURN_IF_ERROR(checkSettings(settings));
     const std::lock_guard saving(m_saveMutex);
-    for (const auto &[name, value] : settingValues(settings)) {
-        if (auto saved = m_store.saveSetting(settingsCategory, name, value); !saved)
-            return saved;
-    }
+    for (const auto &[name, value] : settingValues(settings))
+        RETURN_IF_ERROR(m_store.saveSetting(settingsCategory, name, value));
     const std::lock_guard lock(m_mutex);
     m_parts.settings = settings;
     ++m_version;
@@ -241,8 +230,7 @@ ConfigurationMap WorkspaceRepository::configurationMap() const
 
 Result<void> WorkspaceRepository::put(std::vector<ChannelGroup> groups)
 {
-    if (auto checked = checkGroups(groups); !checked)
-        return checked;
+    RETURN_IF_ERROR(checkGroups(groups));
     const std::vector<ChannelGroup> old = this->groups();
     for (ChannelGroup &group : groups)
         countRevision(group, old);
@@ -251,16 +239,14 @@ Result<void> WorkspaceRepository::put(std::vector<ChannelGroup> groups)
 
 Result<void> WorkspaceRepository::put(std::vector<ChannelTag> tags)
 {
-    if (auto checked = checkTags(tags); !checked)
-        return checked;
+    RETURN_IF_ERROR(checkTags(tags));
     return tags == this->tags() ? Result<void>() : store(&Parts::tags, std::move(tags), tagsName);
 }
 
 Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries,
                                       RevisionCause cause)
 {
-    if (auto checked = checkLibraries(libraries); !checked)
-        return checked;
+    RETURN_IF_ERROR(checkLibraries(libraries));
     const std::vector<CodeTemplateLibrary> old = this->libraries();
     for (CodeTemplateLibrary &library : libraries) {
         const auto before = std::find_if(
@@ -288,13 +274,11 @@ Result<void> WorkspaceRepository::put(std::vector<LibraryResource> resources)
 
 Result<void> WorkspaceRepository::put(ConfigurationMap map)
 {
-    if (auto checked = checkConfiguration(map); !checked)
-        return checked;
+    RETURN_IF_ERROR(checkConfiguration(map));
     if (map == configurationMap())
         return {};
     ValueMap values = valuesOf(map);
-    if (auto stored = store(&Parts::configurationMap, std::move(map), configurationName); !stored)
-        return stored;
+    RETURN_IF_ERROR(store(&Parts::configurationMap, std::move(map), configurationName));
     m_configurationValues.replace(std::move(values));
     return {};
 }
@@ -370,8 +354,7 @@ Result<QStringList> WorkspaceRepository::importBundledLibraries(
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
     QStringList notes = mergeBundledLibraries(all, others);
-    if (auto stored = put(std::move(all), {RevisionCause::Kind::Imported}); !stored)
-        return stored.error();
+    RETURN_IF_ERROR(put(std::move(all), {RevisionCause::Kind::Imported}));
     return notes;
 }
 
@@ -380,17 +363,14 @@ Result<QStringList> WorkspaceRepository::importReviewedLibrary(const CodeTemplat
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
     QStringList notes = mergeReviewedLibrary(all, library);
-    if (auto stored = put(std::move(all), {RevisionCause::Kind::Imported}); !stored)
-        return stored.error();
+    RETURN_IF_ERROR(put(std::move(all), {RevisionCause::Kind::Imported}));
     return notes;
 }
 
 Result<QStringList> WorkspaceRepository::unreviewedCode() const
 {
-    auto stored = m_store.settings(u"unreviewedCode"_s);
-    if (!stored)
-        return stored.error();
-    return (*stored)[u"digests"_s].split(u' ', Qt::SkipEmptyParts);
+    ASSIGN_OR_RETURN(auto stored, m_store.settings(u"unreviewedCode"_s));
+    return stored[u"digests"_s].split(u' ', Qt::SkipEmptyParts);
 }
 
 Result<void> WorkspaceRepository::saveUnreviewedCode(const QStringList &digests)
@@ -434,19 +414,15 @@ Result<void> WorkspaceRepository::removeChannel(const ChannelId &channel)
         if (library.disabledChannels.erase(channel) > 0)
             memberships << u"disabled "_s + library.id;
     }
-    if (auto saved = m_store.saveSetting(membershipsCategory, channel, memberships.join(u'\n'));
-        !saved)
-        return saved;
+    RETURN_IF_ERROR(m_store.saveSetting(membershipsCategory, channel, memberships.join(u'\n')));
     return put(std::move(allGroups), std::move(allTags), std::move(allLibraries));
 }
 
 Result<void> WorkspaceRepository::restoreChannel(const ChannelId &channel)
 {
     const std::lock_guard saving(m_saveMutex);
-    const auto stored = m_store.setting(membershipsCategory, channel);
-    if (!stored)
-        return stored.error();
-    const QStringList memberships = stored->value_or(QString()).split(u'\n');
+    ASSIGN_OR_RETURN(const auto stored, m_store.setting(membershipsCategory, channel));
+    const QStringList memberships = stored.value_or(QString()).split(u'\n');
     std::vector<ChannelGroup> allGroups = groups();
     for (const ChannelGroup &group : groups()) {
         if (memberships.contains(QString(u"group "_s + group.id)))
@@ -471,10 +447,8 @@ Result<void> WorkspaceRepository::put(std::vector<ChannelGroup> groups,
                                       std::vector<ChannelTag> tags,
                                       std::vector<CodeTemplateLibrary> libraries)
 {
-    if (auto saved = put(std::move(groups)); !saved)
-        return saved;
-    if (auto saved = put(std::move(tags)); !saved)
-        return saved;
+    RETURN_IF_ERROR(put(std::move(groups)));
+    RETURN_IF_ERROR(put(std::move(tags)));
     return put(std::move(libraries), {});
 }
 

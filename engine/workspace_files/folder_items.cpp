@@ -43,12 +43,10 @@ Result<void> readListItems(const PropertyTree &list, const char *elementName, Re
                          u"<%1> was found instead of <%2>"_s.arg(QString::fromUtf8(element.name),
                                                                  QLatin1String(elementName))};
         }
-        const Result<T> item = read(element);
-        if (!item)
-            return item.error();
-        if (std::ranges::count(items, item->id, &T::id) > 0)
-            return Error{ErrorCode::Invalid, u"The id %1 is not unique"_s.arg(item->id)};
-        items.push_back(*item);
+        ASSIGN_OR_RETURN(const T item, read(element));
+        if (std::ranges::count(items, item.id, &T::id) > 0)
+            return Error{ErrorCode::Invalid, u"The id %1 is not unique"_s.arg(item.id)};
+        items.push_back(item);
     }
     return {};
 }
@@ -58,10 +56,8 @@ Result<ImportFile> readSharedDocument(FolderItemKind kind, const PropertyTree &d
     ImportFile file;
     Result<void> read;
     if (kind == FolderItemKind::GlobalScripts) {
-        const Result<ChannelScripts> scripts = readGlobalScriptsDocument(document);
-        if (!scripts)
-            return scripts.error();
-        file.globalScripts = *scripts;
+        ASSIGN_OR_RETURN(const ChannelScripts scripts, readGlobalScriptsDocument(document));
+        file.globalScripts = scripts;
     } else if (kind == FolderItemKind::CodeTemplates) {
         read = readListItems(document, "codeTemplateLibrary", readCodeTemplateLibrary,
                              file.libraries);
@@ -101,10 +97,8 @@ Result<std::optional<FolderItem>> FolderItems::find(const FolderKey &key) const
     const ChannelRepository::ConfigPtr channel = m_sources.channels.find(key.id);
     if (!channel)
         return std::optional<FolderItem>();
-    const Result<FileSet> tests = m_sources.tests.read(key.id);
-    if (!tests)
-        return tests.error();
-    return std::optional(FolderItem{withoutRevisions(channel->document), *tests});
+    ASSIGN_OR_RETURN(const FileSet tests, m_sources.tests.read(key.id));
+    return std::optional(FolderItem{withoutRevisions(channel->document), tests});
 }
 
 // Only libraries keep their order, because it decides which of two equally named functions is used.
@@ -143,8 +137,7 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
         current = *find(key);
         return outcome;
     }
-    if (auto stored = storeChannel(key.id, proposed.document, current); !stored)
-        return stored.error();
+    RETURN_IF_ERROR(storeChannel(key.id, proposed.document, current));
     if (proposed.tests == current->tests)
         return Outcome::Stored;
     const auto replaced = m_sources.tests.modify(key.id, [&](FileSet &tests) -> Result<void> {
@@ -174,19 +167,15 @@ Result<void> FolderItems::storeChannel(const ChannelId &id, PropertyTree documen
     auto &children = document.children;
     children.insert(std::ranges::find(children, "sourceConnector", &PropertyTree::name),
                     {"revision", {}, "1", {}});
-    Result<ReadChannel> read = readChannel(std::move(document));
-    if (!read)
-        return read.error();
+    ASSIGN_OR_RETURN(ReadChannel read, readChannel(std::move(document)));
     // The repository would store them without review.
-    if (ChannelConfig copy = read->channel; !takeBundledParts(copy).isEmpty()) {
+    if (ChannelConfig copy = read.channel; !takeBundledParts(copy).isEmpty()) {
         return Error{ErrorCode::Invalid,
                      u"The channel contains code template libraries or tags. Import the file "
                      "instead of copying it here."_s};
     }
-    if (auto replaced = m_sources.channels.replace(
-            saved, read->channel, ChannelRepository::Origin::UntrustedFile, fromFiles);
-        !replaced)
-        return replaced;
+    RETURN_IF_ERROR(m_sources.channels.replace(
+        saved, read.channel, ChannelRepository::Origin::UntrustedFile, fromFiles));
     const ChannelRepository::ConfigPtr stored = m_sources.channels.find(id);
     if (!stored)
         return changedMeanwhile();
@@ -211,29 +200,27 @@ void FolderItems::restoreSecretsFromHistory(const ChannelId &id, PropertyTree &d
 Result<FolderItems::Outcome> FolderItems::storeShared(FolderItemKind kind,
                                                       const PropertyTree &document, Consent consent)
 {
-    const Result<ImportFile> file = readSharedDocument(kind, document);
-    if (!file)
-        return file.error();
+    ASSIGN_OR_RETURN(const ImportFile file, readSharedDocument(kind, document));
     Result<void> saved;
     if (kind == FolderItemKind::Groups) {
-        saved = m_sources.workspace.saveGroups(file->groups);
+        saved = m_sources.workspace.saveGroups(file.groups);
     } else if (kind == FolderItemKind::Tags) {
-        saved = m_sources.workspace.saveTags(file->tags);
+        saved = m_sources.workspace.saveTags(file.tags);
     } else {
         const ImportPart part = kind == FolderItemKind::GlobalScripts ? ImportPart::GlobalScripts
             : kind == FolderItemKind::CodeTemplates                   ? ImportPart::CodeTemplates
                                                                       : ImportPart::Alerts;
         const Result<bool> admitted = m_sources.imports.admitReplacement(
-            *file, part, consent == Consent::Given ? ImportParts{part} : ImportParts());
+            file, part, consent == Consent::Given ? ImportParts{part} : ImportParts());
         if (!admitted)
             return admitted.error();
         if (!*admitted)
             return Outcome::HeldForReview;
         if (part == ImportPart::CodeTemplates)
-            saved = m_sources.workspace.saveLibraries(file->libraries, fromFiles);
+            saved = m_sources.workspace.saveLibraries(file.libraries, fromFiles);
         else if (part == ImportPart::Alerts)
-            saved = replaceAlerts(file->alerts);
-        else if (auto scripts = m_sources.globalScripts.save(*file->globalScripts, fromFiles);
+            saved = replaceAlerts(file.alerts);
+        else if (auto scripts = m_sources.globalScripts.save(*file.globalScripts, fromFiles);
                  !scripts)
             saved = scripts.error();
     }

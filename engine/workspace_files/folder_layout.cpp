@@ -61,19 +61,14 @@ Result<void> checkMarker(const FolderTree &tree)
 
 Result<FileSet> readTestFiles(const FolderTree &tree, const QString &folder, const FileSource &read)
 {
-    const Result<QStringList> paths = tree.filesBelow(folder + testsSubfolder.chopped(1));
-    if (!paths)
-        return paths.error();
+    ASSIGN_OR_RETURN(const QStringList paths, tree.filesBelow(folder + testsSubfolder.chopped(1)));
     FileSet tests;
-    for (const QString &path : *paths) {
+    for (const QString &path : paths) {
         if (path.endsWith(u'~') || path.endsWith(u".orig")) // Left by editors and merge tools.
             continue;
-        const Result<QByteArray> content = read(testsSubfolder + path);
-        if (!content)
-            return content.error();
-        if (auto checked = checkForConflictMarkers(testsSubfolder + path, *content); !checked)
-            return checked.error();
-        tests.insert(path, *content);
+        ASSIGN_OR_RETURN(const QByteArray content, read(testsSubfolder + path));
+        RETURN_IF_ERROR(checkForConflictMarkers(testsSubfolder + path, content));
+        tests.insert(path, content);
     }
     return tests;
 }
@@ -91,22 +86,18 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FolderItemKind kind,
             files.insert(path, *content);
         return content;
     };
-    Result<PropertyTree> document = joinDocument(mainFile, read);
-    if (!document)
-        return document.error();
-    if (const char *root = itemPlaces[int(kind)].rootElement; document->name != root) {
+    ASSIGN_OR_RETURN(PropertyTree document, joinDocument(mainFile, read));
+    if (const char *root = itemPlaces[int(kind)].rootElement; document.name != root) {
         return Error{ErrorCode::Invalid,
                      u"%1: the root element must be <%2>"_s.arg(mainFile, QLatin1String(root))};
     }
-    FolderItem item{withoutRevisions(std::move(*document))};
+    FolderItem item{withoutRevisions(std::move(document))};
     if (kind != FolderItemKind::Channel)
         return item;
     if (item.document.trimmed("id").isEmpty())
         return Error{ErrorCode::Invalid, u"%1: the channel has no <id>"_s.arg(mainFile)};
-    const Result<FileSet> tests = readTestFiles(tree, folder, read);
-    if (!tests)
-        return tests.error();
-    item.tests = *tests;
+    ASSIGN_OR_RETURN(const FileSet tests, readTestFiles(tree, folder, read));
+    item.tests = tests;
     return item;
 }
 
@@ -179,14 +170,11 @@ Result<void> protectLineEndings(const FolderTree &tree, FolderItemKind kind)
 
 Result<std::vector<FoundItem>> readFolder(const FolderTree &tree)
 {
-    if (auto checked = checkMarker(tree); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(checkMarker(tree));
     const QString channels = folderOf(FolderItemKind::Channel);
-    const Result<QStringList> names = tree.names(channels);
-    if (!names)
-        return names.error();
+    ASSIGN_OR_RETURN(const QStringList names, tree.names(channels));
     std::vector<FoundItem> found;
-    for (const QString &name : *names)
+    for (const QString &name : names)
         findFolderItem(tree, FolderItemKind::Channel, channels + name + u'/', found);
     for (size_t i = 1; i < std::size(itemPlaces); ++i)
         findFolderItem(tree, FolderItemKind(i), folderOf(FolderItemKind(i)), found);

@@ -85,11 +85,9 @@ FolderSync::FolderSync(const QString &folder, FolderItems &items, ConfigurationS
 
 Result<StoredSettings> FolderSync::resetChanges(ConfigurationStore &store)
 {
-    const Result<QStringList> names = store.settingNames(agreedItemsCategory);
-    if (!names)
-        return names.error();
+    ASSIGN_OR_RETURN(const QStringList names, store.settingNames(agreedItemsCategory));
     StoredSettings removals;
-    for (const QString &name : *names)
+    for (const QString &name : names)
         removals.push_back({agreedItemsCategory, name, std::nullopt});
     return removals;
 }
@@ -97,12 +95,10 @@ Result<StoredSettings> FolderSync::resetChanges(ConfigurationStore &store)
 // Adds an issue to `strays` for each channel folder that belongs to no item.
 Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays) const
 {
-    const auto stored = m_store.settings(agreedItemsCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_store.settings(agreedItemsCategory));
     Pairs pairs;
     std::map<QString, ChannelId> idsByFolder;
-    for (const auto &[name, text] : *stored) {
+    for (const auto &[name, text] : stored) {
         const QJsonObject object = QJsonDocument::fromJson(text.toUtf8()).object();
         const FolderKey key{FolderItemKind(object["kind"_L1].toInt()), object["id"_L1].toString()};
         Agreed agreed{object["folder"_L1].toString(),
@@ -116,10 +112,8 @@ Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays
         pairs[key] = {{}, {}, agreed, agreed};
     }
 
-    Result<std::vector<FoundItem>> all = readFolder(m_tree);
-    if (!all)
-        return all.error();
-    for (FoundItem &found : *all) {
+    ASSIGN_OR_RETURN(std::vector<FoundItem> all, readFolder(m_tree));
+    for (FoundItem &found : all) {
         if (found.key.kind == FolderItemKind::Channel && !found.item) {
             found.key.id = idsByFolder[found.folder];
             if (found.key.id.isEmpty()) {
@@ -140,10 +134,8 @@ Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays
     }
 
     for (const FolderKey &key : m_items.keys()) {
-        Result<std::optional<FolderItem>> item = m_items.find(key);
-        if (!item)
-            return item.error();
-        pairs[key].workspace = std::move(*item);
+        ASSIGN_OR_RETURN(std::optional<FolderItem> item, m_items.find(key));
+        pairs[key].workspace = std::move(item);
     }
     return pairs;
 }
@@ -260,10 +252,8 @@ Result<FolderItems::Outcome> FolderSync::takeFiles(const FolderKey &key, Pair &p
         return outcome;
     markAgreed(key, pair);
     // A secret that was typed into a file has now moved to the workspace.
-    if (withoutSecrets(proposed.document) != proposed.document) {
-        if (auto written = writeFiles(key, pair, Overwrite::Unchanged); !written)
-            return written.error();
-    }
+    if (withoutSecrets(proposed.document) != proposed.document)
+        RETURN_IF_ERROR(writeFiles(key, pair, Overwrite::Unchanged));
     return outcome;
 }
 
@@ -294,8 +284,7 @@ Result<QString> FolderSync::prepareFolder(const FolderKey &key, Pair &pair) cons
                          })
         + u'/';
     if (pair.found) {
-        if (auto renamed = m_tree.rename(pair.found->folder, folder); !renamed)
-            return renamed.error();
+        RETURN_IF_ERROR(m_tree.rename(pair.found->folder, folder));
         pair.found->folder = folder;
     }
     return folder;
@@ -303,9 +292,7 @@ Result<QString> FolderSync::prepareFolder(const FolderKey &key, Pair &pair) cons
 
 Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite)
 {
-    const Result<QString> folder = prepareFolder(key, pair);
-    if (!folder)
-        return folder.error();
+    ASSIGN_OR_RETURN(const QString folder, prepareFolder(key, pair));
     const FileSet wanted = filesOf(key, pair.workspace);
     const FileSet seen = filesOf(pair.found);
     const QMap<QString, QByteArray> &owned = pair.agreed.files;
@@ -317,7 +304,7 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
     QStringList paths = wanted.keys() + owned.keys();
     paths.removeDuplicates();
     for (const QString &path : std::as_const(paths)) {
-        const Result<QByteArray> present = m_tree.read(*folder + path);
+        const Result<QByteArray> present = m_tree.read(folder + path);
         if (!present && present.error().code != ErrorCode::NotFound)
             return present.error();
         if (wanted.contains(path) ? present && *present == wanted[path] : !present)
@@ -327,7 +314,7 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
         if (!mayReplace) {
             return Error{ErrorCode::Invalid,
                          u"%1%2: Millrace did not write this file and does not replace it. Move it "
-                         "out of the way."_s.arg(*folder, path)};
+                         "out of the way."_s.arg(folder, path)};
         }
         (wanted.contains(path) ? writes : removals) << path;
     }
@@ -339,14 +326,14 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
 
     Result<void> state = wanted.isEmpty() ? Result<void>() : protectLineEndings(m_tree, key.kind);
     for (const QString &path : std::as_const(writes))
-        state = state ? m_tree.write(*folder + path, wanted[path]) : state;
+        state = state ? m_tree.write(folder + path, wanted[path]) : state;
     for (const QString &path : std::as_const(removals))
-        state = state ? m_tree.remove(*folder + path) : state;
+        state = state ? m_tree.remove(folder + path) : state;
     if (!state)
         return state;
     pair.found.reset();
     if (pair.workspace)
-        pair.found = FoundItem{key, *folder, wanted, *pair.workspace};
+        pair.found = FoundItem{key, folder, wanted, *pair.workspace};
     markAgreed(key, pair);
     return {};
 }
@@ -392,10 +379,8 @@ Result<void> FolderSync::resolve(const FolderIssue &issue, FolderSide side)
                      issue.error.isEmpty() ? u"The workspace has no version of it"_s : issue.error};
     }
     std::vector<FolderIssue> strays;
-    Result<Pairs> pairs = readPairs(strays);
-    if (!pairs)
-        return pairs.error();
-    for (auto &[key, pair] : *pairs) {
+    ASSIGN_OR_RETURN(Pairs pairs, readPairs(strays));
+    for (auto &[key, pair] : pairs) {
         if (key.toString() != issue.item
             || describe(key, pair, issue.kind).version != issue.version)
             continue;
@@ -409,7 +394,7 @@ Result<void> FolderSync::resolve(const FolderIssue &issue, FolderSide side)
         } else if (const auto taken = takeFiles(key, pair, FolderItems::Consent::Given); !taken) {
             state = taken.error();
         }
-        const Result<void> saved = saveAgreed(*pairs);
+        const Result<void> saved = saveAgreed(pairs);
         return state ? saved : state;
     }
     return Error{ErrorCode::Busy, u"It has changed again. Review the new differences."_s};

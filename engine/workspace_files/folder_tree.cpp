@@ -60,15 +60,13 @@ Result<QString> FolderTree::locate(const QString &path) const
 Result<QByteArray> FolderTree::read(const QString &path) const
 {
     constexpr qint64 maxMegabytes = 256;
-    const Result<QString> located = locate(path);
-    if (!located)
-        return located.error();
-    const QFileInfo info(*located);
+    ASSIGN_OR_RETURN(const QString located, locate(path));
+    const QFileInfo info(located);
     if (!info.exists())
         return Error{ErrorCode::NotFound, u"%1: the file is missing"_s.arg(path)};
     if (!info.isFile() || info.size() > maxMegabytes << 20)
         return treeError(path, u"this is not a regular file of up to %1 MB"_s.arg(maxMegabytes));
-    QFile file(*located);
+    QFile file(located);
     const QByteArray content = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     if (file.error() != QFile::NoError)
         return treeError(path, file.errorString());
@@ -77,13 +75,11 @@ Result<QByteArray> FolderTree::read(const QString &path) const
 
 Result<QStringList> FolderTree::names(const QString &folder) const
 {
-    const Result<QString> located = locate(folder);
-    if (!located)
-        return located.error();
+    ASSIGN_OR_RETURN(const QString located, locate(folder));
     // Otherwise its files would seem to be deleted.
-    if (const QFileInfo info(*located); info.isDir() && !(info.isReadable() && info.isExecutable()))
+    if (const QFileInfo info(located); info.isDir() && !(info.isReadable() && info.isExecutable()))
         return treeError(folder, u"the folder can't be read"_s);
-    return visibleNames(*located);
+    return visibleNames(located);
 }
 
 Result<QStringList> FolderTree::filesBelow(const QString &folder) const
@@ -116,20 +112,15 @@ QByteArray FolderTree::fingerprint(const QStringList &paths) const
 
 Result<void> FolderTree::write(const QString &path, const QByteArray &content) const
 {
-    const Result<QString> located = locate(path);
-    if (!located)
-        return located.error();
-    if (auto created = createFolders(QFileInfo(*located).path(), FileAccess::Default); !created)
-        return created;
-    return writeFileAtomically(*located, content, FileAccess::Default);
+    ASSIGN_OR_RETURN(const QString located, locate(path));
+    RETURN_IF_ERROR(createFolders(QFileInfo(located).path(), FileAccess::Default));
+    return writeFileAtomically(located, content, FileAccess::Default);
 }
 
 Result<void> FolderTree::remove(const QString &path) const
 {
-    const Result<QString> located = locate(path);
-    if (!located)
-        return located.error();
-    if (QFile file(*located); !file.remove())
+    ASSIGN_OR_RETURN(const QString located, locate(path));
+    if (QFile file(located); !file.remove())
         return treeError(path, file.errorString());
     QString folder = path.section(u'/', 0, -2);
     while (!folder.isEmpty() && QDir(m_root).rmdir(folder))

@@ -123,21 +123,17 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
                                                 ChannelRepository::Origin origin,
                                                 const ImportParts &accepted)
 {
-    Result<ImportFile> file = readChannels(xml);
-    if (!file)
-        return file.error();
+    ASSIGN_OR_RETURN(ImportFile file, readChannels(xml));
     const std::lock_guard importing(m_importMutex);
-    assignLibraries(*file, m_workspace.libraries());
+    assignLibraries(file, m_workspace.libraries());
     const bool isTrusted = origin == ChannelRepository::Origin::User;
-    if (const auto tracked = trackUnreviewedCode(*file, accepted); !tracked)
-        return tracked.error();
-    if (const auto allowed = isTrusted ? refuseUnreviewedCode(*file) : Result<void>(); !allowed)
-        return allowed.error();
-    ImportScreen screen = screenFor(*file, accepted);
+    RETURN_IF_ERROR(trackUnreviewedCode(file, accepted));
+    RETURN_IF_ERROR(isTrusted ? refuseUnreviewedCode(file) : Result<void>());
+    ImportScreen screen = screenFor(file, accepted);
     ImportOutcome outcome;
-    outcome.warnings = file->warnings;
-    outcome.migration = file->migration;
-    outcome.skipped = file->skipped;
+    outcome.warnings = file.warnings;
+    outcome.migration = file.migration;
+    outcome.skipped = file.skipped;
     std::optional<Error> lastError;
     const auto succeeded = [&](const auto &saved) {
         if (!saved) {
@@ -148,8 +144,8 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         return saved.ok();
     };
     // The global scripts come first, because they decide which libraries would run.
-    if (const auto scripts = file->globalScripts
-            ? screen.globalScripts(m_globalScripts.texts(), *file->globalScripts)
+    if (const auto scripts = file.globalScripts
+            ? screen.globalScripts(m_globalScripts.texts(), *file.globalScripts)
             : std::nullopt) {
         if (const auto saved = m_globalScripts.save(*scripts, {RevisionCause::Kind::Imported});
             succeeded(saved)) {
@@ -158,35 +154,35 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
         }
     }
     if (isTrusted) {
-        if (!file->libraries.empty() && succeeded(m_workspace.importLibraries(file->libraries)))
-            outcome.libraries = namesOf(file->libraries);
-    } else if (const auto notes = importUntrustedLibraries(file->libraries, screen);
+        if (!file.libraries.empty() && succeeded(m_workspace.importLibraries(file.libraries)))
+            outcome.libraries = namesOf(file.libraries);
+    } else if (const auto notes = importUntrustedLibraries(file.libraries, screen);
                succeeded(notes)) {
-        outcome.libraries = namesOf(file->libraries);
+        outcome.libraries = namesOf(file.libraries);
         outcome.warnings << *notes;
     }
-    if (!file->groups.empty() && succeeded(m_workspace.importGroups(file->groups)))
-        outcome.groups = namesOf(file->groups);
-    if (!file->tags.empty() && succeeded(m_workspace.importTags(file->tags)))
-        outcome.tags = namesOf(file->tags);
-    if (file->configurationMap) {
+    if (!file.groups.empty() && succeeded(m_workspace.importGroups(file.groups)))
+        outcome.groups = namesOf(file.groups);
+    if (!file.tags.empty() && succeeded(m_workspace.importTags(file.tags)))
+        outcome.tags = namesOf(file.tags);
+    if (file.configurationMap) {
         const ConfigurationMap entries = screen.configurationMap(m_workspace.configurationMap(),
-                                                                 *file->configurationMap);
+                                                                 *file.configurationMap);
         if (succeeded(m_workspace.importConfigurationMap(entries)))
             outcome.configurationEntries = int(entries.size());
     }
-    for (const Alert &proposed : file->alerts) {
+    for (const Alert &proposed : file.alerts) {
         const std::optional<Alert> alert = screen.alert(m_alerts.alerts(), proposed);
         if (alert && succeeded(m_alerts.save(*alert)))
             outcome.alerts << alert->name;
     }
-    for (const LibraryResource &proposed : file->resources) {
+    for (const LibraryResource &proposed : file.resources) {
         const auto resource = screen.resource(m_workspace.resources(), proposed);
         if (resource && succeeded(m_workspace.importResource(*resource)))
             outcome.resources << resource->name;
     }
-    succeeded(importSettings(*file, screen));
-    for (const ChannelConfig &config : file->channels) {
+    succeeded(importSettings(file, screen));
+    for (const ChannelConfig &config : file.channels) {
         const auto saved = isTrusted ? m_channels.save(config)
                                      : importUntrustedChannel(config, screen);
         if (succeeded(saved)) {
@@ -243,15 +239,13 @@ ImportScreen WorkspaceFiles::screenFor(const ImportFile &file, const ImportParts
 Result<void> WorkspaceFiles::trackUnreviewedCode(const ImportFile &file,
                                                  const ImportParts &accepted)
 {
-    const Result<QStringList> stored = m_workspace.unreviewedCode();
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const QStringList stored, m_workspace.unreviewedCode());
     QSet<QString> supplied = codeDigests(codeTemplatesOf(file.libraries));
     for (ChannelConfig config : file.channels)
         supplied.unite(codeDigests(codeTemplatesOf(takeAllBundledParts(config).libraries)));
 
     const std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
-    const QSet<QString> before(stored->begin(), stored->end());
+    const QSet<QString> before(stored.begin(), stored.end());
     QSet<QString> digests = before;
     if (accepted.contains(ImportPart::CodeTemplates))
         digests.subtract(supplied);
@@ -268,10 +262,8 @@ Result<void> WorkspaceFiles::trackUnreviewedCode(const ImportFile &file,
 // An earlier import may have left code under the ID of a trusted file's channel or library.
 Result<void> WorkspaceFiles::refuseUnreviewedCode(const ImportFile &file) const
 {
-    const Result<QStringList> unreviewed = m_workspace.unreviewedCode();
-    if (!unreviewed)
-        return unreviewed.error();
-    if (unreviewed->isEmpty())
+    ASSIGN_OR_RETURN(const QStringList unreviewed, m_workspace.unreviewedCode());
+    if (unreviewed.isEmpty())
         return {};
     std::vector<CodeTemplateLibrary> libraries = m_workspace.libraries();
     mergeLibraries(libraries, file.libraries);
@@ -292,7 +284,7 @@ Result<void> WorkspaceFiles::refuseUnreviewedCode(const ImportFile &file) const
             || (code.contexts.contains(CodeContext::GlobalDeploy) && !isEmptyScript(scripts.deploy))
             || (code.contexts.contains(CodeContext::GlobalUndeploy)
                 && !isEmptyScript(scripts.undeploy));
-        if (runs && unreviewed->contains(digest)) {
+        if (runs && unreviewed.contains(digest)) {
             return Error{ErrorCode::Invalid,
                          u"This would run the imported code template \"%1\", which has not been "
                          "reviewed. Delete it, or import its file again with "
@@ -345,16 +337,12 @@ Result<void> WorkspaceFiles::importSettings(const ImportFile &file, ImportScreen
             return Error{ErrorCode::Invalid, u"The setting %1 is malformed"_s.arg(setting.name)};
     }
     settings = screen.settings(m_workspace.settings(), settings);
-    if (settings != m_workspace.settings()) {
-        if (auto saved = m_workspace.saveSettings(settings); !saved)
-            return saved;
-    }
+    if (settings != m_workspace.settings())
+        RETURN_IF_ERROR(m_workspace.saveSettings(settings));
     if (!file.settings)
         return {};
-    const Result<PrunerSettings> pruner = m_pruner.settings();
-    if (!pruner)
-        return pruner.error();
-    return m_pruner.setSettings(screen.pruner(*pruner, file.settings->pruner));
+    ASSIGN_OR_RETURN(const PrunerSettings pruner, m_pruner.settings());
+    return m_pruner.setSettings(screen.pruner(pruner, file.settings->pruner));
 }
 
 PropertyTree WorkspaceFiles::bundle(const ChannelConfig &config) const
@@ -372,38 +360,31 @@ Result<QByteArray> WorkspaceFiles::exportChannel(const ChannelId &id) const
 
 Result<QByteArray> WorkspaceFiles::exportGroup(const QString &id) const
 {
-    const auto group = findById(m_workspace.groups(), id, u"channel group"_s);
-    if (!group)
-        return group.error();
+    ASSIGN_OR_RETURN(const auto group, findById(m_workspace.groups(), id, u"channel group"_s));
     std::vector<PropertyTree> documents;
-    for (const ChannelId &channelId : group->channels) {
+    for (const ChannelId &channelId : group.channels) {
         if (const auto config = m_channels.find(channelId))
             documents.push_back(bundle(*config));
     }
-    return writeGroupFile(*group, documents);
+    return writeGroupFile(group, documents);
 }
 
 Result<QByteArray> WorkspaceFiles::exportLibrary(const QString &id) const
 {
-    const auto library = findById(m_workspace.libraries(), id, u"code template library"_s);
-    if (!library)
-        return library.error();
-    return writeProperties(writeCodeTemplateLibrary(*library)).chopped(1);
+    ASSIGN_OR_RETURN(const auto library,
+                     findById(m_workspace.libraries(), id, u"code template library"_s));
+    return writeProperties(writeCodeTemplateLibrary(library)).chopped(1);
 }
 
 Result<QByteArray> WorkspaceFiles::exportAlert(const QString &id) const
 {
-    const auto alert = findById(m_alerts.alerts(), id, u"alert"_s);
-    if (!alert)
-        return alert.error();
-    return writeAlert(*alert);
+    ASSIGN_OR_RETURN(const auto alert, findById(m_alerts.alerts(), id, u"alert"_s));
+    return writeAlert(alert);
 }
 
 Result<QByteArray> WorkspaceFiles::exportWorkspace() const
 {
-    const Result<PrunerSettings> prunerSettings = m_pruner.settings();
-    if (!prunerSettings)
-        return prunerSettings.error();
+    ASSIGN_OR_RETURN(const PrunerSettings prunerSettings, m_pruner.settings());
     const WorkspaceSettings settings = m_workspace.settings();
     ImportFile file;
     for (const auto &config : m_channels.all())
@@ -421,7 +402,7 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
         if (setting.isSmtp() && !settings.smtpHost.isEmpty())
             file.smtpSettings[setting.name] = setting.text(settings);
     }
-    file.settings = MillraceSettings{settings, *prunerSettings};
+    file.settings = MillraceSettings{settings, prunerSettings};
     return writeServerConfiguration(
         file, QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
 }

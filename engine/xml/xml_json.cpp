@@ -33,13 +33,11 @@ public:
     {
         if (m_reader.next() != Token::Start)
             return m_reader.error();
-        Result<JsonNode> root = readElement();
-        if (!root)
-            return root.error();
+        ASSIGN_OR_RETURN(JsonNode root, readElement());
         if (m_reader.next() != Token::EndOfDocument)
             return m_reader.error();
         JsonNode document{.kind = Kind::Object};
-        document.children.push_back(std::move(*root));
+        document.children.push_back(std::move(root));
         return document;
     }
 
@@ -310,20 +308,16 @@ private:
 
 Result<QByteArray> xmlToJson(QByteArrayView xml, const XmlToJsonOptions &options)
 {
-    const Result<JsonNode> document = XmlToJsonConverter(xml, options).convert();
-    if (!document)
-        return document.error();
-    return writeJson(*document, options.prettyPrint ? JsonLayout::Tabs : JsonLayout::Compact);
+    ASSIGN_OR_RETURN(const JsonNode document, XmlToJsonConverter(xml, options).convert());
+    return writeJson(document, options.prettyPrint ? JsonLayout::Tabs : JsonLayout::Compact);
 }
 
 Result<QByteArray> jsonToXml(QByteArrayView json, const JsonToXmlOptions &options)
 {
-    const Result<JsonNode> document = parseJson(json);
-    if (!document)
-        return document.error();
-    if (document->kind != JsonNode::Kind::Object || document->children.size() != 1)
+    ASSIGN_OR_RETURN(const JsonNode document, parseJson(json));
+    if (document.kind != JsonNode::Kind::Object || document.children.size() != 1)
         return Error{ErrorCode::Invalid, u"The JSON must be an object with exactly one member"_s};
-    return JsonToXmlConverter(options).convert(document->children.front());
+    return JsonToXmlConverter(options).convert(document.children.front());
 }
 
 } // namespace millrace

@@ -8,6 +8,8 @@
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/text.h"
 
+#include <variant>
+
 namespace millrace::ui {
 
 QString valueTypeLabel(const Value &value)

@@ -73,10 +73,8 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
     std::optional<TreeChange> made = difference(m_channel.document, edited);
     if (!made)
         return {};
-    Result<ChannelConfig> read = authoring::readChannel(std::move(edited));
-    if (!read)
-        return read.error();
-    m_edited = std::move(*read); // Saves redo() from parsing the channel again.
+    ASSIGN_OR_RETURN(ChannelConfig read, authoring::readChannel(std::move(edited)));
+    m_edited = std::move(read); // Saves redo() from parsing the channel again.
     m_undoStack.push(new EditCommand(*this, text, std::move(*made), mergeKey));
     return {};
 }

@@ -99,10 +99,8 @@ Result<ChannelConfig> ChannelDocuments::readCopy(const QString &fileName) const
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
-    const Result<QByteArray> xml = m_key.decryptText(file.readAll());
-    if (!xml)
-        return xml.error();
-    return authoring::readChannelFile(*xml);
+    ASSIGN_OR_RETURN(const QByteArray xml, m_key.decryptText(file.readAll()));
+    return authoring::readChannelFile(xml);
 }
 
 void ChannelDocuments::writeRecoveryCopies()
@@ -149,15 +147,12 @@ std::vector<ChannelDocuments::Recovery> ChannelDocuments::recoveries() const
 
 Result<std::shared_ptr<ChannelDocument>> ChannelDocuments::recover(const ChannelId &id)
 {
-    auto copy = readCopy(recoveryFile(id));
-    if (!copy)
-        return copy.error();
+    ASSIGN_OR_RETURN(auto copy, readCopy(recoveryFile(id)));
     auto document = open(id);
     if (!document)
         return Error{ErrorCode::NotFound,
-                     tr("The channel \"%1\" is no longer in this workspace.").arg(copy->name)};
-    if (auto recovered = document->recover(std::move(copy->document)); !recovered)
-        return recovered.error();
+                     tr("The channel \"%1\" is no longer in this workspace.").arg(copy.name)};
+    RETURN_IF_ERROR(document->recover(std::move(copy.document)));
     m_ownCopies.insert(id);
     if (!document->isModified())
         discardRecovery(id); // it had been saved after all

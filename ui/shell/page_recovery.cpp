@@ -48,10 +48,8 @@ Result<void> PageRecovery::recover(const QString &page)
     QFile file(fileOf(page));
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
-    const Result<QByteArray> json = m_key.decryptText(file.readAll());
-    if (!json)
-        return json.error();
-    const QJsonObject state = QJsonDocument::fromJson(*json).object();
+    ASSIGN_OR_RETURN(const QByteArray json, m_key.decryptText(file.readAll()));
+    const QJsonObject state = QJsonDocument::fromJson(json).object();
     Page *opened = state.isEmpty() ? nullptr : m_pages->open({page, {}, {}});
     if (!opened)
         return Error{ErrorCode::Corrupt, tr("%1 is damaged.").arg(file.fileName())};
@@ -96,12 +94,9 @@ void PageRecovery::writeCopies()
 
 Result<void> PageRecovery::write(const QString &page, const QJsonObject &state) const
 {
-    const Result<QByteArray> content = m_key.encryptText(QJsonDocument(state).toJson());
-    if (!content)
-        return content.error();
-    if (auto created = createFolders(m_folder, FileAccess::OwnerOnly); !created)
-        return created;
-    return writeFileAtomically(fileOf(page), *content, FileAccess::OwnerOnly);
+    ASSIGN_OR_RETURN(const QByteArray content, m_key.encryptText(QJsonDocument(state).toJson()));
+    RETURN_IF_ERROR(createFolders(m_folder, FileAccess::OwnerOnly));
+    return writeFileAtomically(fileOf(page), content, FileAccess::OwnerOnly);
 }
 
 } // namespace millrace::ui

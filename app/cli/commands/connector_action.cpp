@@ -21,12 +21,10 @@ Result<QString> submitActionRequest(const CommandLine &line, const QJsonObject &
             return asked->error();
         return (**asked).toString();
     }
-    const auto engine = openWorkspace(line, EngineOptions::Access::Run);
-    if (!engine)
-        return engine.error();
+    ASSIGN_OR_RETURN(const auto engine, openWorkspace(line, EngineOptions::Access::Run));
     std::optional<Result<QString>> output;
     QEventLoop loop;
-    answerActionRequest(&loop, (*engine)->channels(), request, [&](const Result<QString> &text) {
+    answerActionRequest(&loop, engine->channels(), request, [&](const Result<QString> &text) {
         output = text;
         loop.quit();
     });

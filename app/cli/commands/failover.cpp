@@ -57,8 +57,7 @@ Result<std::unique_ptr<Engine>> openAsStandby(EngineOptions options, const Engin
         printOut("standby");
     };
     for (;;) {
-        if (const Result<void> due = awaitTakeoverOrExit(options, process, announce); !due)
-            return due.error();
+        RETURN_IF_ERROR(awaitTakeoverOrExit(options, process, announce));
         auto engine = Engine::open(options);
         if (engine || engine.error().code != ErrorCode::Busy)
             return engine;

@@ -38,14 +38,10 @@ Result<ChannelId> enclosingChannel(const QDir &root, const QDir &start)
     const QStringList parts = root.relativeFilePath(start.canonicalPath()).split(u'/');
     if (parts.size() < 2 || parts[0] != u"channels")
         return ChannelId();
-    const Result<QByteArray> xml = readInput(
-        root.filePath(u"channels/%1/channel.xml"_s.arg(parts[1])));
-    if (!xml)
-        return xml.error();
-    const Result<PropertyTree> document = authoring::readElement(*xml);
-    if (!document)
-        return document.error();
-    return document->trimmed("id");
+    ASSIGN_OR_RETURN(const QByteArray xml,
+                     readInput(root.filePath(u"channels/%1/channel.xml"_s.arg(parts[1]))));
+    ASSIGN_OR_RETURN(const PropertyTree document, authoring::readElement(xml));
+    return document.trimmed("id");
 }
 
 } // namespace
@@ -55,27 +51,20 @@ Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line)
     const QDir start(line.value(u"--folder"_s));
     const std::optional<QDir> found = enclosingFolder(start);
     if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || !found)) {
-        auto opened = openWorkspace(line, EngineOptions::Access::ReadOnly);
-        if (!opened)
-            return opened.error();
-        return OpenedWorkspace{std::move(*opened)};
+        ASSIGN_OR_RETURN(auto opened, openWorkspace(line, EngineOptions::Access::ReadOnly));
+        return OpenedWorkspace{std::move(opened)};
     }
     if (line.has(u"--data-dir"_s) || line.has(u"--key-file"_s))
         return Error{ErrorCode::Invalid, u"a folder of files takes no --data-dir or --key-file"_s};
     const auto workspace = std::make_shared<TemporaryWorkspace>();
     if (!workspace->folder.isValid())
         return Error{ErrorCode::Io, workspace->folder.errorString()};
-    auto opened = Engine::open({.dataDir = workspace->folder.path()});
-    if (!opened)
-        return opened.error();
-    workspace->engine = std::move(*opened);
+    ASSIGN_OR_RETURN(auto opened, Engine::open({.dataDir = workspace->folder.path()}));
+    workspace->engine = std::move(opened);
     const QDir root = found.value_or(start);
-    if (const auto loaded = workspace->engine->folder().load(root.absolutePath()).result(); !loaded)
-        return loaded.error();
-    const Result<ChannelId> channel = enclosingChannel(root, start);
-    if (!channel)
-        return channel.error();
-    return OpenedWorkspace{std::shared_ptr<Engine>(workspace, workspace->engine.get()), *channel};
+    RETURN_IF_ERROR(workspace->engine->folder().load(root.absolutePath()).result());
+    ASSIGN_OR_RETURN(const ChannelId channel, enclosingChannel(root, start));
+    return OpenedWorkspace{std::shared_ptr<Engine>(workspace, workspace->engine.get()), channel};
 }
 
 } // namespace millrace::commands

@@ -99,12 +99,9 @@ Result<QJsonValue> submitFolderRequest(const CommandLine &line, const QJsonObjec
 {
     if (const auto asked = sendControlRequest(line.dataDir, request))
         return *asked;
-    const auto engine = openWorkspace(line, EngineOptions::Access::Run);
-    if (!engine)
-        return engine.error();
-    if (const auto changed = changeFolder((*engine)->folder(), request).result(); !changed)
-        return changed.error();
-    return QJsonValue(folderStatusJson((*engine)->folder().status()));
+    ASSIGN_OR_RETURN(const auto engine, openWorkspace(line, EngineOptions::Access::Run));
+    RETURN_IF_ERROR(changeFolder(engine->folder(), request).result());
+    return QJsonValue(folderStatusJson(engine->folder().status()));
 }
 
 } // namespace

@@ -68,17 +68,14 @@ Result<Target> openTarget(const CommandLine &line, const ImportParts &accepted)
         target.import = [line](const QByteArray &xml) { return importByEngine(line, xml); };
         return target;
     }
-    auto opened = openWorkspace(line, EngineOptions::Access::Run);
-    if (!opened)
-        return opened.error();
-    const std::shared_ptr<Engine> engine = std::move(*opened);
+    ASSIGN_OR_RETURN(auto opened, openWorkspace(line, EngineOptions::Access::Run));
+    const std::shared_ptr<Engine> engine = std::move(opened);
     for (const ChannelSnapshot &channel : engine->channels().snapshots())
         target.channels.emplace(channel.id, channel.name);
     target.import = [engine, accepted](const QByteArray &xml) -> Result<ImportReply> {
-        const auto outcome = engine->channels().importUntrusted(xml, accepted).result();
-        if (!outcome)
-            return outcome.error();
-        return ImportReply{importWarnings(*outcome), outcome->skipped};
+        ASSIGN_OR_RETURN(const auto outcome,
+                         engine->channels().importUntrusted(xml, accepted).result());
+        return ImportReply{importWarnings(outcome), outcome.skipped};
     };
     return target;
 }
@@ -90,15 +87,13 @@ Error inFile(const QString &name, const Error &error)
 
 Result<authoring::PartTarget> partTarget(const CommandLine &line)
 {
-    const auto numbers = connectorNumbers(line, u"--destination"_s);
-    if (!numbers)
-        return numbers.error();
-    if (!numbers->empty() && !line.has(u"--into"_s))
+    ASSIGN_OR_RETURN(const auto numbers, connectorNumbers(line, u"--destination"_s));
+    if (!numbers.empty() && !line.has(u"--into"_s))
         return Error{ErrorCode::Invalid, u"--destination goes with --into"_s};
-    if (numbers->empty() && line.has(u"--response"_s))
+    if (numbers.empty() && line.has(u"--response"_s))
         return Error{ErrorCode::Invalid, u"--response goes with --destination"_s};
     using Stage = authoring::PartTarget::Stage;
-    return authoring::PartTarget{numbers->empty() ? sourceMetaDataId : numbers->front(),
+    return authoring::PartTarget{numbers.empty() ? sourceMetaDataId : numbers.front(),
                                  line.has(u"--response"_s) ? Stage::Response : Stage::Message};
 }
 
@@ -107,13 +102,9 @@ Result<authoring::PartTarget> partTarget(const CommandLine &line)
 Result<File> channelWithParts(const CommandLine &line, const std::vector<File> &parts,
                               const authoring::PartTarget &target)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return engine.error();
-    const auto id = namedChannel((*engine)->channels(), line.value(u"--into"_s));
-    if (!id)
-        return id.error();
-    Result<ChannelConfig> channel = (*engine)->channels().channelConfig(*id);
+    ASSIGN_OR_RETURN(const auto engine, openWorkspace(line, EngineOptions::Access::ReadOnly));
+    ASSIGN_OR_RETURN(const auto id, namedChannel(engine->channels(), line.value(u"--into"_s)));
+    Result<ChannelConfig> channel = engine->channels().channelConfig(id);
     if (!channel)
         return channel.error();
     QStringList notes;

@@ -35,10 +35,8 @@ Result<QString> archivePassword(const CommandLine &line)
 {
     if (!line.has(u"--password-file"_s))
         return QString();
-    const Result<QByteArray> content = readInput(line.value(u"--password-file"_s));
-    if (!content)
-        return content.error();
-    const QString password = QString::fromUtf8(*content).remove(u'\r').section(u'\n', 0, 0);
+    ASSIGN_OR_RETURN(const QByteArray content, readInput(line.value(u"--password-file"_s)));
+    const QString password = QString::fromUtf8(content).remove(u'\r').section(u'\n', 0, 0);
     if (password.isEmpty())
         return Error{ErrorCode::Invalid, u"The first line of the password file is empty"_s};
     return password;

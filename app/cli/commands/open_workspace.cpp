@@ -24,14 +24,13 @@ Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOpt
     options.access = access;
     options.lifetime = EngineOptions::Lifetime::OneCommand;
     options.forwardEvent = [dataDir = line.dataDir](const ServerEvent &event) -> Result<void> {
-        const auto asked = sendControlRequest(
-            dataDir,
-            {{u"command"_s, u"record-event"_s},
-             {u"name"_s, event.name},
-             {u"attributes"_s, serverEventJson(event).value(u"attributes"_s)}});
-        if (!asked)
-            return asked.error();
-        return *asked ? Result<void>() : Result<void>(asked->error());
+        ASSIGN_OR_RETURN(
+            const auto asked,
+            sendControlRequest(dataDir,
+                               {{u"command"_s, u"record-event"_s},
+                                {u"name"_s, event.name},
+                                {u"attributes"_s, serverEventJson(event).value(u"attributes"_s)}}));
+        return asked ? Result<void>() : Result<void>(asked.error());
     };
     return Engine::open(options);
 }
@@ -58,13 +57,10 @@ Result<ChannelId> namedChannel(ChannelService &channelService, const QString &na
 
 Result<OpenedChannel> openChannel(const CommandLine &line)
 {
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return engine.error();
-    const Result<ChannelId> id = namedChannel((*engine)->channels(), line.value(u"--channel"_s));
-    if (!id)
-        return id.error();
-    return OpenedChannel{std::move(*engine), *id};
+    ASSIGN_OR_RETURN(auto engine, openWorkspace(line, EngineOptions::Access::ReadOnly));
+    ASSIGN_OR_RETURN(const ChannelId id,
+                     namedChannel(engine->channels(), line.value(u"--channel"_s)));
+    return OpenedChannel{std::move(engine), id};
 }
 
 } // namespace millrace::commands

@@ -26,10 +26,8 @@ Result<void> readReply(const QString &option, PreviewSetup &setup)
         setup.replies[destination] = {kinds.at(answer)};
         return {};
     }
-    const Result<QByteArray> text = readInput(answer.mid(1));
-    if (!text)
-        return text.error();
-    setup.replies[destination] = {Kind::Text, *text};
+    ASSIGN_OR_RETURN(const QByteArray text, readInput(answer.mid(1)));
+    setup.replies[destination] = {Kind::Text, text};
     return {};
 }
 
@@ -39,14 +37,10 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
     if (line.has(u"--channel-file"_s) == line.has(u"--channel"_s))
         return Error{ErrorCode::Invalid, u"preview needs --channel-file FILE or --channel NAME"_s};
     PreviewRequest request;
-    const Result<SideEffects> allowed = allowOption(line);
-    if (!allowed)
-        return allowed.error();
-    request.setup.allowed = *allowed;
-    for (const QString &option : line.values(u"--reply"_s)) {
-        if (const Result<void> read = readReply(option, request.setup); !read)
-            return read.error();
-    }
+    ASSIGN_OR_RETURN(const SideEffects allowed, allowOption(line));
+    request.setup.allowed = allowed;
+    for (const QString &option : line.values(u"--reply"_s))
+        RETURN_IF_ERROR(readReply(option, request.setup));
     if (line.has(u"--timeout"_s)) {
         const double seconds = line.value(u"--timeout"_s).toDouble();
         if (!(seconds >= 0.1 && seconds <= 86400))
@@ -56,11 +50,9 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
     if (line.has(u"--values"_s))
         request.detail = PreviewRequest::Detail::Values;
 
-    const auto sourceMap = sourceMapOption(line);
-    if (!sourceMap)
-        return sourceMap.error();
+    ASSIGN_OR_RETURN(const auto sourceMap, sourceMapOption(line));
     RawMessage input;
-    for (auto entry = sourceMap->begin(); entry != sourceMap->end(); ++entry)
+    for (auto entry = sourceMap.begin(); entry != sourceMap.end(); ++entry)
         input.sourceMap.insert(entry.key(), entry->toString());
     request.inputs.assign(size_t(line.files.size()), input);
     return request;
@@ -68,20 +60,16 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
 
 Result<void> completeRequest(const CommandLine &line, Engine &engine, PreviewRequest &request)
 {
-    Result<ChannelConfig> channel = channelToPreview(line, engine);
-    if (!channel)
-        return channel.error();
+    ASSIGN_OR_RETURN(ChannelConfig channel, channelToPreview(line, engine));
     for (const auto &[destination, reply] : request.setup.replies) {
-        if (!channel->connector(destination))
+        if (!channel.connector(destination))
             return Error{ErrorCode::NotFound,
                          u"--reply: the channel has no destination %1"_s.arg(destination)};
     }
-    request.setup.channel = std::move(*channel);
+    request.setup.channel = std::move(channel);
     for (qsizetype i = 0; i < line.files.size(); ++i) {
-        const Result<QByteArray> content = readInput(line.files[i]);
-        if (!content)
-            return content.error();
-        request.inputs[size_t(i)].content = *content;
+        ASSIGN_OR_RETURN(const QByteArray content, readInput(line.files[i]));
+        request.inputs[size_t(i)].content = content;
     }
     return {};
 }

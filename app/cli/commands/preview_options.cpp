@@ -38,10 +38,8 @@ Result<ChannelConfig> channelToPreview(const CommandLine &line, Engine &engine)
         return id ? engine.channels().channelConfig(*id) : id.error();
     }
     const QString path = line.value(u"--channel-file"_s);
-    const Result<QByteArray> xml = readInput(path);
-    if (!xml)
-        return xml.error();
-    Result<ChannelConfig> channel = authoring::readChannelFile(*xml);
+    ASSIGN_OR_RETURN(const QByteArray xml, readInput(path));
+    Result<ChannelConfig> channel = authoring::readChannelFile(xml);
     if (!channel)
         return Error{channel.error().code, u"%1: %2"_s.arg(path, channel.error().message)};
     return channel;

@@ -27,15 +27,12 @@ public:
     Result<QJsonValue> ask(const QString &action, QJsonObject request = {})
     {
         request.insert(u"command"_s, u"publisher-"_s + action);
-        if (const auto checked = parseControlRequest(request); !checked)
-            return checked.error();
+        RETURN_IF_ERROR(parseControlRequest(request));
         if (!m_engine) {
             if (const auto asked = sendControlRequest(m_line.dataDir, request))
                 return *asked;
-            auto opened = openWorkspace(m_line, m_access);
-            if (!opened)
-                return opened.error();
-            m_engine = std::move(*opened);
+            ASSIGN_OR_RETURN(auto opened, openWorkspace(m_line, m_access));
+            m_engine = std::move(opened);
         }
         QEventLoop loop;
         Result<QJsonValue> answer = Error{ErrorCode::Stopped, u"the command was interrupted"_s};
@@ -85,19 +82,16 @@ Result<QJsonObject> membersFromOptions(const CommandLine &line, const PublisherO
                          u"%1 takes one of %2"_s.arg(option, choices.join(u", "_s))};
         }
         if (kind == PublisherOption::Number) {
-            const auto number = line.number(option, {}, 0, std::numeric_limits<qint64>::max());
-            if (!number)
-                return number.error();
-            request[member] = *number;
+            ASSIGN_OR_RETURN(const auto number,
+                             line.number(option, {}, 0, std::numeric_limits<qint64>::max()));
+            request[member] = number;
         } else if (kind == PublisherOption::Text || value.isEmpty()) {
             request[member] = value;
         } else {
-            const Result<QByteArray> content = readInput(value);
-            if (!content)
-                return content.error();
-            if (!content->isValidUtf8())
+            ASSIGN_OR_RETURN(const QByteArray content, readInput(value));
+            if (!content.isValidUtf8())
                 return Error{ErrorCode::Invalid, u"%1 is not encoded in UTF-8"_s.arg(value)};
-            QString text = QString::fromUtf8(*content);
+            QString text = QString::fromUtf8(content);
             request[member] = kind == PublisherOption::File
                 ? text
                 : text.remove(u'\r').section(u'\n', 0, 0);

@@ -54,11 +54,9 @@ Result<TestRequest> readTestRequest(const CommandLine &line)
         request.method = line.value(u"--method"_s).toUtf8();
     for (const QString &header : line.values(u"--header"_s))
         request.headers << header.toUtf8();
-    const auto timeout = line.number(u"--timeout"_s, request.timeout.count(), 1,
-                                     maxTestMilliseconds);
-    if (!timeout)
-        return timeout.error();
-    request.timeout = std::chrono::milliseconds(*timeout);
+    ASSIGN_OR_RETURN(const auto timeout,
+                     line.number(u"--timeout"_s, request.timeout.count(), 1, maxTestMilliseconds));
+    request.timeout = std::chrono::milliseconds(timeout);
     return request;
 }
 
@@ -77,16 +75,12 @@ Result<TestReply> readTestReply(const CommandLine &line)
                          line.value(u"--reply"_s))};
     if (kind->second == Silence && line.has(u"--delay"_s))
         return Error{ErrorCode::Invalid, u"--delay has no effect with --reply none"_s};
-    const auto delay = line.number(u"--delay"_s, 0, 0, maxTestMilliseconds);
-    if (!delay)
-        return delay.error();
-    TestReply reply{kind->second, {}, std::chrono::milliseconds(*delay)};
+    ASSIGN_OR_RETURN(const auto delay, line.number(u"--delay"_s, 0, 0, maxTestMilliseconds));
+    TestReply reply{kind->second, {}, std::chrono::milliseconds(delay)};
     if (line.has(u"--reply-file"_s)) {
-        const Result<QByteArray> text = readInput(line.value(u"--reply-file"_s));
-        if (!text)
-            return text.error();
+        ASSIGN_OR_RETURN(const QByteArray text, readInput(line.value(u"--reply-file"_s)));
         reply.kind = Text;
-        reply.text = *text;
+        reply.text = text;
     }
     return reply;
 }

@@ -40,19 +40,16 @@ Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line,
 
 Result<ChannelOutcomes> runAndPrintTests(TestService &service, const PreviewSetup &setup)
 {
-    const Result<std::vector<ChannelTest>> tests = service.tests(setup.channel.id).result();
-    if (!tests)
-        return tests.error();
+    ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests,
+                     service.tests(setup.channel.id).result());
     ChannelOutcomes outcomes{setup.channel.name};
-    for (const ChannelTest &test : *tests) {
-        const Result<TestOutcome> outcome = service.runTest(setup, test).result();
-        if (!outcome)
-            return outcome.error();
-        QStringList lines = failureLines(*outcome);
-        lines.prepend(u"%1 %2: %3"_s.arg(outcome->passed() ? u"PASS"_s : u"FAIL"_s,
+    for (const ChannelTest &test : tests) {
+        ASSIGN_OR_RETURN(const TestOutcome outcome, service.runTest(setup, test).result());
+        QStringList lines = failureLines(outcome);
+        lines.prepend(u"%1 %2: %3"_s.arg(outcome.passed() ? u"PASS"_s : u"FAIL"_s,
                                          setup.channel.name, test.name));
         printOut(lines.join(u"\n  "_s).toUtf8());
-        outcomes.tests.emplace_back(test.name, *outcome);
+        outcomes.tests.emplace_back(test.name, outcome);
     }
     return outcomes;
 }
@@ -61,21 +58,16 @@ Result<ChannelOutcomes> runAndPrintTests(TestService &service, const PreviewSetu
 Result<void> testChannels(const CommandLine &line, SideEffects allowed,
                           std::vector<ChannelOutcomes> &all)
 {
-    const Result<OpenedWorkspace> workspace = openWorkspaceOrFolder(line);
-    if (!workspace)
-        return workspace.error();
-    const Result<std::vector<ChannelConfig>> channels = channelsToTest(line, *workspace);
-    if (!channels)
-        return channels.error();
-    for (const ChannelConfig &channel : *channels) {
-        Result<ChannelOutcomes> outcomes = runAndPrintTests(
-            workspace->engine->services().tests, {.channel = channel, .allowed = allowed});
-        if (!outcomes)
-            return outcomes.error();
-        if (!outcomes->tests.empty())
-            all.push_back(std::move(*outcomes));
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line));
+    ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
+    for (const ChannelConfig &channel : channels) {
+        ASSIGN_OR_RETURN(ChannelOutcomes outcomes,
+                         runAndPrintTests(workspace.engine->services().tests,
+                                          {.channel = channel, .allowed = allowed}));
+        if (!outcomes.tests.empty())
+            all.push_back(std::move(outcomes));
     }
-    workspace->engine->flushEvents();
+    workspace.engine->flushEvents();
     // A build must not pass because it looked in the wrong place.
     if (all.empty())
         return Error{ErrorCode::NotFound, u"there are no tests to run"_s};

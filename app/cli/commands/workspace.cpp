@@ -18,12 +18,10 @@ namespace {
 
 Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id, Listing &listing)
 {
-    const auto message = engine.messages().loadMessage(channel, id).result();
-    if (!message)
-        return message.error();
+    ASSIGN_OR_RETURN(const auto message, engine.messages().loadMessage(channel, id).result());
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
-    listing.print(messageToJson(*message));
-    if (const QString damage = message->damage(); !damage.isEmpty())
+    listing.print(messageToJson(message));
+    if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
     return {};
 }
@@ -33,12 +31,10 @@ Result<std::vector<MessageId>> matchingIds(Engine &engine, MessageQuery query)
 {
     std::vector<MessageId> ids;
     for (;; query.before = ids.back()) {
-        const auto page = engine.messages().findMessages(query).result();
-        if (!page)
-            return page.error();
-        for (const MessageSummary &message : page->messages)
+        ASSIGN_OR_RETURN(const auto page, engine.messages().findMessages(query).result());
+        for (const MessageSummary &message : page.messages)
             ids.push_back(message.messageId);
-        if (!page->more)
+        if (!page.more)
             return std::vector(ids.rbegin(), ids.rend());
     }
 }

@@ -95,23 +95,19 @@ Result<Blob> gzip(const Blob &content, const Resources &resources)
     for (qint64 offset = 0; offset == 0 || offset < content.size(); offset += blockBytes) {
         if (resources.stop.stop_requested())
             return ebms::stoppedError();
-        Result<QByteArray> block = content.mid(offset, blockBytes).read(blockBytes);
-        if (!block)
-            return block.error();
+        ASSIGN_OR_RETURN(QByteArray block, content.mid(offset, blockBytes).read(blockBytes));
         zlib.next_out = ebms::bufferOf(output);
         zlib.avail_out = uInt(output.size());
-        deflateParams(&zlib, ebms::looksCompressible(*block) ? Z_BEST_SPEED : Z_NO_COMPRESSION,
+        deflateParams(&zlib, ebms::looksCompressible(block) ? Z_BEST_SPEED : Z_NO_COMPRESSION,
                       Z_DEFAULT_STRATEGY);
-        zlib.next_in = ebms::bufferOf(*block);
-        zlib.avail_in = uInt(block->size());
+        zlib.next_in = ebms::bufferOf(block);
+        zlib.avail_in = uInt(block.size());
         const bool isLast = offset + blockBytes >= content.size();
         if (deflate(&zlib, isLast ? Z_FINISH : Z_BLOCK) != (isLast ? Z_STREAM_END : Z_OK)
             || zlib.avail_in > 0) {
             return Error{ErrorCode::Io, u"zlib cannot compress the content"_s};
         }
-        const Result<void> written = writer->write(QByteArrayView(output).chopped(zlib.avail_out));
-        if (!written)
-            return written.error();
+        RETURN_IF_ERROR(writer->write(QByteArrayView(output).chopped(zlib.avail_out)));
     }
     return writer->finish();
 }
@@ -145,8 +141,7 @@ Result<Blob> gunzip(const Blob &content, qint64 maxBytes, const Resources &resou
                 return Error{ErrorCode::Invalid,
                              u"the gzip data expands to more than %1 bytes"_s.arg(maxBytes)};
             }
-            if (const Result<void> written = writer->write(plain); !written)
-                return written;
+            RETURN_IF_ERROR(writer->write(plain));
         }
         return {};
     });

@@ -106,13 +106,10 @@ bool isXmlText(const QString &text)
 
 Result<libxml::Ptr<xmlDoc>> parseXml(const QByteArray &xml, const QByteArray &charset)
 {
-    const Result<QByteArray> text = xmlToUtf8(xml, u"the XML"_s, charset);
-    if (!text)
-        return text.error();
-    if (const Result<void> safe = checkMarkup(*text); !safe)
-        return safe.error();
+    ASSIGN_OR_RETURN(const QByteArray text, xmlToUtf8(xml, u"the XML"_s, charset));
+    RETURN_IF_ERROR(checkMarkup(text));
     const libxml::ErrorCapture errors;
-    libxml::Ptr<xmlDoc> document = libxml::parse(*text, libxml::CData::AsText);
+    libxml::Ptr<xmlDoc> document = libxml::parse(text, libxml::CData::AsText);
     // The parser's own message could quote content.
     if (!document || !errors.entries().empty()) {
         const int line = errors.entries().empty() ? 1 : errors.entries().front().line;

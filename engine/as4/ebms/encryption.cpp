@@ -79,10 +79,8 @@ public:
             return notDecrypted(u"the encrypted key is missing"_s);
         QByteArray &key = m_keys[wrapped.node()];
         if (key.isEmpty()) {
-            const Result<QByteArray, Fault> unwrapped = unwrap(wrapped);
-            if (!unwrapped)
-                return unwrapped.error();
-            key = *unwrapped;
+            ASSIGN_OR_RETURN(const auto unwrapped, unwrap(wrapped));
+            key = unwrapped;
         }
         // A bad key fails in the same way as bad data, so that the answer is no oracle.
         const qsizetype keyBytes = isLong ? 32 : 16;
@@ -198,15 +196,12 @@ Result<void> writeEncryption(Markup &xml, std::vector<Part> &attachments,
 {
     if (protection.partner.empty())
         return Error{ErrorCode::Invalid, u"there is no partner certificate to encrypt for"_s};
-    const Result<X509Token> recipient = X509Token::load(protection.partner.front());
-    if (!recipient)
-        return recipient.error();
-    if (const Result<void> valid = recipient->checkValidity(now); !valid)
-        return valid;
+    ASSIGN_OR_RETURN(const X509Token recipient, X509Token::load(protection.partner.front()));
+    RETURN_IF_ERROR(recipient.checkValidity(now));
     const Security &security = protection.security;
     const QByteArray key = randomBytes(security.cipher == Cipher::Aes256Gcm ? 32 : 16);
     const QByteArray wrapped = runOaep(EVP_PKEY_encrypt_init, EVP_PKEY_encrypt,
-                                       recipient->publicKey(), Oaep(), key);
+                                       recipient.publicKey(), Oaep(), key);
     if (wrapped.isEmpty())
         return Error{ErrorCode::Invalid, u"the partner's certificate cannot encrypt a key"_s};
 
@@ -214,13 +209,13 @@ Result<void> writeEncryption(Markup &xml, std::vector<Part> &attachments,
     const TokenForm form = security.token == TokenForm::PkiPath ? TokenForm::BinaryToken
                                                                 : security.token;
     const QString tokenId = u"recipient"_s;
-    recipient->writeToken(xml, form, tokenId);
+    recipient.writeToken(xml, form, tokenId);
     xml.open("xenc:EncryptedKey", {{"Id", u"key"_s}});
     xml.open("xenc:EncryptionMethod", {{"Algorithm", uri(ns::xenc11, "rsa-oaep")}});
     xml.leaf("ds:DigestMethod", {}, {{"Algorithm", uri(ns::xenc, "sha256")}});
     xml.leaf("xenc11:MGF", {},
              {{"xmlns:xenc11", uri(ns::xenc11)}, {"Algorithm", uri(ns::xenc11, "mgf1sha256")}});
-    recipient->writeKeyInfo(xml.close(), form, tokenId);
+    recipient.writeKeyInfo(xml.close(), form, tokenId);
     xml.open("xenc:CipherData").binaryLeaf("xenc:CipherValue", wrapped).close();
     xml.open("xenc:ReferenceList");
     for (size_t i = 0; i < attachments.size(); ++i)
@@ -229,11 +224,9 @@ Result<void> writeEncryption(Markup &xml, std::vector<Part> &attachments,
     for (size_t i = 0; i < attachments.size(); ++i) {
         Part &part = attachments[i];
         writeEncryptedData(xml, part, i, security.cipher);
-        const Result<Blob> encrypted = encryptGcm(part.content, key);
-        if (!encrypted)
-            return encrypted.error();
+        ASSIGN_OR_RETURN(const Blob encrypted, encryptGcm(part.content, key));
         part.type = octetsType;
-        part.content = *encrypted;
+        part.content = encrypted;
     }
     return {};
 }
@@ -251,11 +244,9 @@ Refusal decrypt(Envelope &envelope, std::vector<Part> &attachments, const Protec
             || part == attachments.end() || decrypted.contains(part->id)) {
             return notDecrypted(u"EncryptedData does not mean the content of an attachment"_s);
         }
-        const Result<Blob, Fault> plain = decryptor.decrypt(data, part->content);
-        if (!plain)
-            return plain.error();
+        ASSIGN_OR_RETURN(const auto plain, decryptor.decrypt(data, part->content));
         part->type = data.attribute("MimeType");
-        part->content = *plain;
+        part->content = plain;
         decrypted << part->id;
     }
 
@@ -266,10 +257,8 @@ Refusal decrypt(Envelope &envelope, std::vector<Part> &attachments, const Protec
         return Fault(EbmsCode::PolicyNoncompliance, u"a payload is not encrypted"_s);
     if (!data)
         return {};
-    const Result<Blob, Fault> plain = decryptor.decrypt(data, Blob(cipherValueOf(data).binary()));
-    if (!plain)
-        return plain.error();
-    const Result<QByteArray> content = plain->read(maxEnvelopeBytes);
+    ASSIGN_OR_RETURN(const auto plain, decryptor.decrypt(data, Blob(cipherValueOf(data).binary())));
+    const Result<QByteArray> content = plain.read(maxEnvelopeBytes);
     return content ? replaceInBody(envelope, data, *content) : Fault(content.error());
 }
 

@@ -327,10 +327,8 @@ Result<Envelope, Fault> Envelope::read(const QByteArray &xml, const QByteArray &
     }
     if (int elementsLeft = 50'000; !isSimpleEnough(root.node(), 0, elementsLeft))
         return Fault(EbmsCode::InvalidHeader, u"the envelope is too complex"_s);
-    Result<IdIndex, Fault> ids = indexIds(root);
-    if (!ids)
-        return ids.error();
-    envelope.ids = std::move(*ids);
+    ASSIGN_OR_RETURN(auto ids, indexIds(root));
+    envelope.ids = std::move(ids);
     if (const Refusal refusal = findHeaderBlocks(header, envelope))
         return *refusal;
 
@@ -359,10 +357,8 @@ namespace millrace::as4 {
 
 Result<Message, Fault> readEnvelope(const QByteArray &envelope)
 {
-    Result<ebms::Envelope, Fault> read = ebms::Envelope::read(envelope);
-    if (!read)
-        return read.error();
-    return std::move(read->message);
+    ASSIGN_OR_RETURN(auto read, ebms::Envelope::read(envelope));
+    return std::move(read.message);
 }
 
 } // namespace millrace::as4

@@ -97,27 +97,22 @@ public:
     {
         m_verified.reset();
         // Decryption changes the tree, so each attempt has its own.
-        Result<Envelope, Fault> envelope = Envelope::read(m_related.envelope, m_related.charset);
-        if (!envelope)
-            return envelope.error();
-        if (const Refusal refusal = checkSender(*envelope, protection))
+        ASSIGN_OR_RETURN(auto envelope, Envelope::read(m_related.envelope, m_related.charset));
+        if (const Refusal refusal = checkSender(envelope, protection))
             return *refusal;
-        Verified verified{.password = passwordProofOf(*envelope, protection, m_resources.now)};
+        Verified verified{.password = passwordProofOf(envelope, protection, m_resources.now)};
         std::vector<Part> attachments = m_related.attachments;
-        if (const Refusal refusal = decrypt(*envelope, attachments, protection, m_resources))
+        if (const Refusal refusal = decrypt(envelope, attachments, protection, m_resources))
             return *refusal;
-        restrictContentForms(*envelope, attachments);
-        if (const Element signature = envelope->security.child(ns::ds, "Signature")) {
-            const Result<std::vector<Reference>, Fault> references = verifyReferences(
-                signature, *envelope, attachments, protection.security, m_resources.stop);
-            if (!references)
-                return references.error();
-            verified.references = *references;
+        restrictContentForms(envelope, attachments);
+        if (const Element signature = envelope.security.child(ns::ds, "Signature")) {
+            ASSIGN_OR_RETURN(const auto references,
+                             verifyReferences(signature, envelope, attachments, protection.security,
+                                              m_resources.stop));
+            verified.references = references;
         }
-        Result<Message, Fault> message = withContent(*envelope, attachments);
-        if (!message)
-            return message.error();
-        m_verified = std::make_unique<Message>(std::move(*message));
+        ASSIGN_OR_RETURN(auto message, withContent(envelope, attachments));
+        m_verified = std::make_unique<Message>(std::move(message));
         return verified;
     }
 
@@ -178,16 +173,12 @@ Result<std::unique_ptr<Incoming>, Fault> Incoming::parse(const Package &package,
                                                          const Resources &resources)
 {
     using namespace ebms;
-    Result<Related, Fault> related = readRelated(package, resources);
-    if (!related)
-        return related.error();
-    Result<Envelope, Fault> envelope = Envelope::read(related->envelope, related->charset);
-    if (!envelope)
-        return envelope.error();
-    if (const Refusal refusal = checkStructure(*envelope, related->attachments))
+    ASSIGN_OR_RETURN(auto related, readRelated(package, resources));
+    ASSIGN_OR_RETURN(auto envelope, Envelope::read(related.envelope, related.charset));
+    if (const Refusal refusal = checkStructure(envelope, related.attachments))
         return *refusal;
     return std::unique_ptr<Incoming>(
-        std::make_unique<ParsedPackage>(std::move(*related), std::move(*envelope), resources));
+        std::make_unique<ParsedPackage>(std::move(related), std::move(envelope), resources));
 }
 
 } // namespace millrace::as4

@@ -3,6 +3,8 @@
 
 #include "engine/as4/ebms/dom.h"
 
+#include <cassert>
+
 namespace millrace::as4 {
 
 namespace {

@@ -162,24 +162,19 @@ Result<std::vector<Part>, Fault> readParts(const Blob &body, const QByteArray &b
 {
     if (boundary.isEmpty() || boundary.size() > maxIdLength)
         return badMime(u"the Content-Type has no usable boundary"_s);
-    Result<std::vector<Blob>, Fault> sections = splitAtBoundary(body, boundary, resources.stop);
-    if (!sections)
-        return sections.error();
-    const Result<QByteArray> end =
-        (sections->empty() ? Blob() : sections->back()).mid(0, 2).read(2);
+    ASSIGN_OR_RETURN(auto sections, splitAtBoundary(body, boundary, resources.stop));
+    const Result<QByteArray> end = (sections.empty() ? Blob() : sections.back()).mid(0, 2).read(2);
     if (!end)
         return Fault(end.error());
     if (*end != "--")
         return badMime(u"the closing MIME boundary is missing"_s);
-    sections->pop_back();
+    sections.pop_back();
     std::vector<Part> parts;
-    for (const Blob &section : *sections) {
-        const Result<Part, Fault> part = readPart(section, resources);
-        if (!part)
-            return part.error();
-        if (std::ranges::count(parts, part->id, &Part::id) > 0)
+    for (const Blob &section : sections) {
+        ASSIGN_OR_RETURN(const auto part, readPart(section, resources));
+        if (std::ranges::count(parts, part.id, &Part::id) > 0)
             return badMime(u"two MIME parts have the same Content-ID"_s);
-        parts.push_back(*part);
+        parts.push_back(part);
     }
     return parts;
 }
@@ -191,18 +186,16 @@ Result<Related, Fault> readRelated(const Package &package, const Resources &reso
     Related related;
     Part root{{}, QString::fromLatin1(package.contentType), package.body};
     if (const ContentType type(package.contentType); type.isMultipart()) {
-        Result<std::vector<Part>, Fault> parts = readParts(package.body, type.parameter("boundary"),
-                                                           resources);
-        if (!parts)
-            return parts.error();
+        ASSIGN_OR_RETURN(auto parts,
+                         readParts(package.body, type.parameter("boundary"), resources));
         const auto found = type.start().isEmpty()
-            ? parts->begin()
-            : std::ranges::find(*parts, type.start(), &Part::id);
-        if (found == parts->end())
+            ? parts.begin()
+            : std::ranges::find(parts, type.start(), &Part::id);
+        if (found == parts.end())
             return badMime(u"the MIME part with the envelope is missing"_s);
         root = *found;
-        parts->erase(found);
-        related.attachments = std::move(*parts);
+        parts.erase(found);
+        related.attachments = std::move(parts);
     }
     if (root.content.size() > maxEnvelopeBytes)
         return Fault(EbmsCode::InvalidHeader, u"the envelope is larger than 1 MiB"_s);

@@ -19,10 +19,8 @@ Result<std::vector<Part>> makeAttachments(const Message &message, PayloadCompres
                 {payload.contentId, isOpaque ? octetsType : payload.mimeType, payload.content});
             continue;
         }
-        const Result<Blob> compressed = gzip(payload.content, resources);
-        if (!compressed)
-            return compressed.error();
-        parts.push_back({payload.contentId, gzipType, *compressed});
+        ASSIGN_OR_RETURN(const Blob compressed, gzip(payload.content, resources));
+        parts.push_back({payload.contentId, gzipType, compressed});
     }
     return parts;
 }
@@ -33,11 +31,9 @@ Result<QByteArray> makeSecurityHeaders(const Envelope &envelope, const Protectio
 {
     Markup signature;
     if (protection.security.signs) {
-        const Result<std::vector<Reference>> written = writeSignature(
-            signature, envelope, attachments, protection, resources);
-        if (!written)
-            return written.error();
-        references = *written;
+        ASSIGN_OR_RETURN(const std::vector<Reference> written,
+                         writeSignature(signature, envelope, attachments, protection, resources));
+        references = written;
     }
     const Result<QByteArray> signatureXml = signature.finish();
     if (!signatureXml)
@@ -54,10 +50,7 @@ Result<QByteArray> makeSecurityHeaders(const Envelope &envelope, const Protectio
                   {"S:mustUnderstand", u"true"_s}});
         // The receiver works from the top, so the last step comes first.
         if (encrypts) {
-            const Result<void> written = writeEncryption(xml, attachments, protection,
-                                                         resources.now);
-            if (!written)
-                return written.error();
+            RETURN_IF_ERROR(writeEncryption(xml, attachments, protection, resources.now));
         }
         xml.raw(*signatureXml).close();
     }
@@ -78,28 +71,23 @@ Result<Packed> pack(const Message &message, const Protection &protection,
                     PayloadCompression compression, const Resources &resources)
 {
     using namespace ebms;
-    const Result<QByteArray> bare = composeEnvelope(message, compression, {});
-    if (!bare)
-        return bare.error();
-    const Result<Envelope, Fault> envelope = Envelope::read(*bare);
+    ASSIGN_OR_RETURN(const QByteArray bare, composeEnvelope(message, compression, {}));
+    const Result<Envelope, Fault> envelope = Envelope::read(bare);
     if (!envelope)
         return Error(envelope.error());
-    Result<std::vector<Part>> attachments = makeAttachments(message, compression, resources);
-    if (!attachments)
-        return attachments.error();
+    ASSIGN_OR_RETURN(std::vector<Part> attachments,
+                     makeAttachments(message, compression, resources));
     std::vector<Reference> references;
     const Result<QByteArray> headers = makeSecurityHeaders(*envelope, protection, resources,
-                                                           *attachments, references);
+                                                           attachments, references);
     const Result<QByteArray> secured = headers ? composeEnvelope(message, compression, *headers)
                                                : headers;
     if (!secured)
         return secured.error();
     if (secured->size() > maxEnvelopeBytes)
         return Error{ErrorCode::Invalid, u"the envelope is larger than 1 MiB"_s};
-    const Result<Package> package = writeRelated({*secured, {}, *attachments});
-    if (!package)
-        return package.error();
-    return Packed{*package, *secured, references, contentsOf(*attachments)};
+    ASSIGN_OR_RETURN(const Package package, writeRelated({*secured, {}, attachments}));
+    return Packed{package, *secured, references, contentsOf(attachments)};
 }
 
 } // namespace millrace::as4

@@ -144,8 +144,7 @@ Result<void> checkComments(const xmlNode *firstChild, const Security &security)
         }
         if (node->type != XML_ELEMENT_NODE)
             continue;
-        if (const Result<void> checked = checkComments(node->children, security); !checked)
-            return checked;
+        RETURN_IF_ERROR(checkComments(node->children, security));
     }
     return {};
 }
@@ -179,12 +178,10 @@ Result<std::vector<Reference>> makeReferences(const Envelope &envelope,
     for (const Element element : {envelope.messaging, envelope.fragment, envelope.body}) {
         if (!element)
             continue;
-        const Result<QByteArray> digest = digestNodes(envelope.document.get(), element.node(), {},
-                                                      EVP_sha256());
-        if (!digest)
-            return digest.error();
+        ASSIGN_OR_RETURN(const QByteArray digest,
+                         digestNodes(envelope.document.get(), element.node(), {}, EVP_sha256()));
         references.push_back({.uri = u'#' + element.attribute("Id", ns::wsu),
-                              .digest = *digest,
+                              .digest = digest,
                               .transforms = {uri(ns::c14n)}});
     }
     for (Part &part : attachments) {
@@ -263,14 +260,9 @@ Result<std::vector<Reference>> writeSignature(Markup &xml, const Envelope &envel
 {
     if (protection.own.empty())
         return Error{ErrorCode::Invalid, u"there is no own certificate to sign with"_s};
-    const Result<X509Token> signer = X509Token::load(protection.own.front());
-    if (!signer)
-        return signer.error();
-    if (const Result<void> valid = signer->checkValidity(resources.now); !valid)
-        return valid.error();
-    const Result<openssl::Owned<EVP_PKEY>> key = signer->privateKey();
-    if (!key)
-        return key.error();
+    ASSIGN_OR_RETURN(const X509Token signer, X509Token::load(protection.own.front()));
+    RETURN_IF_ERROR(signer.checkValidity(resources.now));
+    ASSIGN_OR_RETURN(const openssl::Owned<EVP_PKEY> key, signer.privateKey());
     const Result<std::vector<Reference>> references = makeReferences(
         envelope, attachments, protection.security, resources.stop);
     if (!references)
@@ -279,15 +271,15 @@ Result<std::vector<Reference>> writeSignature(Markup &xml, const Envelope &envel
     const Result<libxml::Ptr<xmlDoc>> document = signedInfo ? parseXml(*signedInfo)
                                                             : signedInfo.error();
     const Result<QByteArray> value = document
-        ? TransformChain(Element()).sign(Element::rootOf(*document), key->get())
+        ? TransformChain(Element()).sign(Element::rootOf(*document), key.get())
         : document.error();
     if (!value)
         return value.error();
 
     const QString tokenId = u"signer"_s;
-    signer->writeToken(xml, protection.security.token, tokenId);
+    signer.writeToken(xml, protection.security.token, tokenId);
     xml.open("ds:Signature").raw(*signedInfo).binaryLeaf("ds:SignatureValue", *value);
-    signer->writeKeyInfo(xml, protection.security.token, tokenId);
+    signer.writeKeyInfo(xml, protection.security.token, tokenId);
     xml.close();
     return references;
 }

@@ -99,11 +99,9 @@ Element validUsernameToken(const Envelope &envelope, const Protection &protectio
 Result<X509Token> X509Token::load(const CertificateBundle &bundle)
 {
     constexpr int minKeyBits = 2048;
-    Result<openssl::Certificates> chain = openssl::readCertificates(bundle.certificates);
-    if (!chain)
-        return chain.error();
+    ASSIGN_OR_RETURN(openssl::Certificates chain, openssl::readCertificates(bundle.certificates));
     X509Token token;
-    token.m_chain = std::move(*chain);
+    token.m_chain = std::move(chain);
     token.m_privateKey = bundle.privateKey;
     const EVP_PKEY *key = token.m_chain.empty() ? nullptr : token.publicKey();
     if (!key || !EVP_PKEY_is_a(key, "RSA") || EVP_PKEY_get_bits(key) < minKeyBits) {

@@ -10,9 +10,7 @@ Result<Reply> HttpTransport::post(const Profile &profile, const Package &package
                                   const std::stop_token &stop)
 {
     constexpr qint64 maxErrorBytes = 2 << 20; // The body of an error status is held in memory.
-    const Result<SharedTls> tls = tlsFor(profile);
-    if (!tls)
-        return tls.error();
+    ASSIGN_OR_RETURN(const SharedTls tls, tlsFor(profile));
     const std::unique_ptr<Spool::Writer> writer = m_spool.newWriter(Spool::Use::Discard);
     qint64 received = 0;
 
@@ -23,7 +21,7 @@ Result<Reply> HttpTransport::post(const Profile &profile, const Package &package
     request.streamedBody = package.body;
     request.proxy = profile.proxy.toUtf8();
     request.connectTimeout = request.idleTimeout = std::chrono::seconds(profile.timeoutSeconds);
-    request.tls = *tls;
+    request.tls = tls;
     request.maxResponseBytes = std::clamp<qint64>(maxBytes, 1, maxErrorBytes);
     request.bodySink = [&](QByteArrayView bytes) -> Result<void> {
         received += bytes.size();
@@ -57,21 +55,17 @@ Result<SharedTls> HttpTransport::tlsFor(const Profile &profile)
     const auto find = [this](const QString &alias) {
         return alias.isEmpty() ? CertificateBundle() : m_findCertificate(alias);
     };
-    const Result<CertificateBundle> trusted = find(profile.tlsTrustedCertificate);
-    if (!trusted)
-        return trusted.error();
-    const Result<CertificateBundle> identity = find(profile.tlsClientCertificate);
-    if (!identity)
-        return identity.error();
+    ASSIGN_OR_RETURN(const CertificateBundle trusted, find(profile.tlsTrustedCertificate));
+    ASSIGN_OR_RETURN(const CertificateBundle identity, find(profile.tlsClientCertificate));
 
     const std::lock_guard lock(m_mutex);
     SharedTls &context = m_contexts[{profile.tlsTrustedCertificate, profile.tlsClientCertificate}];
-    if (context && context->config().trustedCertificates == trusted->trusted
-        && context->config().identity.certificates == identity->certificates)
+    if (context && context->config().trustedCertificates == trusted.trusted
+        && context->config().identity.certificates == identity.certificates)
         return context;
     Result<SharedTls> created = TlsContext::create(
-        {.identity = *identity,
-         .trustedCertificates = trusted->trusted,
+        {.identity = identity,
+         .trustedCertificates = trusted.trusted,
          .trustsSystemAuthorities = profile.tlsTrustedCertificate.isEmpty()},
         TlsRole::Client);
     if (created)

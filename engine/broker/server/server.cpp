@@ -124,10 +124,8 @@ Result<SocketAddress> EventLoop::listen(const ListenOptions &options)
         m_listener.reset();
     });
     // Resolving the host can block, so this is left to the caller's thread.
-    Result<Socket> socket = Socket::listenOn(options.host, options.port);
-    if (!socket)
-        return socket.error();
-    const SocketAddress address = socket->localAddress();
+    ASSIGN_OR_RETURN(Socket socket, Socket::listenOn(options.host, options.port));
+    const SocketAddress address = socket.localAddress();
     if (!isLoopback(address) && !(options.tls && options.authenticate)) {
         return Error{
             ErrorCode::Invalid,
@@ -136,7 +134,7 @@ Result<SocketAddress> EventLoop::listen(const ListenOptions &options)
     return call([&]() -> Result<SocketAddress> {
         if (!m_isOnline)
             return Error{ErrorCode::Io, u"the broker is offline"_s};
-        m_listener = std::move(*socket);
+        m_listener = std::move(socket);
         m_listenOptions = options;
         return address;
     });
@@ -147,12 +145,10 @@ Result<Socket> EventLoop::connectLocally()
     return call([this]() -> Result<Socket> {
         if (!m_isOnline)
             return Error{ErrorCode::Io, u"the broker is offline"_s};
-        Result<std::pair<Socket, Socket>> ends = Socket::connectedPair();
-        if (!ends)
-            return ends.error();
+        ASSIGN_OR_RETURN(auto ends, Socket::connectedPair());
         m_connections[++m_lastKey] = std::make_shared<wire::Connection>(
-            *m_broker, std::move(ends->first), wire::Connection::Options());
-        return std::move(ends->second);
+            *m_broker, std::move(ends.first), wire::Connection::Options());
+        return std::move(ends.second);
     });
 }
 
@@ -309,8 +305,7 @@ void EventLoop::closeAll()
 Result<std::unique_ptr<Server>> Server::start(BrokerOptions options)
 {
     auto loop = std::make_unique<EventLoop>();
-    if (const Result<void> opened = loop->open(std::move(options)); !opened)
-        return opened.error();
+    RETURN_IF_ERROR(loop->open(std::move(options)));
     return std::unique_ptr<Server>(std::move(loop));
 }
 

@@ -53,10 +53,8 @@ public:
     {
         if (raw.content.isEmpty())
             return Extracted{};
-        const Result<QByteArray> type = m_type.render({&source, context.maps});
-        if (!type)
-            return type.error();
-        Attachment whole{Attachment::newId(), QString::fromUtf8(*type), textOf(raw)};
+        ASSIGN_OR_RETURN(const QByteArray type, m_type.render({&source, context.maps}));
+        Attachment whole{Attachment::newId(), QString::fromUtf8(type), textOf(raw)};
         QByteArray token = localAttachmentToken(whole.id);
         return Extracted{std::move(token), {std::move(whole)}};
     }
@@ -200,13 +198,8 @@ public:
         MatchedText content(raw.content);
         Extracted extracted;
         for (const Rule &rule : m_rules) {
-            const Result<QByteArray> type = rule.type.render({&source, context.maps});
-            if (!type)
-                return type.error();
-            if (auto applied = apply(rule, QString::fromUtf8(*type), content,
-                                     extracted.attachments);
-                !applied)
-                return applied.error();
+            ASSIGN_OR_RETURN(const QByteArray type, rule.type.render({&source, context.maps}));
+            RETURN_IF_ERROR(apply(rule, QString::fromUtf8(type), content, extracted.attachments));
         }
         extracted.content = extracted.attachments.empty() ? raw.content
                                                           : content.bytes(content.text());
@@ -333,12 +326,12 @@ Result<std::unique_ptr<AttachmentHandler>, CompileError> makeHandler(
     if (config.type == QLatin1String("Regex"))
         return RegexHandler::create(config);
     if (config.type == QLatin1String("JavaScript")) {
-        const auto script = scripts.compileScript(
-            u"script"_s, config.properties.value(u"javascript.script"_s), CodeContext::Attachment);
-        if (!script)
-            return script.error();
-        return script->valid() ? Made(std::make_unique<JavaScriptHandler>(*script, scripts))
-                               : Made(std::make_unique<NoHandler>());
+        ASSIGN_OR_RETURN(const auto script,
+                         scripts.compileScript(u"script"_s,
+                                               config.properties.value(u"javascript.script"_s),
+                                               CodeContext::Attachment));
+        return script.valid() ? Made(std::make_unique<JavaScriptHandler>(script, scripts))
+                              : Made(std::make_unique<NoHandler>());
     }
     if (config.type == QLatin1String("DICOM"))
         return Made(std::make_unique<DicomHandler>());

@@ -70,14 +70,12 @@ Result<QByteArray> Reattacher::replaceInSetting(const PropertyTree &setting, Rea
                 u"${DICOMMESSAGE} was left as text, because it is not part of a connector's template."_s;
             continue;
         }
-        const auto content = replacement(token, what, streamed);
+        ASSIGN_OR_RETURN(const auto content, replacement(token, what, streamed));
         if (!content)
-            return content.error();
-        if (!*content)
             continue;
         replaced += QByteArrayView(text).sliced(done, token.start - done);
-        Budget::charge((*content)->size());
-        replaced += **content;
+        Budget::charge(content->size());
+        replaced += *content;
         done = token.start + token.size;
     }
     if (done == 0)
@@ -119,39 +117,32 @@ Result<QByteArray> Reattacher::wholeDicom()
         return m_message.raw ? m_message.raw->data : QByteArray();
     if (!m_parts.storage.enabled)
         return header->data;
-    auto stored = reader().attachments(m_parts.config.id, m_message.messageId);
-    if (!stored)
-        return stored.error();
-    std::erase_if(*stored, [&dicom](const AttachmentInfo &info) {
+    ASSIGN_OR_RETURN(auto stored, reader().attachments(m_parts.config.id, m_message.messageId));
+    std::erase_if(stored, [&dicom](const AttachmentInfo &info) {
         return info.type != dicom || info.isStreamed;
     });
     const bool storesPixels = m_parts.storage.storeAttachments
         && m_parts.config.attachmentHandler.type == dicom;
-    if (storesPixels && stored->empty() && lacksPixelData(header->data))
+    if (storesPixels && stored.empty() && lacksPixelData(header->data))
         return missingAttachment();
-    if (stored->empty())
+    if (stored.empty())
         return header->data;
-    std::sort(stored->begin(), stored->end(), [](const AttachmentInfo &a, const AttachmentInfo &b) {
+    std::sort(stored.begin(), stored.end(), [](const AttachmentInfo &a, const AttachmentInfo &b) {
         return a.id < b.id;
     }); // F1-, F2-
     std::vector<QByteArray> pieces;
-    for (const AttachmentInfo &info : *stored) {
+    for (const AttachmentInfo &info : stored) {
         if (storesPixels && info.id.startsWith(u'F')
             && info.id.section(u'-', 0, 0).mid(1).toULongLong() > pieces.size())
             return missingAttachment(); // Fragments are numbered from 0.
-        auto attachment = reader().attachment(m_parts.config.id, m_message.messageId, info.id);
-        if (!attachment)
-            return attachment.error();
-        Budget::addInput(attachment->content.size());
-        pieces.push_back(std::move(attachment->content));
+        ASSIGN_OR_RETURN(auto attachment,
+                         reader().attachment(m_parts.config.id, m_message.messageId, info.id));
+        Budget::addInput(attachment.content.size());
+        pieces.push_back(std::move(attachment.content));
     }
-    const auto bytes = dicomFromBase64(header->data);
-    if (!bytes)
-        return bytes.error();
-    const auto whole = putPixelData(*bytes, std::move(pieces));
-    if (!whole)
-        return whole.error();
-    return whole->toBase64();
+    ASSIGN_OR_RETURN(const auto bytes, dicomFromBase64(header->data));
+    ASSIGN_OR_RETURN(const auto whole, putPixelData(bytes, std::move(pieces)));
+    return whole.toBase64();
 }
 
 MessageReader &Reattacher::reader()
@@ -222,22 +213,16 @@ Result<std::optional<Reattacher::MessageKey>> Reattacher::findOwner(const Attach
 {
     const MessageKey named = token.isLocal() ? ownKey()
                                              : MessageKey(token.channelId, token.messageId);
-    const Result<bool> exists = isStored(named, token.id);
-    if (!exists)
-        return exists.error();
+    ASSIGN_OR_RETURN(const bool exists, isStored(named, token.id));
     // A peer could guess an ID that a script has chosen.
-    if (*exists && (named == ownKey() || token.hasGeneratedId()))
+    if (exists && (named == ownKey() || token.hasGeneratedId()))
         return std::optional(named);
-    const Result<std::vector<MessageKey>> upstream = route();
-    if (!upstream)
-        return upstream.error();
-    for (const MessageKey &message : *upstream) {
+    ASSIGN_OR_RETURN(const std::vector<MessageKey> upstream, route());
+    for (const MessageKey &message : upstream) {
         if (!token.isLocal() && message != named)
             continue;
-        const Result<bool> isOwner = isStored(message, token.id);
-        if (!isOwner)
-            return isOwner.error();
-        if (*isOwner)
+        ASSIGN_OR_RETURN(const bool isOwner, isStored(message, token.id));
+        if (isOwner)
             return std::optional(message);
     }
     return std::optional<MessageKey>();
@@ -255,13 +240,11 @@ Result<std::optional<QByteArray>> Reattacher::replacement(const AttachmentToken 
     const auto absoluteIn = [&token](const MessageKey &message) {
         return std::optional(absoluteAttachmentToken(message.first, message.second, token.id));
     };
-    const Result<std::optional<MessageKey>> owner = findOwner(token);
-    if (!owner)
-        return owner.error();
-    if (*owner && keepsTokens)
-        return absoluteIn(**owner);
-    if (*owner)
-        return asReplacement(contentOf(**owner, token.id, streamed));
+    ASSIGN_OR_RETURN(const std::optional<MessageKey> owner, findOwner(token));
+    if (owner && keepsTokens)
+        return absoluteIn(*owner);
+    if (owner)
+        return asReplacement(contentOf(*owner, token.id, streamed));
 
     const bool isNeverStored = !m_parts.storage.storeAttachments
         && (token.isLocal() || token.channelId == m_parts.config.id);
@@ -306,10 +289,8 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
                                                    QByteArray &raw)
 {
     const std::unique_ptr<MessageReader> reader = parts.store->openReader();
-    const Result<std::vector<AttachmentInfo>> stored = reader->attachments(parts.config.id,
-                                                                           messageId);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const std::vector<AttachmentInfo> stored,
+                     reader->attachments(parts.config.id, messageId));
     std::set<QString> named;
     for (auto token = findAttachmentToken(raw); token;
          token = findAttachmentToken(raw, token->start + token->size)) {
@@ -317,23 +298,20 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
             named.insert(token->id);
     }
     std::vector<Attachment> others;
-    for (const AttachmentInfo &info : *stored) {
+    for (const AttachmentInfo &info : stored) {
         if (named.contains(info.id) && !info.isStreamed)
             continue;
-        Result<Attachment> attachment = reader->attachment(parts.config.id, messageId, info.id);
-        if (!attachment)
-            return attachment.error();
-        others.push_back(std::move(*attachment));
+        ASSIGN_OR_RETURN(Attachment attachment,
+                         reader->attachment(parts.config.id, messageId, info.id));
+        others.push_back(std::move(attachment));
     }
     ConnectorMessage original;
     original.messageId = messageId;
     original.sourceMap = sourceMap;
-    Result<QByteArray> whole = Reattacher(parts, original)
-                                   .replaceTokens(raw, Reattach::LocalContents,
-                                                  Reattacher::Streamed::Token);
-    if (!whole)
-        return whole.error();
-    raw = std::move(*whole);
+    ASSIGN_OR_RETURN(QByteArray whole,
+                     Reattacher(parts, original)
+                         .replaceTokens(raw, Reattach::LocalContents, Reattacher::Streamed::Token));
+    raw = std::move(whole);
     return others;
 }
 

@@ -14,10 +14,8 @@ Result<Attachment> loadIntoMemory(Result<Attachment> attachment, const BudgetLim
                      "memory"_s.arg(attachment->id, QString::number(content.size()),
                                     QString::number(limits.memoryBytes))};
     }
-    const Result<QByteArray> bytes = content.read(limits.memoryBytes);
-    if (!bytes)
-        return bytes.error();
-    return Attachment{attachment->id, attachment->type, bytes->toBase64()};
+    ASSIGN_OR_RETURN(const QByteArray bytes, content.read(limits.memoryBytes));
+    return Attachment{attachment->id, attachment->type, bytes.toBase64()};
 }
 
 } // namespace millrace

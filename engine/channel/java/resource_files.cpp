@@ -12,8 +12,7 @@ Result<ResourceLibraries> listLibraries(const LibraryResource &resource)
     constexpr qsizetype maxLibraries = 1000; // As in OIE.
     constexpr int maxEntries = 20'000; // Each validation lists the directory again.
 
-    if (const Result<QString> local = PathMap().toLocal(resource.directory); !local)
-        return local.error();
+    RETURN_IF_ERROR(PathMap().toLocal(resource.directory));
     const QFileInfo directory(resource.directory);
     ResourceLibraries libraries{resource.directory, directory.exists()};
     if (!libraries.exists)

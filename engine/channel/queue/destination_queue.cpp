@@ -48,11 +48,10 @@ DestinationQueue::DestinationQueue(Options options)
 Result<void> DestinationQueue::load(MessageStore &store)
 {
     const auto reader = store.openReader();
-    const auto extent = reader->queueExtent(m_options.channelId, m_options.metaDataId,
-                                            MessageStatus::Queued);
-    if (!extent)
-        return extent.error();
-    return m_buffer.start(*extent, QueueBuffer::pagesOf(*reader));
+    ASSIGN_OR_RETURN(
+        const auto extent,
+        reader->queueExtent(m_options.channelId, m_options.metaDataId, MessageStatus::Queued));
+    return m_buffer.start(extent, QueueBuffer::pagesOf(*reader));
 }
 
 Result<void> DestinationQueue::start(MessageStore &store, Attempt attempt, std::stop_token halted)

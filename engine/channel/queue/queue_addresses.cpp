@@ -33,13 +33,11 @@ Result<JobOutcome> rewriteAddresses(const CompiledChannel &parts, const Destinat
 {
     JobOutcome outcome;
     for (MessageId last = 0; !stop.stop_requested();) {
-        const auto page = queuedAfter(parts, destination, last);
-        if (!page)
-            return page.error();
-        if (page->empty())
+        ASSIGN_OR_RETURN(const auto page, queuedAfter(parts, destination, last));
+        if (page.empty())
             return outcome;
         WriteBatch batch(parts.config.id, parts.storage, Transaction::Queued);
-        for (const ConnectorMessage &message : *page) {
+        for (const ConnectorMessage &message : page) {
             const auto change = readdressed(parts, destination, message);
             if (!change) {
                 outcome.addFailure(message.messageId, change.error().message);
@@ -48,9 +46,8 @@ Result<JobOutcome> rewriteAddresses(const CompiledChannel &parts, const Destinat
                 ++outcome.done;
             }
         }
-        if (const auto stored = parts.store->commit(std::move(batch), Durability::Durable); !stored)
-            return stored.error();
-        last = page->back().messageId;
+        RETURN_IF_ERROR(parts.store->commit(std::move(batch), Durability::Durable));
+        last = page.back().messageId;
     }
     return Error{ErrorCode::Stopped, u"Readdressing was interrupted"_s};
 }
@@ -64,10 +61,8 @@ Result<std::vector<OutdatedQueue>> findOutdatedQueues(const Channel &channel)
     for (const auto &destination : parts.destinations) {
         if (!destination->queue() || destination->settings().regenerateTemplate)
             continue;
-        const auto page = queuedAfter(parts, *destination, 0);
-        if (!page)
-            return page.error();
-        for (const ConnectorMessage &message : *page) {
+        ASSIGN_OR_RETURN(const auto page, queuedAfter(parts, *destination, 0));
+        for (const ConnectorMessage &message : page) {
             if (const auto change = readdressed(parts, *destination, message); change && *change) {
                 queues.push_back({parts.config.id, message.metaDataId, destination->config().name,
                                   (*change)->oldAddress, (*change)->newAddress});
@@ -85,14 +80,10 @@ Result<JobOutcome> readdressQueuedMessages(Channel &channel, MetaDataId metaData
         if (destination->config().metaDataId != metaDataId || !destination->queue())
             continue;
         const bool wasStarted = destination->isStarted();
-        if (const auto stopped = wasStarted ? channel.stopConnector(metaDataId) : Result<void>();
-            !stopped)
-            return stopped.error();
+        RETURN_IF_ERROR(wasStarted ? channel.stopConnector(metaDataId) : Result<void>());
         const Result<JobOutcome> outcome = rewriteAddresses(channel.parts(), *destination, stop);
         destination->queue()->buffer().invalidate();
-        if (const auto started = wasStarted ? channel.startConnector(metaDataId) : Result<void>();
-            !started)
-            return started.error();
+        RETURN_IF_ERROR(wasStarted ? channel.startConnector(metaDataId) : Result<void>());
         return outcome;
     }
     return Error{ErrorCode::NotFound, u"There is no destination %1 with a queue"_s.arg(metaDataId)};

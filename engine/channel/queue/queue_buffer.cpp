@@ -97,8 +97,7 @@ Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const
         }
         const auto mayRead = [this, &bucket] { return hasUnreadRows(bucket) && !m_isReading; };
         if (mayRead()) {
-            if (auto filled = readRows(lock, bucket, read); !filled)
-                return filled.error();
+            RETURN_IF_ERROR(readRows(lock, bucket, read));
             continue;
         }
         const bool continues = m_changed.wait_until(lock, stop, deadline, [&] {
@@ -172,14 +171,13 @@ bool QueueBuffer::waitHolding(MessageId messageId, std::stop_token stop,
 Result<std::optional<ConnectorMessage>> QueueBuffer::readRow(MessageId messageId,
                                                              const ReadPage &read) const
 {
-    auto rows = read({.channelId = m_options.channelId,
-                      .metaDataId = m_options.metaDataId,
-                      .status = m_options.status,
-                      .after = messageId - 1,
-                      .upTo = messageId});
-    if (!rows)
-        return rows.error();
-    return rows->empty() ? std::nullopt : std::optional(std::move(rows->front()));
+    ASSIGN_OR_RETURN(auto rows,
+                     read({.channelId = m_options.channelId,
+                           .metaDataId = m_options.metaDataId,
+                           .status = m_options.status,
+                           .after = messageId - 1,
+                           .upTo = messageId}));
+    return rows.empty() ? std::nullopt : std::optional(std::move(rows.front()));
 }
 
 void QueueBuffer::invalidate()

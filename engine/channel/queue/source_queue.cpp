@@ -37,12 +37,10 @@ SourceQueue::SourceQueue(const CompiledChannel &parts)
 Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
 {
     const auto reader = m_parts.store->openReader();
-    const auto extent = reader->queueExtent(m_parts.config.id, sourceMetaDataId,
-                                            MessageStatus::Received);
-    if (!extent)
-        return extent.error();
-    if (auto loaded = m_buffer.start(*extent, QueueBuffer::pagesOf(*reader)); !loaded)
-        return loaded;
+    ASSIGN_OR_RETURN(
+        const auto extent,
+        reader->queueExtent(m_parts.config.id, sourceMetaDataId, MessageStatus::Received));
+    RETURN_IF_ERROR(m_buffer.start(extent, QueueBuffer::pagesOf(*reader)));
     for (int number = 1; number <= m_parts.sourceSettings.processingThreads; ++number) {
         try {
             m_threads.emplace_back([this, &chains, halted, number](std::stop_token stop) {

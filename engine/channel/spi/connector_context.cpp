@@ -56,8 +56,7 @@ Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTa
                                                        : text.trace(scope);
     if (!rendered)
         return rendered.error();
-    if (const Result<void> checked = rendered->check(target); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(rendered->check(target));
     return rendered->text;
 }
 

@@ -8,10 +8,8 @@ namespace millrace {
 Result<QByteArray> OutgoingMessage::encode(const QByteArray &text, const Charset &charset) const
 {
     const EncodedText encoded(text, charset);
-    if (!encoded.warning.isEmpty()) {
-        if (const Result<void> allowed = warn(encoded.warning); !allowed)
-            return allowed.error();
-    }
+    if (!encoded.warning.isEmpty())
+        RETURN_IF_ERROR(warn(encoded.warning));
     return encoded.bytes;
 }
 

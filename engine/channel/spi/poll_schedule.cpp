@@ -41,13 +41,9 @@ Result<int> numberIn(const PropertyTree &properties, const QByteArray &key, int 
 Result<int> minuteOfDay(const PropertyTree &properties, const QByteArray &hourKey, int hour,
                         const QByteArray &minuteKey)
 {
-    const Result<int> hours = numberIn(properties, hourKey, hour, 0, 23);
-    if (!hours)
-        return hours.error();
-    const Result<int> minutes = numberIn(properties, minuteKey, 0, 0, 59);
-    if (!minutes)
-        return minutes.error();
-    return *hours * 60 + *minutes;
+    ASSIGN_OR_RETURN(const int hours, numberIn(properties, hourKey, hour, 0, 23));
+    ASSIGN_OR_RETURN(const int minutes, numberIn(properties, minuteKey, 0, 0, 59));
+    return hours * 60 + minutes;
 }
 
 } // namespace
@@ -62,19 +58,16 @@ Result<PollSchedule> PollSchedule::from(const PropertyTree &properties, const QT
         read = schedule.readCronJobs(properties);
     } else if (type == QLatin1String("TIME")) {
         read = schedule.readActiveTimes(properties);
-        const Result<int> minute = minuteOfDay(properties, poll + "pollingHour", 0,
-                                               poll + "pollingMinute");
-        if (!minute)
-            return minute.error();
+        ASSIGN_OR_RETURN(const int minute,
+                         minuteOfDay(properties, poll + "pollingHour", 0, poll + "pollingMinute"));
         if (read)
-            read = schedule.pollDailyAt(*minute);
+            read = schedule.pollDailyAt(minute);
     } else if (type == QLatin1String("INTERVAL")) {
         read = schedule.readActiveTimes(properties);
-        const Result<int> interval = numberIn(properties, poll + "pollingFrequency", 5000, 1,
-                                              std::numeric_limits<int>::max());
-        if (!interval)
-            return interval.error();
-        schedule.m_interval = *interval;
+        ASSIGN_OR_RETURN(const int interval,
+                         numberIn(properties, poll + "pollingFrequency", 5000, 1,
+                                  std::numeric_limits<int>::max()));
+        schedule.m_interval = interval;
         if (read)
             read = schedule.pollDailyAt(schedule.m_firstMinute);
     } else {
@@ -98,10 +91,8 @@ Result<void> PollSchedule::readActiveTimes(const PropertyTree &properties)
             return active;
         }))
         return invalid("inactiveDays", u"leaves no day of the week to poll on"_s);
-    const Result<int> dayOfMonth = numberIn(properties, advanced + "dayOfMonth", 1, 1, 31);
-    if (!dayOfMonth)
-        return dayOfMonth.error();
-    m_dayOfMonth = *dayOfMonth;
+    ASSIGN_OR_RETURN(const int dayOfMonth, numberIn(properties, advanced + "dayOfMonth", 1, 1, 31));
+    m_dayOfMonth = dayOfMonth;
 
     m_isAllDay = properties.flag(advanced + "allDay", true);
     if (m_isAllDay)
@@ -136,11 +127,11 @@ QString PollSchedule::dayFields() const
 // Once on each active day.
 Result<void> PollSchedule::pollDailyAt(int minuteOfDay)
 {
-    auto daily = CronSchedule::parse(
-        u"0 %1 %2 %3"_s.arg(minuteOfDay % 60).arg(minuteOfDay / 60).arg(dayFields()));
-    if (!daily)
-        return daily.error();
-    m_times.push_back(std::move(*daily));
+    ASSIGN_OR_RETURN(
+        auto daily,
+        CronSchedule::parse(
+            u"0 %1 %2 %3"_s.arg(minuteOfDay % 60).arg(minuteOfDay / 60).arg(dayFields())));
+    m_times.push_back(std::move(daily));
     return {};
 }
 

@@ -188,10 +188,8 @@ Result<void> checkUrlData(const QByteArray &url, const DataSpans &spans)
     if (isJdbcUrl(url))
         return checkJdbcUrlData(url, spans);
     const UrlLayout layout(url);
-    for (const RenderedText::Span &span : spans) {
-        if (const Result<void> checked = checkUrlSpan(url, layout, span); !checked)
-            return checked;
-    }
+    for (const RenderedText::Span &span : spans)
+        RETURN_IF_ERROR(checkUrlSpan(url, layout, span));
     // Servers may decode a path and drop ";parameters" before they resolve dot segments.
     for (const QByteArray &segment : touchedSegments(url.first(layout.query), spans)) {
         QByteArray decoded = segment.trimmed().toLower();

@@ -40,10 +40,8 @@ Result<ValueList> SqlTemplate::values(const TemplateScope &scope, const Processe
             result.push_back(*column);
             continue;
         }
-        const Result<RenderedText> rendered = trace(parameter, scope);
-        if (!rendered)
-            return rendered.error();
-        result.emplace_back(QString::fromUtf8(rendered->text.constData(), rendered->text.size()));
+        ASSIGN_OR_RETURN(const RenderedText rendered, trace(parameter, scope));
+        result.emplace_back(QString::fromUtf8(rendered.text.constData(), rendered.text.size()));
     }
     return result;
 }
@@ -52,10 +50,8 @@ Result<std::vector<RenderedText>> SqlTemplate::trace(const TemplateScope &scope)
 {
     std::vector<RenderedText> result;
     for (const Parameter &parameter : m_parameters) {
-        Result<RenderedText> rendered = trace(parameter, scope);
-        if (!rendered)
-            return rendered.error();
-        result.push_back(std::move(*rendered));
+        ASSIGN_OR_RETURN(RenderedText rendered, trace(parameter, scope));
+        result.push_back(std::move(rendered));
     }
     return result;
 }

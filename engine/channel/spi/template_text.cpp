@@ -264,10 +264,8 @@ TemplateText TemplateText::literalIfInvalid(const QByteArray &text)
 
 Result<QByteArray> TemplateText::render(const TemplateScope &scope) const
 {
-    Result<RenderedText> rendered = trace(scope);
-    if (!rendered)
-        return rendered.error();
-    return std::move(rendered->text);
+    ASSIGN_OR_RETURN(RenderedText rendered, trace(scope));
+    return std::move(rendered.text);
 }
 
 Result<RenderedText> TemplateText::trace(const TemplateScope &scope) const
@@ -324,10 +322,8 @@ Result<RenderedText> traceForScript(const QByteArray &text, const TemplateScope 
 Result<QByteArray> replaceValues(const QByteArray &text, const ConnectorMessage *message,
                                  const ScriptMaps &maps, const ValueMap &variables)
 {
-    Result<RenderedText> replaced = traceForScript(text, {message, maps, &variables});
-    if (!replaced)
-        return replaced.error();
-    return std::move(replaced->text);
+    ASSIGN_OR_RETURN(RenderedText replaced, traceForScript(text, {message, maps, &variables}));
+    return std::move(replaced.text);
 }
 
 } // namespace millrace

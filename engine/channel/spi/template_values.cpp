@@ -15,6 +15,7 @@
 #include "engine/text/java_hash_order.h"
 
 #include <algorithm>
+#include <variant>
 
 namespace millrace {
 

@@ -72,8 +72,7 @@ ConnectorType As4Listener::descriptor(const As4Access &access)
     type.sourceMapKeys = deliveredMessage({}, SmallText::AsContent)->sourceMap.keys();
     type.createSource =
         [access](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {
-        if (const Result<void> checked = checkSettings(context); !checked)
-            return checked.error();
+        RETURN_IF_ERROR(checkSettings(context));
         if (SourceSettings::from(context.config().properties).processBatch)
             return Error{ErrorCode::Invalid,
                          u"processBatch is true, but an AS4 message cannot be split into a batch. "
@@ -156,15 +155,11 @@ void As4Listener::handle(HttpExchange &exchange)
 
 Result<MessageId> As4Listener::deliver(const as4::Delivery &delivery) const
 {
-    Result<RawMessage> message = deliveredMessage(delivery, smallTextOf(properties()));
-    if (!message)
-        return message.error();
-    const Result<DispatchResult> result = context().dispatch(std::move(*message));
-    if (!result)
-        return result.error();
-    if (result->notDelivered)
-        result->notDelivered();
-    return result->messageId;
+    ASSIGN_OR_RETURN(RawMessage message, deliveredMessage(delivery, smallTextOf(properties())));
+    ASSIGN_OR_RETURN(const DispatchResult result, context().dispatch(std::move(message)));
+    if (result.notDelivered)
+        result.notDelivered();
+    return result.messageId;
 }
 
 } // namespace millrace

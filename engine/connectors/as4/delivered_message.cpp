@@ -70,12 +70,10 @@ Result<RawMessage> deliveredMessage(const as4::Delivery &delivery, SmallText sma
         && message.payloads[0].content.size() <= maxContentBytes
         && isDeclaredAsUtf8Text(message.payloads[0]);
     if (isContent) {
-        const Result<QByteArray> text = message.payloads[0].content.read(maxContentBytes);
-        if (!text)
-            return text.error();
-        isContent = isSafeAsContent(*text);
+        ASSIGN_OR_RETURN(const QByteArray text, message.payloads[0].content.read(maxContentBytes));
+        isContent = isSafeAsContent(text);
         if (isContent)
-            raw.content = *text;
+            raw.content = text;
     }
 
     const QString fallbackName = u"as4-%1"_s.arg(delivery.transfer);

@@ -80,24 +80,20 @@ Result<void> secureAddress(ScriptDatabases::Address &address, const ConnectorCon
     address.access.setPathMap(context.limits().pathMap());
     address.requiresCommit = true;
     address.maxResultBytes = size_t(context.limits().maxFrameBytes);
-    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    if (!*tls) // Only the built-in drivers are known to honor the TLS settings.
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context, TlsRole::Client));
+    if (!tls) // Only the built-in drivers are known to honor the TLS settings.
         address.jvm = context.jvm();
     if (context.jvm() && JdbcUrl::needsJdbcDriver(address.url))
-        return *tls ? Result<void>(tlsNotSupported()) : Result<void>();
+        return tls ? Result<void>(tlsNotSupported()) : Result<void>();
 
-    const Result<JdbcUrl> url = JdbcUrl::parse(address.url, address.driver);
-    if (!url)
-        return url.error();
+    ASSIGN_OR_RETURN(const JdbcUrl url, JdbcUrl::parse(address.url, address.driver));
     // Without a password, libpq would offer that of the workspace's database from PGPASSWORD.
-    if (url->driver == JdbcUrl::Driver::PostgreSql && url->password.isEmpty()
+    if (url.driver == JdbcUrl::Driver::PostgreSql && url.password.isEmpty()
         && address.password.isEmpty())
         address.password = u"none"_s;
-    if (url->property("sslkey").contains(u':')) // libpq would load an OpenSSL engine.
+    if (url.property("sslkey").contains(u':')) // libpq would load an OpenSSL engine.
         return Error{ErrorCode::Invalid, u"The connection property \"sslkey\" must name a file"_s};
-    return *tls ? addTlsProperties(address, url->driver, (*tls)->config()) : Result<void>();
+    return tls ? addTlsProperties(address, url.driver, tls->config()) : Result<void>();
 }
 
 } // namespace
@@ -119,8 +115,7 @@ Result<ScriptDatabase *> DatabaseConnection::open(const PropertyTree &properties
         || address.password != m_address.password || !isAlive()) {
         close();
         m_address = address;
-        if (const Result<void> secured = secureAddress(address, m_context); !secured)
-            return secured.error();
+        RETURN_IF_ERROR(secureAddress(address, m_context));
         auto database = SqlScriptDatabases().connect(address,
                                                      [this] { return m_stop.stop_requested(); });
         if (!database)
@@ -137,10 +132,8 @@ Result<int> DatabaseConnection::update(const PropertyTree &properties, const QBy
 {
     if (statement.trimmed().isEmpty()) // PostgreSQL would report success.
         return Error{ErrorCode::Invalid, u"The SQL statement is empty"_s};
-    const Result<ScriptDatabase *> database = open(properties, stop);
-    if (!database)
-        return database.error();
-    const Result<int> count = (*database)->update(
+    ASSIGN_OR_RETURN(ScriptDatabase *const database, open(properties, stop));
+    const Result<int> count = database->update(
         QString::fromUtf8(statement.constData(), statement.size()), parameters);
     if (!count) // It may be broken, or inside a failed transaction.
         close();

@@ -162,16 +162,13 @@ ConnectorType DatabaseReader::descriptor()
 Result<std::unique_ptr<SourceConnector>> DatabaseReader::create(ConnectorContext &context)
 {
     const PropertyTree &settings = context.config().properties;
-    if (const Result<void> checked = checkDatabaseSettings(context); !checked)
-        return checked.error();
-    Result<PollSchedule> schedule = PollSchedule::from(settings);
-    if (!schedule)
-        return schedule.error();
+    RETURN_IF_ERROR(checkDatabaseSettings(context));
+    ASSIGN_OR_RETURN(PollSchedule schedule, PollSchedule::from(settings));
     const Result<Charset> charset = Charset::named(settings.trimmed("encoding"));
     if (!charset)
         return Error{ErrorCode::Invalid, u"encoding: %1"_s.arg(charset.error().message)};
     return std::unique_ptr<SourceConnector>(
-        std::make_unique<DatabaseReader>(context, std::move(*schedule), *charset));
+        std::make_unique<DatabaseReader>(context, std::move(schedule), *charset));
 }
 
 DatabaseReader::DatabaseReader(ConnectorContext &context, PollSchedule schedule,
@@ -190,12 +187,10 @@ Result<void> DatabaseReader::poll(const std::stop_token &stop)
 {
     const Result<void> polled = context().dispatchSeries(
         [&](const Dispatch &dispatch) -> Result<void> {
-            const Result<RowSource::Rows> rows = selectWithRetries(stop);
-            if (!rows)
-                return rows.error();
-            return rows->canAggregate && properties().flag("aggregateResults", false)
-                ? dispatchTogether(*rows, dispatch)
-                : dispatchEach(*rows, dispatch, stop);
+            ASSIGN_OR_RETURN(const RowSource::Rows rows, selectWithRetries(stop));
+            return rows.canAggregate && properties().flag("aggregateResults", false)
+                ? dispatchTogether(rows, dispatch)
+                : dispatchEach(rows, dispatch, stop);
         });
     if (!properties().flag("keepConnectionOpen", true))
         m_source->close();
@@ -226,12 +221,10 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
     const bool consumesRows = changesRows(properties().value("select"));
     Result<void> firstFailure;
     for (;;) {
-        const Result<std::optional<ValueObject>> next = rows.next();
+        ASSIGN_OR_RETURN(const std::optional<ValueObject> next, rows.next());
         if (!next)
-            return next.error();
-        if (!*next)
             break;
-        const ValueObject &row = **next;
+        const ValueObject &row = *next;
         // Otherwise the next poll could skip or repeat rows, so the result is finished.
         const bool canResume = m_updateMode == UpdateMode::Each && !consumesRows
             && m_source->identifies(row);
@@ -268,15 +261,11 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
     QByteArray elements;
     qint64 count = 0;
     for (;;) {
-        Result<std::optional<ValueObject>> next = rows.next();
+        ASSIGN_OR_RETURN(std::optional<ValueObject> next, rows.next());
         if (!next)
-            return next.error();
-        if (!*next)
             break;
-        const Result<QByteArray> xml = formatter.format(**next, "    ");
-        if (!xml)
-            return xml.error();
-        elements += *xml;
+        ASSIGN_OR_RETURN(const QByteArray xml, formatter.format(*next, "    "));
+        elements += xml;
         ++count;
         if (elements.size() > context().limits().maxFrameBytes) {
             return Error{
@@ -285,7 +274,7 @@ Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const
                 "off Aggregate results."_s.arg(context().limits().maxFrameBytes)};
         }
         if (m_updateMode != UpdateMode::Never)
-            all.push_back(std::move(**next));
+            all.push_back(std::move(*next));
     }
     if (elements.isEmpty()) { // As in OIE, SQL runs even then, but a script relies on `results`.
         const bool runs = m_updateMode == UpdateMode::Once
@@ -317,19 +306,17 @@ Result<ConnectorMessage> DatabaseReader::dispatchXml(QByteArray xml, const Dispa
     receiving();
     RawMessage raw;
     raw.content = std::move(xml);
-    const Result<DispatchResult> result = dispatch(std::move(raw));
-    if (!result)
-        return result.error();
+    ASSIGN_OR_RETURN(const DispatchResult result, dispatch(std::move(raw)));
     if (m_updateMode == UpdateMode::Never)
         return ConnectorMessage();
-    if (result->messageId == 0)
+    if (result.messageId == 0)
         return Error{ErrorCode::Invalid, u"Process Batch found no message in the result"_s};
-    if (result->sourceStatus == MessageStatus::Error) {
-        Log::warning("connector.database", u"A row is marked as read although its message failed"_s,
-                     {{"channel", context().channelName()},
-                      {"message", QString::number(result->messageId)}});
+    if (result.sourceStatus == MessageStatus::Error) {
+        Log::warning(
+            "connector.database", u"A row is marked as read although its message failed"_s,
+            {{"channel", context().channelName()}, {"message", QString::number(result.messageId)}});
     }
-    return result->merged();
+    return result.merged();
 }
 
 Result<void> DatabaseReader::update(const ProcessedRows &rows, ConnectorMessage *message)

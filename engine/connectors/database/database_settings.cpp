@@ -52,25 +52,22 @@ Result<ActionOutcome> insertUrlTemplate(const ActionRequest &request)
 // Connects for an action, which must not create a SQLite file, and lists the columns.
 Result<ScriptDatabase::Rows> readCatalog(const ActionRequest &request)
 {
-    const Result<QString> local = withLocalJdbcPaths(request.properties.trimmed("url"),
-                                                     request.context.limits().pathMap());
-    if (!local)
-        return local.error();
-    const Result<JdbcUrl> url = JdbcUrl::parse(*local, {});
+    ASSIGN_OR_RETURN(
+        const QString local,
+        withLocalJdbcPaths(request.properties.trimmed("url"), request.context.limits().pathMap()));
+    const Result<JdbcUrl> url = JdbcUrl::parse(local, {});
     if (url && url->driver == JdbcUrl::Driver::Sqlite && url->database != ":memory:"_L1
         && !QFileInfo::exists(url->database))
         return Error{ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(url->database)};
     DatabaseConnection connection(request.context);
-    const Result<ScriptDatabase *> database = connection.open(request.properties, request.stop);
-    if (!database)
-        return database.error();
-    return (*database)->listColumns();
+    ASSIGN_OR_RETURN(ScriptDatabase *const database,
+                     connection.open(request.properties, request.stop));
+    return database->listColumns();
 }
 
 Result<ActionOutcome> testDatabaseConnection(const ActionRequest &request)
 {
-    if (const auto catalog = readCatalog(request); !catalog)
-        return catalog.error();
+    RETURN_IF_ERROR(readCatalog(request));
     return ActionOutcome{.message = u"Connected to %1."_s.arg(QString::fromUtf8(
                              maskedUrl(request.properties.value("url").trimmed())))};
 }
@@ -78,10 +75,8 @@ Result<ActionOutcome> testDatabaseConnection(const ActionRequest &request)
 ActionHandler generatorOf(StatementKind kind, const QByteArray &key)
 {
     return [kind, key](const ActionRequest &request) -> Result<ActionOutcome> {
-        const Result<ScriptDatabase::Rows> catalog = readCatalog(request);
-        if (!catalog)
-            return catalog.error();
-        return generateStatement(kind, key, request, catalog->values);
+        ASSIGN_OR_RETURN(const ScriptDatabase::Rows catalog, readCatalog(request));
+        return generateStatement(kind, key, request, catalog.values);
     };
 }
 

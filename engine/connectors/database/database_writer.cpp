@@ -40,8 +40,7 @@ ConnectorType DatabaseWriter::descriptor()
 
 Result<std::unique_ptr<DestinationConnector>> DatabaseWriter::create(ConnectorContext &context)
 {
-    if (const Result<void> checked = checkDatabaseSettings(context); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(checkDatabaseSettings(context));
     return std::unique_ptr<DestinationConnector>(std::make_unique<DatabaseWriter>(context));
 }
 

@@ -23,20 +23,16 @@ public:
 
     Result<Rows> select(const std::stop_token &stop) override
     {
-        const Result<ValueList> values = m_select.values(scopeOf(nullptr), {});
-        if (!values)
-            return values.error();
-        const Result<ScriptDatabase *> database = m_connection.open(m_properties, stop);
-        if (!database)
-            return database.error();
+        ASSIGN_OR_RETURN(const ValueList values, m_select.values(scopeOf(nullptr), {}));
+        ASSIGN_OR_RETURN(ScriptDatabase *const database, m_connection.open(m_properties, stop));
         m_connection.interruptOn(m_context.haltToken());
         const auto spool = std::make_shared<RowSpool>(
             m_properties.flag("cacheResults", true)
                 ? 0
                 : size_t(m_properties.number("fetchSize", 1000)));
         const QByteArray &sql = m_select.statement();
-        auto result = (*database)->scan(
-            QString::fromUtf8(sql.constData(), sql.size()), *values,
+        auto result = database->scan(
+            QString::fromUtf8(sql.constData(), sql.size()), values,
             [spool](ValueList row) { return spool->append(std::move(row)); });
         if (!result) {
             close();
@@ -51,12 +47,10 @@ public:
 
     Result<void> update(const ProcessedRows &rows, ConnectorMessage *message) override
     {
-        const Result<ValueList> values = m_update.values(scopeOf(message), rows);
-        if (!values)
-            return values.error();
+        ASSIGN_OR_RETURN(const ValueList values, m_update.values(scopeOf(message), rows));
         for (qint64 retries = m_properties.number("retryCount", 3);; --retries) {
             const Result<int> count = m_connection.update(m_properties, m_update.statement(),
-                                                          *values, m_context.haltToken());
+                                                          values, m_context.haltToken());
             if (count)
                 return {};
             if (retries <= 0 || count.error().code == ErrorCode::Stopped)
@@ -70,14 +64,12 @@ public:
 private:
     static NextRow takeRow(RowSpool &spool, const std::vector<QString> &columns)
     {
-        Result<std::optional<ValueList>> values = spool.take();
-        if (!values)
-            return values.error();
+        ASSIGN_OR_RETURN(std::optional<ValueList> values, spool.take());
         std::optional<ValueObject> row;
-        if (*values) {
+        if (values) {
             row.emplace();
             for (size_t i = 0; i < columns.size(); ++i)
-                row->emplace_back(columns[i], std::move((**values)[i]));
+                row->emplace_back(columns[i], std::move((*values)[i]));
         }
         return row;
     }
@@ -104,13 +96,11 @@ public:
 
     Result<Rows> select(const std::stop_token &) override
     {
-        Result<ScriptRows> result = m_context.runRowQuery("select");
-        if (!result)
-            return result.error();
-        auto next = [rows = std::move(result->rows), index = size_t(0)]() mutable -> NextRow {
+        ASSIGN_OR_RETURN(ScriptRows result, m_context.runRowQuery("select"));
+        auto next = [rows = std::move(result.rows), index = size_t(0)]() mutable -> NextRow {
             return index < rows.size() ? std::optional(std::move(rows[index++])) : std::nullopt;
         };
-        return Rows{std::move(next), !result->isList}; // As in OIE, a list is never aggregated.
+        return Rows{std::move(next), !result.isList}; // As in OIE, a list is never aggregated.
     }
 
     Result<void> update(const ProcessedRows &rows, ConnectorMessage *message) override

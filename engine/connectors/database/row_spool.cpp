@@ -74,10 +74,8 @@ Result<void> RowSpool::append(ValueList row)
 
 Result<std::optional<ValueList>> RowSpool::take()
 {
-    if (m_oldest.empty() && m_readOffset < m_writeOffset) {
-        if (const Result<void> read = readBlock(); !read)
-            return read.error();
-    }
+    if (m_oldest.empty() && m_readOffset < m_writeOffset)
+        RETURN_IF_ERROR(readBlock());
     if (m_oldest.empty())
         m_oldest.swap(m_newest);
     std::optional<ValueList> row;
@@ -98,13 +96,12 @@ Result<void> RowSpool::writeBlock()
             writeSpooled(out, value);
     }
     m_newestBytes = 0;
-    const Result<QByteArray> block = m_key.encrypt(plain, QByteArray::number(m_writeOffset));
-    if (!block)
-        return block.error();
+    ASSIGN_OR_RETURN(const QByteArray block,
+                     m_key.encrypt(plain, QByteArray::number(m_writeOffset)));
     if (!m_file.isOpen() && !m_file.open())
         return spoolError(m_file.errorString());
     QDataStream file(&m_file);
-    file << *block;
+    file << block;
     if (file.status() != QDataStream::Ok || !m_file.flush())
         return spoolError(m_file.errorString());
     m_writeOffset = m_file.pos();

@@ -87,21 +87,17 @@ Result<void> DicomAssociation::open(AssociatePdu proposal)
                                        m_request.toBytes(PduType::AssociateRequest));
     if (!sent)
         return sent;
-    const Result<Pdu> pdu = readPdu(m_limits.associateTimeout);
-    if (!pdu)
-        return pdu.error();
-    if (pdu->type == PduType::AssociateReject && pdu->body.size() == 4) {
+    ASSIGN_OR_RETURN(const Pdu pdu, readPdu(m_limits.associateTimeout));
+    if (pdu.type == PduType::AssociateReject && pdu.body.size() == 4) {
         m_state = State::Ended;
-        return rejectionError(qFromBigEndian<quint16>(pdu->body.constData() + 2));
+        return rejectionError(qFromBigEndian<quint16>(pdu.body.constData() + 2));
     }
-    if (pdu->type != PduType::AssociateAccept)
+    if (pdu.type != PduType::AssociateAccept)
         return peerSent(u"another PDU instead of A-ASSOCIATE-AC"_s);
-    const Result<AssociatePdu> answer = AssociatePdu::parse(pdu->body);
-    if (!answer)
-        return answer.error();
-    m_acceptance = *answer;
-    m_peerPduBytes = answer->maxPduBytes;
-    if (m_request.identity && m_request.identity->wantsConfirmation && !answer->confirmsIdentity)
+    ASSIGN_OR_RETURN(const AssociatePdu answer, AssociatePdu::parse(pdu.body));
+    m_acceptance = answer;
+    m_peerPduBytes = answer.maxPduBytes;
+    if (m_request.identity && m_request.identity->wantsConfirmation && !answer.confirmsIdentity)
         return peerSent(u"no confirmation of the user identity"_s);
     return {};
 }
@@ -112,15 +108,11 @@ Result<void> DicomAssociation::accept(const QByteArray &title, const SyntaxChoos
         const Error &error = begun.error();
         return Error{error.code == ErrorCode::Io ? ErrorCode::NotFound : error.code, error.message};
     }
-    const Result<Pdu> pdu = readPdu(m_limits.associateTimeout);
-    if (!pdu)
-        return pdu.error();
-    if (pdu->type != PduType::AssociateRequest)
+    ASSIGN_OR_RETURN(const Pdu pdu, readPdu(m_limits.associateTimeout));
+    if (pdu.type != PduType::AssociateRequest)
         return peerSent(u"another PDU instead of A-ASSOCIATE-RQ"_s);
-    const Result<AssociatePdu> proposal = AssociatePdu::parse(pdu->body);
-    if (!proposal)
-        return proposal.error();
-    m_request = *proposal;
+    ASSIGN_OR_RETURN(const AssociatePdu proposal, AssociatePdu::parse(pdu.body));
+    m_request = proposal;
     m_peerPduBytes = m_request.maxPduBytes;
     if (!(m_request.protocolVersion & 1))
         return reject(wrongProtocolVersion);
@@ -194,10 +186,8 @@ Result<void> DicomAssociation::addPart(QByteArray &body, quint8 contextId, Part 
     do {
         if (part == Part::Data && m_stop.isRaised())
             return errorOf(SocketOutcome::Stopped, {});
-        if (!body.isEmpty() && (!m_limits.packsFragments || body.size() >= capacity)) {
-            if (const Result<void> sent = writePdu(PduType::Data, std::exchange(body, {})); !sent)
-                return sent;
-        }
+        if (!body.isEmpty() && (!m_limits.packsFragments || body.size() >= capacity))
+            RETURN_IF_ERROR(writePdu(PduType::Data, std::exchange(body, {})));
         const QByteArrayView fragment = bytes.first(std::min(capacity - body.size(), bytes.size()));
         bytes = bytes.sliced(fragment.size());
         body += pduNumber(quint32(fragment.size() + 2));
@@ -216,18 +206,16 @@ Result<std::optional<DimseMessage>> DicomAssociation::receive()
         return std::optional<DimseMessage>();
     }
     DimseMessage message;
-    const Result<QByteArray> bytes = receivePart(message.contextId, Part::Command, maxCommandBytes);
-    if (!bytes)
-        return bytes.error();
-    Result<std::vector<DicomElement>> command = readDicomCommand(*bytes);
+    ASSIGN_OR_RETURN(const QByteArray bytes,
+                     receivePart(message.contextId, Part::Command, maxCommandBytes));
+    Result<std::vector<DicomElement>> command = readDicomCommand(bytes);
     if (!command)
         return peerSent(u"a malformed command: "_s + command.error().message);
     message.command = std::move(*command);
     if (message.announcesData()) {
-        Result<QByteArray> data = receivePart(message.contextId, Part::Data, m_limits.maxDataBytes);
-        if (!data)
-            return data.error();
-        message.data = std::move(*data);
+        ASSIGN_OR_RETURN(QByteArray data,
+                         receivePart(message.contextId, Part::Data, m_limits.maxDataBytes));
+        message.data = std::move(data);
     }
     return std::optional(std::move(message));
 }
@@ -236,8 +224,7 @@ Result<QByteArray> DicomAssociation::receivePart(quint8 &contextId, Part part, q
 {
     QByteArray bytes;
     for (;;) {
-        if (const Result<void> read = readFragments(); !read)
-            return read.error();
+        RETURN_IF_ERROR(readFragments());
         const QByteArrayView rest = QByteArrayView(m_fragments).sliced(m_fragmentOffset);
         const qint64 end = rest.size() < fragmentHeaderBytes
             ? 0
@@ -263,16 +250,14 @@ Result<void> DicomAssociation::readFragments()
 {
     if (m_fragmentOffset < m_fragments.size())
         return {};
-    Result<Pdu> pdu = readPdu(m_limits.messageTimeout);
-    if (!pdu)
-        return pdu.error();
-    if (pdu->type == PduType::ReleaseRequest) {
+    ASSIGN_OR_RETURN(Pdu pdu, readPdu(m_limits.messageTimeout));
+    if (pdu.type == PduType::ReleaseRequest) {
         (void)writePdu(PduType::ReleaseResponse, QByteArray(4, '\0'));
         m_state = State::Released;
     }
-    if (pdu->type != PduType::Data)
+    if (pdu.type != PduType::Data)
         return peerSent(u"another PDU instead of P-DATA-TF"_s);
-    m_fragments = std::move(pdu->body);
+    m_fragments = std::move(pdu.body);
     m_fragmentOffset = 0;
     return {};
 }
@@ -281,16 +266,12 @@ Result<DicomAssociation::Reply> DicomAssociation::call(DimseCommand kind, DimseM
 {
     message.command.push_back(dicomNumberElement(DimseTag::command, quint16(kind)));
     message.command.push_back(dicomNumberElement(DimseTag::messageId, ++m_lastMessageId));
-    if (const Result<void> sent = send(message); !sent)
-        return sent.error();
-    const Result<std::optional<DimseMessage>> received = receive();
-    if (!received)
-        return received.error();
-    const std::optional<quint16> status = *received ? (*received)->statusFor(message)
-                                                    : std::nullopt;
+    RETURN_IF_ERROR(send(message));
+    ASSIGN_OR_RETURN(const std::optional<DimseMessage> received, receive());
+    const std::optional<quint16> status = received ? received->statusFor(message) : std::nullopt;
     if (!status)
         return peerSent(u"no response to the request"_s);
-    return Reply{*status, (*received)->command};
+    return Reply{*status, received->command};
 }
 
 void DicomAssociation::release()
@@ -316,8 +297,7 @@ Result<void> DicomAssociation::fill(qsizetype size, Socket::Timeout timeout)
 
 Result<DicomAssociation::Pdu> DicomAssociation::readPdu(Socket::Timeout timeout)
 {
-    if (const Result<void> filled = fill(pduHeaderBytes, timeout); !filled)
-        return filled.error();
+    RETURN_IF_ERROR(fill(pduHeaderBytes, timeout));
     const auto type = PduType(quint8(m_input.at(0)));
     const auto size = qFromBigEndian<quint32>(m_input.constData() + 2);
     if (type < PduType::AssociateRequest || type > PduType::Abort)
@@ -328,8 +308,7 @@ Result<DicomAssociation::Pdu> DicomAssociation::readPdu(Socket::Timeout timeout)
         m_state = State::Ended;
         return Error{ErrorCode::Io, u"the peer aborted the association"_s};
     }
-    if (const Result<void> filled = fill(pduHeaderBytes + size, timeout); !filled)
-        return filled.error();
+    RETURN_IF_ERROR(fill(pduHeaderBytes + size, timeout));
     Pdu pdu{type, m_input.sliced(pduHeaderBytes, size)};
     m_input.remove(0, pduHeaderBytes + size);
     return pdu;

@@ -172,16 +172,12 @@ DicomListener::~DicomListener()
 Result<void> DicomListener::start()
 {
     const std::lock_guard lock(m_lifecycle);
-    const Result<SharedTls> tls = loadDicomTls(context(), TlsRole::Server);
-    if (!tls)
-        return tls.error();
-    Result<Socket> listening = Socket::listenOn(m_address.host, m_address.port);
-    if (!listening)
-        return listening.error();
-    m_tls = *tls;
+    ASSIGN_OR_RETURN(const SharedTls tls, loadDicomTls(context(), TlsRole::Server));
+    ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(m_address.host, m_address.port));
+    m_tls = tls;
     m_stop.reset();
     context().connectionChanged(ConnectionState::Idle, endpoint());
-    m_acceptor = std::thread(&DicomListener::acceptConnections, this, std::move(*listening));
+    m_acceptor = std::thread(&DicomListener::acceptConnections, this, std::move(listening));
     return {};
 }
 
@@ -232,8 +228,7 @@ void DicomListener::serve(Socket socket)
 
 Result<void> DicomListener::converse(Socket socket)
 {
-    if (const auto secured = socket.startTls(m_tls, {}, tlsHandshakeTimeout, m_stop); !secured)
-        return secured;
+    RETURN_IF_ERROR(socket.startTls(m_tls, {}, tlsHandshakeTimeout, m_stop));
     DicomAssociation association(
         std::move(socket), readDicomLimits(properties(), context().limits(), ConnectorMode::Source),
         m_stop);
@@ -242,10 +237,8 @@ Result<void> DicomListener::converse(Socket socket)
     });
     const ValueMap sourceMap = sourceMapOf(association);
     while (outcome && !m_stop.isRaised()) {
-        Result<std::optional<DimseMessage>> received = association.receive();
-        if (!received)
-            return received.error();
-        std::optional<DimseMessage> &request = *received;
+        ASSIGN_OR_RETURN(std::optional<DimseMessage> received, association.receive());
+        std::optional<DimseMessage> &request = received;
         if (!request)
             break;
         if (request->is(DimseCommand::Store))

@@ -35,19 +35,15 @@ QByteArray transferSyntaxOf(const DicomStart &start)
 
 Result<DicomObject> DicomObject::fromFile(const QByteArray &file)
 {
-    const Result<DicomStart> start = readDicomStart(file);
-    if (!start)
-        return start.error();
-    const Result<DicomFile> parsed = readDicom(file);
-    if (!parsed)
-        return parsed.error();
+    ASSIGN_OR_RETURN(const DicomStart start, readDicomStart(file));
+    ASSIGN_OR_RETURN(const DicomFile parsed, readDicom(file));
     // A transformer that changes these UIDs may leave the meta information as it was.
-    DicomObject object{dicomUidIn(parsed->data, sopClassTag),
-                       dicomUidIn(parsed->data, sopInstanceTag), transferSyntaxOf(*start),
-                       file.sliced(start->dataStart)};
+    DicomObject object{dicomUidIn(parsed.data, sopClassTag),
+                       dicomUidIn(parsed.data, sopInstanceTag), transferSyntaxOf(start),
+                       file.sliced(start.dataStart)};
     if (object.sopClass.isEmpty() || object.sopInstance.isEmpty())
         return Error{ErrorCode::Invalid, u"the content has no SOP Class UID or SOP Instance UID"_s};
-    if (start->syntax.isDeflated && object.data.size() % 2 != 0)
+    if (start.syntax.isDeflated && object.data.size() % 2 != 0)
         object.data += '\0';
     return object;
 }
@@ -73,11 +69,9 @@ bool DicomObject::canBecomeImplicit() const
 
 Result<QByteArray> DicomObject::implicitData() const
 {
-    Result<DicomFile> parsed = readDicom(toFile());
-    if (!parsed)
-        return parsed.error();
-    parsed->meta.clear();
-    return writeDicom(*parsed);
+    ASSIGN_OR_RETURN(DicomFile parsed, readDicom(toFile()));
+    parsed.meta.clear();
+    return writeDicom(parsed);
 }
 
 } // namespace millrace

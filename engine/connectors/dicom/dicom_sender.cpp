@@ -69,12 +69,9 @@ Result<std::unique_ptr<DicomAssociation>> associate(const PropertyTree &settings
     if (!socket)
         return Error{ErrorCode::Io, socket.error().message};
     const DicomLimits dicomLimits = readDicomLimits(settings, limits, ConnectorMode::Destination);
-    if (const auto secured = socket->startTls(tls, host, dicomLimits.associateTimeout, stop);
-        !secured)
-        return secured.error();
+    RETURN_IF_ERROR(socket->startTls(tls, host, dicomLimits.associateTimeout, stop));
     auto association = std::make_unique<DicomAssociation>(std::move(*socket), dicomLimits, stop);
-    if (const Result<void> opened = association->open(std::move(*request)); !opened)
-        return opened.error();
+    RETURN_IF_ERROR(association->open(std::move(*request)));
     return association;
 }
 
@@ -146,25 +143,22 @@ Result<void> openReportPort(StorageCommitment &commitment, const ConnectorContex
 
 Result<ActionOutcome> echoDicomServer(const ActionRequest &request)
 {
-    const Result<SharedTls> tls = loadDicomTls(request.context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
+    ASSIGN_OR_RETURN(const SharedTls tls, loadDicomTls(request.context, TlsRole::Client));
     StopSignal stop;
     const std::stop_callback whenCanceled(request.stop, [&stop] { stop.raise(); });
     const PresentationContext echo{
         mainContextId, DicomUid::verification, {DicomUid::implicitLittle}};
-    const auto opened = associate(request.properties, request.context.limits(), *tls, {echo}, stop);
-    if (!opened)
-        return opened.error();
-    DicomAssociation &association = **opened;
+    ASSIGN_OR_RETURN(const auto opened,
+                     associate(request.properties, request.context.limits(), tls, {echo}, stop));
+    DicomAssociation &association = *opened;
     if (!association.syntaxOf(echo.id).isEmpty()) {
-        const auto reply = association.call(
-            DimseCommand::Echo,
-            {echo.id, {dicomValueElement(DimseTag::affectedClass, echo.sopClass)}});
-        if (!reply)
-            return reply.error();
-        if (reply->status != 0)
-            return Error{ErrorCode::Io, u"C-ECHO got status "_s + dimseStatusText(reply->status)};
+        ASSIGN_OR_RETURN(
+            const auto reply,
+            association.call(
+                DimseCommand::Echo,
+                {echo.id, {dicomValueElement(DimseTag::affectedClass, echo.sopClass)}}));
+        if (reply.status != 0)
+            return Error{ErrorCode::Io, u"C-ECHO got status "_s + dimseStatusText(reply.status)};
     }
     association.release();
     return ActionOutcome{
@@ -220,10 +214,8 @@ ConnectorType DicomSender::descriptor()
 
 Result<void> DicomSender::start()
 {
-    const Result<SharedTls> tls = loadDicomTls(context(), TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    m_tls = *tls;
+    ASSIGN_OR_RETURN(const SharedTls tls, loadDicomTls(context(), TlsRole::Client));
+    m_tls = tls;
     return {};
 }
 
@@ -252,29 +244,25 @@ Result<Response> DicomSender::transfer(const PropertyTree &settings,
     const std::optional<QByteArray> file = bytesFromBase64(settings.value("template"));
     if (!file)
         return Error{ErrorCode::Invalid, u"the content is not Base64"_s};
-    const Result<DicomObject> object = DicomObject::fromFile(*file);
-    if (!object)
-        return object.error();
+    ASSIGN_OR_RETURN(const DicomObject object, DicomObject::fromFile(*file));
     const bool needsCommitment = settings.flag("stgcmt", false);
-    StorageCommitment commitment(*object);
+    StorageCommitment commitment(object);
     if (const Result<void> listening = openReportPort(commitment, context(), settings); !listening)
         return Error{ErrorCode::Io, listening.error().message};
 
     StopSignal stop;
     const std::stop_callback whenHalted(halted, [&stop] { stop.raise(); });
-    const auto opened = associate(settings, context().limits(), m_tls,
-                                  contextsFor(*object, settings), stop);
-    if (!opened)
-        return opened.error();
-    DicomAssociation &association = **opened;
+    ASSIGN_OR_RETURN(
+        const auto opened,
+        associate(settings, context().limits(), m_tls, contextsFor(object, settings), stop));
+    DicomAssociation &association = *opened;
     if (needsCommitment && association.syntaxOf(commitmentContextId).isEmpty())
         return Error{ErrorCode::Io, u"the server does not offer Storage Commitment"_s};
-    const auto reply = storeObject(association, *object, settings.trimmed("priority"));
-    if (!reply)
-        return reply.error();
+    ASSIGN_OR_RETURN(const auto reply,
+                     storeObject(association, object, settings.trimmed("priority")));
 
     const Budget::Suspension suspension; // Giving up now would send the object again.
-    Response response = responseToStore(reply->status);
+    Response response = responseToStore(reply.status);
     if (needsCommitment && response.status == MessageStatus::Sent) {
         if (const auto kept = commitment.confirm(association, commitmentContextId, stop); !kept) {
             response = sendFailure(MessageStatus::Queued, u"DICOM Sender"_s,
@@ -287,7 +275,7 @@ Result<Response> DicomSender::transfer(const PropertyTree &settings,
             stop.raise();
     }
     association.release();
-    response.message = dicomToXml({{}, reply->command});
+    response.message = dicomToXml({{}, reply.command});
     return response;
 }
 

@@ -46,10 +46,8 @@ StorageCommitment::StorageCommitment(const DicomObject &object)
 
 Result<void> StorageCommitment::listen(const SocketAddress &address, SharedTls tls)
 {
-    Result<Socket> socket = Socket::listenOn(address.host, address.port);
-    if (!socket)
-        return socket.error();
-    m_listening.emplace(std::move(*socket));
+    ASSIGN_OR_RETURN(Socket socket, Socket::listenOn(address.host, address.port));
+    m_listening.emplace(std::move(socket));
     m_tls = std::move(tls);
     return {};
 }
@@ -57,8 +55,7 @@ Result<void> StorageCommitment::listen(const SocketAddress &address, SharedTls t
 Result<void> StorageCommitment::confirm(DicomAssociation &association, quint8 contextId,
                                         StopSignal &stop)
 {
-    if (const Result<void> requested = request(association, contextId); !requested)
-        return requested;
+    RETURN_IF_ERROR(request(association, contextId));
     const DicomLimits limits = association.limits();
     std::optional<DicomFile> separateReport;
     WorkerPool pool;
@@ -88,20 +85,17 @@ Result<void> StorageCommitment::request(DicomAssociation &association, quint8 co
     objects.items.emplace_back().elements = {
         dicomValueElement(referencedClassTag, m_object.sopClass),
         dicomValueElement(referencedInstanceTag, m_object.sopInstance)};
-    const Result<QByteArray> data = writeDicom(
-        {{}, {dicomValueElement(transactionTag, m_transaction), objects}});
-    if (!data)
-        return data.error();
+    ASSIGN_OR_RETURN(const QByteArray data,
+                     writeDicom({{}, {dicomValueElement(transactionTag, m_transaction), objects}}));
     const std::vector<DicomElement> command = {
         dicomValueElement(DimseTag::requestedClass, DicomUid::storageCommitment),
         dicomValueElement(DimseTag::requestedInstance, DicomUid::storageCommitmentInstance),
         dicomNumberElement(DimseTag::actionType, 1),
     };
-    const auto reply = association.call(DimseCommand::Action, {contextId, command, *data});
-    if (!reply)
-        return reply.error();
-    if (reply->status != 0)
-        return Error{ErrorCode::Io, u"the request got status "_s + dimseStatusText(reply->status)};
+    ASSIGN_OR_RETURN(const auto reply,
+                     association.call(DimseCommand::Action, {contextId, command, data}));
+    if (reply.status != 0)
+        return Error{ErrorCode::Io, u"the request got status "_s + dimseStatusText(reply.status)};
     return {};
 }
 
@@ -109,10 +103,8 @@ Result<void> StorageCommitment::request(DicomAssociation &association, quint8 co
 Result<DicomFile> StorageCommitment::receiveReport(DicomAssociation &association) const
 {
     for (;;) {
-        const Result<std::optional<DimseMessage>> received = association.receive();
-        if (!received)
-            return received.error();
-        const std::optional<DimseMessage> &message = *received;
+        ASSIGN_OR_RETURN(const std::optional<DimseMessage> received, association.receive());
+        const std::optional<DimseMessage> &message = received;
         if (!message || !message->is(DimseCommand::EventReport) || !message->data)
             return Error{ErrorCode::Io, u"the peer sent no report"_s};
         Result<DicomFile> report = parseReport(*message->data);

@@ -169,8 +169,7 @@ Result<ActionOutcome> testDocumentFolder(const ActionRequest &request)
     const Result<QString> path = paths.toLocal(documentPath(request.properties));
     if (!localFolder || !path)
         return localFolder ? path.error() : localFolder.error();
-    if (const auto allowed = request.context.limits().checkPath(QFile::encodeName(*path)); !allowed)
-        return allowed.error();
+    RETURN_IF_ERROR(request.context.limits().checkPath(QFile::encodeName(*path)));
     QFileInfo existing(QDir(*localFolder).absolutePath());
     while (!existing.exists() && existing.path() != existing.filePath())
         existing.setFile(existing.path());
@@ -224,8 +223,7 @@ DocumentWriter::DocumentWriter(ConnectorContext &context)
 
 Result<void> DocumentWriter::start()
 {
-    if (const Result<QByteArray> program = findRenderer(); !program)
-        return program.error();
+    RETURN_IF_ERROR(findRenderer());
     return {};
 }
 
@@ -249,22 +247,17 @@ Result<Response> DocumentWriter::write(const OutgoingMessage &message,
                                        const std::stop_token &stop) const
 {
     const PropertyTree &settings = *message.properties;
-    const Result<QByteArray> document = render(settings, stop);
-    if (!document)
-        return document.error();
+    ASSIGN_OR_RETURN(const QByteArray document, render(settings, stop));
     Response response;
     QStringList places;
     // The file comes first, because a retry replaces it but would add a second attachment.
     if (outputOf(settings) != DocumentOutput::Attachment) {
-        if (const Result<void> written = writeFile(settings, *document); !written)
-            return written.error();
+        RETURN_IF_ERROR(writeFile(settings, document));
         places.append(u"file: "_s + documentPath(settings));
     }
     if (outputOf(settings) != DocumentOutput::File) {
-        const Result<QByteArray> token = attach(message, *document);
-        if (!token)
-            return token.error();
-        response.message = *token;
+        ASSIGN_OR_RETURN(const QByteArray token, attach(message, document));
+        response.message = token;
         places.prepend(u"attachment"_s);
     }
     response.statusMessage = u"Document successfully written to "_s + places.join(u" and "_s);
@@ -278,11 +271,9 @@ Result<QByteArray> DocumentWriter::render(const PropertyTree &settings,
     const QByteArray password = encrypts ? settings.value("password") : QByteArray();
     if (encrypts && password.isEmpty())
         return Error{ErrorCode::Invalid, u"the password is empty"_s};
-    const Result<QSizeF> page = pageInPoints(settings);
-    if (!page)
-        return page.error();
+    ASSIGN_OR_RETURN(const QSizeF page, pageInPoints(settings));
     const Result<PrintableHtml> html = printableHtml(
-        settings.value("template"), *page,
+        settings.value("template"), page,
         [&](const QByteArray &link) { return loadLink(link, stop); });
     if (!html)
         return html.error();
@@ -338,14 +329,10 @@ Result<QByteArray> DocumentWriter::attach(const OutgoingMessage &message,
     const Attachment attachment{Attachment::newId(),
                                 isPdf ? u"application/pdf"_s : u"application/rtf"_s,
                                 document.toBase64()};
-    if (const auto stored = attachments->store(context().channelId(), messageId, attachment);
-        !stored)
-        return stored.error();
+    RETURN_IF_ERROR(attachments->store(context().channelId(), messageId, attachment));
     if (outputOf(*message.properties) == DocumentOutput::Attachment) { // It is the only copy.
-        const auto kept = attachments->list(context().channelId(), messageId);
-        if (!kept)
-            return kept.error();
-        if (std::ranges::count(*kept, attachment.id, &AttachmentInfo::id) == 0)
+        ASSIGN_OR_RETURN(const auto kept, attachments->list(context().channelId(), messageId));
+        if (std::ranges::count(kept, attachment.id, &AttachmentInfo::id) == 0)
             return Error{ErrorCode::Invalid, u"the channel does not store attachments"_s};
     }
     return "${ATTACH:" + attachment.id.toUtf8() + '}';

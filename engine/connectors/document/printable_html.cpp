@@ -122,8 +122,8 @@ public:
                 append(xmlTextEscaper.escaped(m_reader.text()));
             else if (token == Token::End)
                 endElement(qtElementName(m_reader.name()));
-            else if (const Result<void> started = startElement(); !started)
-                return started;
+            else
+                RETURN_IF_ERROR(startElement());
         }
         return {};
     }
@@ -178,10 +178,8 @@ private:
         if (name == "input" || name == "select" || name == "svg" || name == "object")
             return m_reader.errorHere(u"Unsupported element"_s, QString::fromUtf8(name));
         if (name == "img" && !attributes.value("src").startsWith("data:")) {
-            const Result<QByteArray> image = m_load(attributes.value("src"));
-            if (!image)
-                return image.error();
-            attributes.insert("src", "data:;base64," + image->toBase64());
+            ASSIGN_OR_RETURN(const QByteArray image, m_load(attributes.value("src")));
+            attributes.insert("src", "data:;base64," + image.toBase64());
         }
         addStartTag(name, attributes);
         return {};
@@ -259,8 +257,7 @@ Result<PrintableHtml> printableHtml(const QByteArray &xhtml, QSizeF page, const 
             + "</html>";
     const qreal margin = std::min({36.0, page.width() / 8, page.height() / 8});
     PrintableHtml result{{}, page, {margin, margin, margin, margin}};
-    if (const Result<void> converted = HtmlConverter(whole, load, result).convert(); !converted)
-        return converted.error();
+    RETURN_IF_ERROR(HtmlConverter(whole, load, result).convert());
     return result;
 }
 

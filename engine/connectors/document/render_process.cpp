@@ -114,10 +114,8 @@ Result<QByteArray> renderDocument(const PrintableHtml &document, DocumentFormat 
     if (!openInMemory(input) || !openInMemory(output) || input.write(request) != request.size()
         || !input.seek(0))
         return rendererError(errno);
-    const Result<pid_t> process = spawnProgram(command, input, output);
-    if (!process)
-        return process.error();
-    const Result<int> status = waitForStatus(*process, stop);
+    ASSIGN_OR_RETURN(const pid_t process, spawnProgram(command, input, output));
+    const Result<int> status = waitForStatus(process, stop);
     if (stop.stop_requested())
         return Error{ErrorCode::Stopped, u"the channel was halted"_s};
     if (!status)

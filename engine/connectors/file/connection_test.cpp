@@ -11,25 +11,20 @@ namespace millrace {
 
 Result<ActionOutcome> testFileConnection(const ActionRequest &request, ConnectorMode mode)
 {
-    if (const Result<void> valid = checkScheme(request.properties); !valid)
-        return valid.error();
-    const Result<SharedTls> tls = loadTls(request.context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    Result<RemoteLocation> location = RemoteLocation::from(request.context, request.properties,
-                                                           *tls);
-    if (!location)
-        return location.error();
-    if (auto *sftp = std::get_if<SftpOptions>(&location->server.protocol)) {
+    RETURN_IF_ERROR(checkScheme(request.properties));
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(request.context, TlsRole::Client));
+    ASSIGN_OR_RETURN(RemoteLocation location,
+                     RemoteLocation::from(request.context, request.properties, tls));
+    if (auto *sftp = std::get_if<SftpOptions>(&location.server.protocol)) {
         if (sftp->hostKeys == HostKeyPolicy::FirstSeen) // Now there is someone to ask.
             sftp->hostKeys = HostKeyPolicy::Known;
         if (!request.answers.empty())
             sftp->trustedFingerprint = request.answers.front().value(0);
     }
 
-    const std::unique_ptr<RemoteFileSystem> files = RemoteFileSystem::create(location->server);
+    const std::unique_ptr<RemoteFileSystem> files = RemoteFileSystem::create(location.server);
     files->setStopToken(request.stop);
-    QByteArray folder = location->folder;
+    QByteArray folder = location.folder;
     Result<std::vector<FileEntry>> entries = files->list(folder);
     while (!entries && entries.error().code == ErrorCode::NotFound
            && mode == ConnectorMode::Destination && parentPath(folder) != folder) {
@@ -48,7 +43,7 @@ Result<ActionOutcome> testFileConnection(const ActionRequest &request, Connector
     if (!entries)
         return entries.error();
     QString message = u"Connected to %1."_s.arg(folderSummary(request.properties));
-    if (folder != location->folder)
+    if (folder != location.folder)
         message += u" The directory does not exist yet."_s;
     return ActionOutcome{.message = message};
 }

@@ -331,9 +331,7 @@ Result<void> checkScheme(const PropertyTree &properties)
         && prefix != "https://"_L1)
         return Error{ErrorCode::Invalid,
                      u"scheme must be FTP, S3 or WebDAV in secure mode, because TLS is enabled"_s};
-    if (const auto valid = isRemote(properties) ? checkRemoteSettings(properties) : Result<void>();
-        !valid)
-        return valid;
+    RETURN_IF_ERROR(isRemote(properties) ? checkRemoteSettings(properties) : Result<void>());
     if (prefix == "smb://"_L1) // OIE accepts a URL as the move-to directory.
         return {};
     const auto moves = [&](const char *key) { return properties.value(key).trimmed() == "MOVE"; };

@@ -72,26 +72,23 @@ Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
 {
     constexpr qint64 maxValue = std::numeric_limits<qint64>::max();
     ReadyCheck ready;
-    const Result<qint64> minValue = readNumber(properties, "fileSizeMinimum", 0, 0, maxValue);
-    if (!minValue)
-        return minValue.error();
-    ready.minSize = *minValue;
+    ASSIGN_OR_RETURN(const qint64 minValue,
+                     readNumber(properties, "fileSizeMinimum", 0, 0, maxValue));
+    ready.minSize = minValue;
     if (!properties.flag("ignoreFileSizeMaximum", true)) {
         if (properties.trimmed("fileSizeMaximum").isEmpty())
             return Error{ErrorCode::Invalid,
                          u"fileSizeMaximum is empty, but it is required "
                          "(ignoreFileSizeMaximum is false)"_s};
-        const Result<qint64> largest = readNumber(properties, "fileSizeMaximum", 0, 0, maxValue);
-        if (!largest)
-            return largest.error();
-        ready.maxSize = *largest;
+        ASSIGN_OR_RETURN(const qint64 largest,
+                         readNumber(properties, "fileSizeMaximum", 0, 0, maxValue));
+        ready.maxSize = largest;
     }
     if (properties.flag("checkFileAge", true)) {
-        const Result<qint64> age = readNumber(properties, "fileAge", 1000, 0,
-                                              std::numeric_limits<qint32>::max());
-        if (!age)
-            return age.error();
-        ready.minAge = *age;
+        ASSIGN_OR_RETURN(
+            const qint64 age,
+            readNumber(properties, "fileAge", 1000, 0, std::numeric_limits<qint32>::max()));
+        ready.minAge = age;
     }
     return ready;
 }
@@ -138,14 +135,10 @@ private:
 Result<void> renderTexts(const ConnectorContext &context, PropertyTree &element,
                          TemplateTarget target)
 {
-    for (PropertyTree &child : element.children) {
-        if (const Result<void> rendered = renderTexts(context, child, target); !rendered)
-            return rendered;
-    }
-    const Result<QByteArray> text = context.render(TemplateText(element.text), target);
-    if (!text)
-        return text.error();
-    element.text = *text;
+    for (PropertyTree &child : element.children)
+        RETURN_IF_ERROR(renderTexts(context, child, target));
+    ASSIGN_OR_RETURN(const QByteArray text, context.render(TemplateText(element.text), target));
+    element.text = text;
     return {};
 }
 
@@ -162,10 +155,8 @@ Result<RemoteLocation> renderLocation(const ConnectorContext &context, const QBy
         if (!done && isShown(spec, specs, context.config().properties))
             return Error{done.error().code, spec.label + u": "_s + done.error().message};
     }
-    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    return RemoteLocation::from(context, rendered, *tls);
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context, TlsRole::Client));
+    return RemoteLocation::from(context, rendered, tls);
 }
 
 } // namespace
@@ -173,8 +164,7 @@ Result<RemoteLocation> renderLocation(const ConnectorContext &context, const QBy
 Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properties)
 {
     FileReaderSettings s;
-    if (const auto valid = checkScheme(properties); !valid)
-        return valid.error();
+    RETURN_IF_ERROR(checkScheme(properties));
     if (properties.trimmed("host").isEmpty())
         return Error{ErrorCode::Invalid, u"host (the folder) is empty"_s};
     s.folder = templateAt(properties, "host");
@@ -183,10 +173,7 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     s.filter = TemplateText(properties.value("fileFilter", "*").trimmed());
     s.filterIsExpression = properties.flag("regex", false);
     if (!s.filter.hasReferences()) {
-        if (const auto filter = nameFilter(properties.trimmed("fileFilter", u"*"_s),
-                                           s.filterIsExpression);
-            !filter)
-            return filter.error();
+        RETURN_IF_ERROR(nameFilter(properties.trimmed("fileFilter", u"*"_s), s.filterIsExpression));
     }
     s.streams = properties.flag(streamingKey, false);
     if (s.streams && SourceSettings::from(properties).processBatch)
@@ -484,20 +471,16 @@ Result<void> FileReader::poll(const std::stop_token &stop)
     const Result<QByteArray> pattern = context().render(m_settings.filter, TemplateTarget::Line);
     if (!folder || !pattern)
         return folder ? pattern.error() : folder.error();
-    const auto filter = nameFilter(QString::fromUtf8(*pattern), m_settings.filterIsExpression);
-    if (!filter)
-        return filter.error();
+    ASSIGN_OR_RETURN(const auto filter,
+                     nameFilter(QString::fromUtf8(*pattern), m_settings.filterIsExpression));
     m_files->setStopToken(stop);
-    auto files = listFiles(*m_files, *folder, *filter, m_settings.listing, now());
-    if (!files)
-        return files.error();
-    forgetLeftoversBut(*files);
+    ASSIGN_OR_RETURN(auto files, listFiles(*m_files, *folder, filter, m_settings.listing, now()));
+    forgetLeftoversBut(files);
     // A mere stop must not come between a message and its move, or the file would be read again.
     m_files->setStopToken(context().haltToken());
     m_missing.clear();
     m_stuck.clear();
-    if (const Result<void> processed = processAll(*files, stop); !processed)
-        return processed;
+    RETURN_IF_ERROR(processAll(files, stop));
     m_files->setStopToken(stop);
     return reportUnreachable();
 }
@@ -513,12 +496,10 @@ Result<QByteArray> FileReader::openFolder()
         m_files = std::make_unique<LocalFileSystem>();
         return context().limits().pathMap().toLocal(withoutSlash(directory->trimmed()));
     }
-    const Result<RemoteLocation> location = renderLocation(context(), *directory);
-    if (!location)
-        return location.error();
-    m_remote = *location;
-    m_files = RemoteFileSystem::create(location->server);
-    return location->folder;
+    ASSIGN_OR_RETURN(const RemoteLocation location, renderLocation(context(), *directory));
+    m_remote = location;
+    m_files = RemoteFileSystem::create(location.server);
+    return location.folder;
 }
 
 // Returns the index of the first file from `index` on that is still ready, or files.size().
@@ -601,8 +582,7 @@ Result<void> FileReader::processAll(std::vector<FoundFile> &files, const std::st
         sourceMap.insert(file.variables);
         if (next && *next == files.size())
             sourceMap.insert(u"pollComplete"_s, true);
-        if (const auto processed = process(file, sourceMap); !processed)
-            return processed;
+        RETURN_IF_ERROR(process(file, sourceMap));
     }
     return next ? Result<void>() : next.error();
 }
@@ -828,8 +808,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     }
     if (name && !name->trimmed().isEmpty())
         target.name = *name;
-    if (const Result<void> allowed = checkPath(target.path()); !allowed)
-        return allowed;
+    RETURN_IF_ERROR(checkPath(target.path()));
     if (name && target.name.size() - target.name.lastIndexOf('/') - 1 <= NAME_MAX)
         return m_files->move(file.path(), target.path());
 

@@ -105,10 +105,7 @@ public:
             return write(bytes);
         };
         for (const Attachment &part : m_parts) {
-            if (const Result<void> done = part.streamed ? part.streamed->copyTo(stream)
-                                                        : write(part.content);
-                !done)
-                return done;
+            RETURN_IF_ERROR(part.streamed ? part.streamed->copyTo(stream) : write(part.content));
         }
         return {};
     }
@@ -348,8 +345,7 @@ std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &
 
 Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContext &context)
 {
-    if (const auto valid = checkScheme(context.config().properties); !valid)
-        return valid.error();
+    RETURN_IF_ERROR(checkScheme(context.config().properties));
     Result<Charset> charset = Charset::named(context.config().properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
@@ -374,11 +370,9 @@ Result<void> FileWriter::start()
 {
     if (m_urlPrefix.isEmpty())
         return {};
-    const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
-    if (!tls)
-        return tls.error();
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Client));
     const std::lock_guard lock(m_mutex);
-    m_remote = std::make_shared<RemoteWriter>(context(), *tls, m_claims);
+    m_remote = std::make_shared<RemoteWriter>(context(), tls, m_claims);
     return {};
 }
 
@@ -454,10 +448,8 @@ Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QStr
     const Result<QString> folder = paths.toLocal(settings.trimmed("host"));
     if (!folder) // A queue keeps the message until the folder is mapped.
         return Error{ErrorCode::Io, folder.error().message};
-    const Result<QString> local = paths.toLocal(path);
-    if (!local)
-        return local.error();
-    const QByteArray nativePath = QFile::encodeName(*local);
+    ASSIGN_OR_RETURN(const QString local, paths.toLocal(path));
+    const QByteArray nativePath = QFile::encodeName(local);
     // The path of the open file was checked when it was opened.
     const std::shared_ptr<OpenFile> open = appends(settings) ? openFileAt(nativePath) : nullptr;
     Result<void> allowed = open ? Result<void>() : context().limits().checkPath(nativePath);
@@ -507,14 +499,12 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
             m_claims.remove(path);
     });
     const QByteArray target = isTemporary ? path + ".tmp" : path;
-    const Result<File> file = File::openForWriting(target, flags);
-    if (!file)
-        return file.error();
+    ASSIGN_OR_RETURN(const File file, File::openForWriting(target, flags));
     qint64 size = 0;
     Result<void> written = content.writeTo(
-        {*file, target, m_partialWrite, PartialWriteRecord::Extent::WholeFile, 0}, size);
+        {file, target, m_partialWrite, PartialWriteRecord::Extent::WholeFile, 0}, size);
     if (written && durability == Durability::Durable)
-        written = syncDescriptor(file->fd(), QFile::decodeName(target));
+        written = syncDescriptor(file.fd(), QFile::decodeName(target));
     if (!written) {
         // Do not leave a partial message behind.
         ::unlink(target.constData());

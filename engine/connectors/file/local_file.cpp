@@ -65,30 +65,25 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
     if (stem.size() + qsizetype(qstrlen("..part")) > NAME_MAX)
         stem = QCryptographicHash::hash(stem, QCryptographicHash::Sha256).toHex();
     const QByteArray part = parentPath(to) + "/." + stem + ".part";
-    const Result<File> source = File::openForReading(from);
-    if (!source)
-        return source.error();
-    const Result<File> target = File::openForWriting(part, O_TRUNC);
-    if (!target)
-        return target.error();
+    ASSIGN_OR_RETURN(const File source, File::openForReading(from));
+    ASSIGN_OR_RETURN(const File target, File::openForWriting(part, O_TRUNC));
     const auto failed = [&part](const Error &error) {
         ::unlink(part.constData());
         return error;
     };
-    if (const auto copied = copyContent(*source, from, *target, part); !copied)
+    if (const auto copied = copyContent(source, from, target, part); !copied)
         return failed(copied.error());
     struct stat status = {};
-    if (fstat(source->fd(), &status) == 0) { // Preserve times and permissions where possible.
+    if (fstat(source.fd(), &status) == 0) { // Preserve times and permissions where possible.
         const struct timespec times[2] = {status.st_atim, status.st_mtim};
-        futimens(target->fd(), times);
-        [[maybe_unused]] const int mode = fchmod(target->fd(), status.st_mode & 07777);
+        futimens(target.fd(), times);
+        [[maybe_unused]] const int mode = fchmod(target.fd(), status.st_mode & 07777);
     }
-    if (const auto synced = syncDescriptor(target->fd(), QFile::decodeName(part)); !synced)
+    if (const auto synced = syncDescriptor(target.fd(), QFile::decodeName(part)); !synced)
         return failed(synced.error());
     if (::rename(part.constData(), to.constData()) != 0)
         return failed(fileError("cannot rename to", to));
-    if (const auto synced = syncFolderOf(QFile::decodeName(to)); !synced)
-        return synced;
+    RETURN_IF_ERROR(syncFolderOf(QFile::decodeName(to)));
     return deleteFile(from);
 }
 
@@ -139,8 +134,7 @@ Result<File> File::openForWriting(const QByteArray &path, int flags)
 {
     int fd = openWithoutWaiting(path, flags | O_WRONLY | O_CREAT | O_CLOEXEC);
     if (fd < 0 && errno == ENOENT) {
-        if (const auto created = createFolderOf(path); !created)
-            return created.error();
+        RETURN_IF_ERROR(createFolderOf(path));
         fd = openWithoutWaiting(path, flags | O_WRONLY | O_CREAT | O_CLOEXEC);
     }
     if (fd < 0)
@@ -150,8 +144,7 @@ Result<File> File::openForWriting(const QByteArray &path, int flags)
 
 Result<File> File::openPrivate(const QString &path)
 {
-    if (const auto created = createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly); !created)
-        return created.error();
+    RETURN_IF_ERROR(createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly));
     const QByteArray name = QFile::encodeName(path);
     const int fd = ::open(name.constData(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0)
@@ -206,8 +199,7 @@ Result<void> moveFile(const QByteArray &from, const QByteArray &to)
         return {};
     int result = ::rename(from.constData(), to.constData());
     if (result != 0 && errno == ENOENT) {
-        if (const auto created = createFolderOf(to); !created)
-            return created;
+        RETURN_IF_ERROR(createFolderOf(to));
         result = ::rename(from.constData(), to.constData());
     }
     if (result == 0)

@@ -110,13 +110,11 @@ QString LocalFileSystem::fingerprint(const QByteArray &path, const FileState &) 
 
 Result<QByteArray> LocalFileSystem::read(const QByteArray &path, const FileState &state)
 {
-    const Result<File> opened = File::openForReading(path);
-    if (!opened)
-        return opened.error();
+    ASSIGN_OR_RETURN(const File opened, File::openForReading(path));
     QByteArray content(state.size + 1, Qt::Uninitialized); // One extra byte detects growth.
     qsizetype length = 0;
     while (length < content.size()) {
-        const qsizetype count = opened->read(content.data() + length, content.size() - length);
+        const qsizetype count = opened.read(content.data() + length, content.size() - length);
         if (count < 0)
             return fileError("cannot read", path);
         if (count == 0)
@@ -124,7 +122,7 @@ Result<QByteArray> LocalFileSystem::read(const QByteArray &path, const FileState
         length += count;
     }
     struct stat status = {};
-    if (length != state.size || fstat(opened->fd(), &status) != 0 || stateFrom(status) != state)
+    if (length != state.size || fstat(opened.fd(), &status) != 0 || stateFrom(status) != state)
         return Error{ErrorCode::Busy,
                      QFile::decodeName(path) + u" was changed while it was read"_s};
     content.truncate(length);

@@ -186,13 +186,9 @@ Result<void> completeProtocol(FileProtocol &protocol, const ConnectorLimits &lim
 {
     if (auto *sftp = std::get_if<SftpOptions>(&protocol)) {
         for (QByteArray *path : {&sftp->keyFile, &sftp->knownHostsFile}) {
-            const Result<QByteArray> local = limits.pathMap().toLocal(*path);
-            if (!local)
-                return local.error();
-            *path = *local;
-            if (const auto allowed = path->isEmpty() ? Result<void>() : limits.checkPath(*path);
-                !allowed)
-                return allowed;
+            ASSIGN_OR_RETURN(const QByteArray local, limits.pathMap().toLocal(*path));
+            *path = local;
+            RETURN_IF_ERROR(path->isEmpty() ? Result<void>() : limits.checkPath(*path));
         }
         if (sftp->knownHostsFile.isEmpty())
             sftp->knownHostsFile = limits.knownHostsFile;
@@ -224,8 +220,7 @@ QString urlPrefix(const PropertyTree &properties)
 
 Result<void> checkRemoteSettings(const PropertyTree &properties)
 {
-    if (const Result<FileProtocol> protocol = readProtocol(properties, properties); !protocol)
-        return protocol.error();
+    RETURN_IF_ERROR(readProtocol(properties, properties));
     const QByteArray address = properties.value("host").trimmed();
     if (address.contains('$') && !looksLikeUrl(address))
         return {};
@@ -273,18 +268,16 @@ Result<RemoteLocation> RemoteLocation::from(const ConnectorContext &context,
     Result<FileProtocol> protocol = readProtocol(configured, rendered);
     if (!location || !protocol)
         return location ? protocol.error() : location.error();
-    if (const Result<void> completed = completeProtocol(*protocol, context.limits()); !completed)
-        return completed.error();
-    const Result<qint64> timeout = readNumber(configured, "timeout", 10'000, 0,
-                                              std::numeric_limits<qint32>::max());
-    if (!timeout)
-        return timeout.error();
+    RETURN_IF_ERROR(completeProtocol(*protocol, context.limits()));
+    ASSIGN_OR_RETURN(
+        const qint64 timeout,
+        readNumber(configured, "timeout", 10'000, 0, std::numeric_limits<qint32>::max()));
     FileServer &target = location->server;
     target.protocol = std::move(*protocol);
     target.userName = rendered.value("username", "anonymous");
     target.password = rendered.value("password", "anonymous");
     target.tls = std::move(tls);
-    target.timeout = std::chrono::milliseconds(*timeout);
+    target.timeout = std::chrono::milliseconds(timeout);
     target.maxListingBytes = context.limits().maxFrameBytes;
     return location;
 }

@@ -93,8 +93,7 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
     const QByteArray name = message.properties->value("outputPattern");
     const QByteArray path = joinPath(location->folder, name);
     std::unique_ptr<RemoteFileSystem> files = take(location->server);
-    if (const Result<void> valid = files->checkPath(path); !valid)
-        return valid;
+    RETURN_IF_ERROR(files->checkPath(path));
     files->setStopToken(stop);
 
     std::unique_lock lock(m_pathLocks[qHash(path) % m_pathLocks.size()]);
@@ -123,15 +122,14 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
 {
     const QByteArray target = claimTarget(files, path);
     if (const Result<FileEntry> existing = files.entryAt(path)) {
-        const auto progress = remoteProgress(files, path, existing->state,
-                                             m_claims.find(target, message), file.content);
-        if (!progress)
-            return progress.error();
+        ASSIGN_OR_RETURN(const auto progress,
+                         remoteProgress(files, path, existing->state,
+                                        m_claims.find(target, message), file.content));
         // A temporary file is renamed only when it is complete.
-        if (*progress == WriteClaims::Progress::Foreign
-            || (*progress == WriteClaims::Progress::Partial && file.usesTemporaryFile))
+        if (progress == WriteClaims::Progress::Foreign
+            || (progress == WriteClaims::Progress::Partial && file.usesTemporaryFile))
             return Error{ErrorCode::Invalid, u"the file already exists"_s};
-        if (*progress == WriteClaims::Progress::Complete)
+        if (progress == WriteClaims::Progress::Complete)
             return ValueMap();
         file.mode = UploadMode::Replace;
     } else if (existing.error().code != ErrorCode::NotFound) {

@@ -181,8 +181,7 @@ ConnectorType HttpListener::descriptor()
 
 Result<std::unique_ptr<SourceConnector>> HttpListener::create(ConnectorContext &context)
 {
-    if (const Result<void> checked = checkSettings(context); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(checkSettings(context));
     const PropertyTree &values = context.config().properties;
     if (values.flag("xmlBody", false) && SourceSettings::from(values).processBatch)
         return Error{
@@ -218,10 +217,8 @@ HttpListener::~HttpListener()
 
 Result<void> HttpListener::start()
 {
-    Result<StaticResources> resources = StaticResources::load(context(), m_charset);
-    if (!resources)
-        return resources.error();
-    m_resources = std::move(*resources);
+    ASSIGN_OR_RETURN(StaticResources resources, StaticResources::load(context(), m_charset));
+    m_resources = std::move(resources);
     return HttpSource::start();
 }
 

@@ -33,11 +33,8 @@ HttpAuthentication authenticationOf(const PropertyTree &properties)
 Result<QByteArray> checkedForm(const OutgoingMessage &message, const HttpHeaders &parameters,
                                const Charset &charset)
 {
-    for (const auto &[name, value] : parameters) {
-        if (const Result<QByteArray> encoded = message.encode(name + '=' + value, charset);
-            !encoded)
-            return encoded.error();
-    }
+    for (const auto &[name, value] : parameters)
+        RETURN_IF_ERROR(message.encode(name + '=' + value, charset));
     return encodedForm(parameters, charset);
 }
 
@@ -60,23 +57,19 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
     const bool isForm = !isMultipart
         && type.mimeType.startsWith("application/x-www-form-urlencoded");
     const QByteArray text = message.value("content");
-    const Result<QByteArray> form = checkedForm(message, parameters, textCharset);
-    if (!form)
-        return form.error();
+    ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textCharset));
     if (isForm && !parameters.empty()) { // Without parameters, the content is the form.
-        request.body = *form;
+        request.body = form;
     } else if (isBinary) {
         request.body = bytesFromBase64(text);
         if (!request.body)
             return Error{ErrorCode::Invalid, u"the content is not base64"_s};
     } else {
-        const Result<QByteArray> encoded = message.encode(text, textCharset);
-        if (!encoded)
-            return encoded.error();
-        request.body = *encoded;
+        ASSIGN_OR_RETURN(const QByteArray encoded, message.encode(text, textCharset));
+        request.body = encoded;
     }
     if (!isForm)
-        request.url = withQuery(request.url, *form);
+        request.url = withQuery(request.url, form);
     if (isMultipart) {
         if (contentType.contains('\r') || contentType.contains('\n'))
             return Error{ErrorCode::Invalid, u"the content type contains a line break"_s};
@@ -87,10 +80,8 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
                                   "form-data; name=" + name + "; filename=" + name);
         part.headers.emplace_back("Content-Type", contentType);
         part.headers.emplace_back("Content-Transfer-Encoding", "binary");
-        const Result<QByteArray> body = writeMultipart({part}, id);
-        if (!body)
-            return body.error();
-        request.body = *body;
+        ASSIGN_OR_RETURN(const QByteArray body, writeMultipart({part}, id));
+        request.body = body;
         contentType = "multipart/form-data; boundary=" + id;
     }
     const QByteArray encoding = headerValue(request.headers, "Content-Encoding").toLower();
@@ -136,34 +127,26 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
         request.proxy = properties.trimmed("proxyAddress").toUtf8() + ':'
             + properties.trimmed("proxyPort").toUtf8();
 
-    const Result<std::optional<Charset>> charset = httpCharset(properties);
-    if (!charset)
-        return charset.error();
-    const Charset textCharset = *charset ? **charset : Charset::named(u"ISO-8859-1"_s).value();
-    QByteArray charsetName = *charset ? properties.trimmed("charset", u"UTF-8"_s).toLatin1()
-                                      : QByteArray();
+    ASSIGN_OR_RETURN(const std::optional<Charset> charset, httpCharset(properties));
+    const Charset textCharset = charset ? *charset : Charset::named(u"ISO-8859-1"_s).value();
+    QByteArray charsetName = charset ? properties.trimmed("charset", u"UTF-8"_s).toLatin1()
+                                     : QByteArray();
     if (charsetName == "DEFAULT_ENCODING")
         charsetName = "UTF-8";
 
-    Result<HttpHeaders> headers = outgoingHeaders(
-        context, message, {"headers", "useHeadersVariable", "headersVariable"});
-    if (!headers)
-        return headers.error();
-    request.headers = std::move(*headers);
+    ASSIGN_OR_RETURN(
+        HttpHeaders headers,
+        outgoingHeaders(context, message, {"headers", "useHeadersVariable", "headersVariable"}));
+    request.headers = std::move(headers);
     const HttpHeaders parameters = nameValues(
         context, message, {"parameters", "useParametersVariable", "parametersVariable"});
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
-        if (const Result<void> added = addBody(request, message, parameters, textCharset,
-                                               charsetName);
-            !added)
-            return added.error();
+        RETURN_IF_ERROR(addBody(request, message, parameters, textCharset, charsetName));
     } else {
-        const Result<QByteArray> form = checkedForm(message, parameters, textCharset);
-        if (!form)
-            return form.error();
-        request.url = withQuery(request.url, *form);
+        ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textCharset));
+        request.url = withQuery(request.url, form);
     }
     return request;
 }

@@ -272,10 +272,9 @@ Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
         return testUrlConnection(
             "http://" + hostAndPort(properties, "proxyAddress", "proxyPort").toUtf8(), {},
             request.stop);
-    const Result<SharedTls> tls = loadTls(properties, request.context.limits(), TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    return testUrlConnection(properties.value("host"), *tls, request.stop);
+    ASSIGN_OR_RETURN(const SharedTls tls,
+                     loadTls(properties, request.context.limits(), TlsRole::Client));
+    return testUrlConnection(properties.value("host"), tls, request.stop);
 }
 
 // Returns where `response` says that `request` must be sent instead.
@@ -384,9 +383,7 @@ Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContex
         return Error{
             ErrorCode::Invalid,
             u"method is \"%1\", but it must be post, get, put, delete or patch"_s.arg(method)};
-    if (const Result<std::optional<Charset>> charset = httpCharset(context.config().properties);
-        !charset)
-        return charset.error();
+    RETURN_IF_ERROR(httpCharset(context.config().properties));
     // A value with variables is not known until a message is sent.
     if (!context.config().properties.value("responseBinaryMimeTypes").contains("${")) {
         if (const Result<BinaryMimeTypes> binary = binaryMimeTypes(context.config().properties);
@@ -399,10 +396,8 @@ Result<std::unique_ptr<DestinationConnector>> HttpSender::create(ConnectorContex
 
 Result<void> HttpSender::start()
 {
-    const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    m_tls = *tls;
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Client));
+    m_tls = tls;
     return {};
 }
 

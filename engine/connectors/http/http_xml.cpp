@@ -77,10 +77,8 @@ public:
             leaf(name, mimeBase64(body), R"( encoding="Base64" multipart="no")");
             return {};
         }
-        const Result<QByteArray> text = m_decode(body, type);
-        if (!text)
-            return text.error();
-        leaf(name, *text, R"( multipart="no")");
+        ASSIGN_OR_RETURN(const QByteArray text, m_decode(body, type));
+        leaf(name, text, R"( multipart="no")");
         return {};
     }
 
@@ -92,21 +90,17 @@ private:
     Result<void> multipart(const QByteArray &name, const QByteArray &body,
                            const QByteArray &boundary, int depth)
     {
-        Result<MimeMultipart> parsed = readMultipart(body, boundary);
-        if (!parsed)
-            return parsed.error();
-        m_partCount += parsed->parts.size();
+        ASSIGN_OR_RETURN(MimeMultipart parsed, readMultipart(body, boundary));
+        m_partCount += parsed.parts.size();
         if (depth >= maxMultipartDepth || m_partCount > maxPartCount)
             return Error{ErrorCode::Invalid, u"the multipart body has too many parts or levels"_s};
         open(name, " boundary=\"" + xmlAttributeEscaper.escaped(boundary) + "\" multipart=\"yes\"");
-        if (!parsed->preamble.trimmed().isEmpty())
-            leaf("Preamble", headerTextToUtf8(parsed->preamble.replace("\r\n", "\n")));
-        for (const MimePart &part : parsed->parts) {
+        if (!parsed.preamble.trimmed().isEmpty())
+            leaf("Preamble", headerTextToUtf8(parsed.preamble.replace("\r\n", "\n")));
+        for (const MimePart &part : parsed.parts) {
             open("Part");
             table("Headers", part.headers);
-            if (Result<void> written = content("Content", part.headers, part.body, depth + 1);
-                !written)
-                return written;
+            RETURN_IF_ERROR(content("Content", part.headers, part.body, depth + 1));
             close();
         }
         close();
@@ -137,8 +131,7 @@ Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders 
             writer.table("Parameters", parameters);
         writer.table("Header", request.headers);
     }
-    if (const Result<void> written = writer.content("Content", request.headers, body); !written)
-        return written.error();
+    RETURN_IF_ERROR(writer.content("Content", request.headers, body));
     writer.close();
     return writer.xml();
 }

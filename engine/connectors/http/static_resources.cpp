@@ -46,10 +46,8 @@ Result<void> sendStaticFile(HttpExchange &exchange, HttpReply reply, const QStri
     StaticFile content(file);
     if (file.size() > maxCompressedFileBytes)
         return exchange.respond(reply, content, file.size());
-    const Result<QByteArray> bytes = readAll(content);
-    if (!bytes)
-        return bytes.error();
-    reply.body = *bytes;
+    ASSIGN_OR_RETURN(const QByteArray bytes, readAll(content));
+    reply.body = bytes;
     compressIfAccepted(reply, exchange.request());
     return exchange.respond(reply);
 }
@@ -67,11 +65,10 @@ Result<StaticResources> StaticResources::load(const ConnectorContext &context,
 {
     StaticResources all(context, charset);
     for (const PropertyTree &item : configuredResources(context.config().properties)) {
-        const Result<QByteArray> rendered = context.render(
-            TemplateText::literalIfInvalid(item.value("contextPath")), TemplateTarget::Content);
-        if (!rendered)
-            return rendered.error();
-        const QByteArray &target = *rendered;
+        ASSIGN_OR_RETURN(const QByteArray rendered,
+                         context.render(TemplateText::literalIfInvalid(item.value("contextPath")),
+                                        TemplateTarget::Content));
+        const QByteArray &target = rendered;
         const qsizetype mark = target.contains('?') ? target.indexOf('?') : target.size();
         const Result<HttpHeaders> parameters = decodedForm(target.mid(mark + 1), Charset());
         if (!parameters)

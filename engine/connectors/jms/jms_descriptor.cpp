@@ -116,19 +116,14 @@ std::vector<ExternalResource> jmsResources(const PropertyTree &properties)
 Result<ActionOutcome> testJmsConnection(const ActionRequest &request,
                                         const amqp::ConnectLocally &connectLocally)
 {
-    const Result<JmsProvider> provider = JmsProvider::from(request.properties);
-    if (!provider)
-        return provider.error();
-    Result<amqp::ClientOptions> options = jmsClientOptions(*provider, request.context,
-                                                           connectLocally);
-    if (!options)
-        return options.error();
-    options->clientId.clear(); // The deployed connector may be using it.
-    options->timeout = std::chrono::seconds(10);
-    if (const auto client = amqp::Client::connect(*options, request.stop); !client)
-        return client.error();
-    return ActionOutcome{u"Connected to %1."_s.arg(options->url.isEmpty() ? u"the embedded broker"_s
-                                                                          : options->url)};
+    ASSIGN_OR_RETURN(const JmsProvider provider, JmsProvider::from(request.properties));
+    ASSIGN_OR_RETURN(amqp::ClientOptions options,
+                     jmsClientOptions(provider, request.context, connectLocally));
+    options.clientId.clear(); // The deployed connector may be using it.
+    options.timeout = std::chrono::seconds(10);
+    RETURN_IF_ERROR(amqp::Client::connect(options, request.stop));
+    return ActionOutcome{
+        u"Connected to %1."_s.arg(options.url.isEmpty() ? u"the embedded broker"_s : options.url)};
 }
 
 Result<ActionOutcome> useEmbeddedBroker(const ActionRequest &request)
@@ -192,11 +187,9 @@ Result<amqp::ClientOptions> jmsClientOptions(const JmsProvider &provider,
                                              const ConnectorContext &context,
                                              const amqp::ConnectLocally &connectLocally)
 {
-    const Result<SharedTls> tls = loadTls(context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context, TlsRole::Client));
     amqp::ClientOptions options = provider.options();
-    options.tls = *tls;
+    options.tls = tls;
     options.connectLocally = connectLocally;
     options.maxMessageBytes = context.limits().maxFrameBytes;
     return options;

@@ -47,25 +47,20 @@ std::vector<PropertySpec> jmsListenerSpecs()
 Result<JmsListener::Settings> readListenerSettings(const PropertyTree &properties,
                                                    const amqp::ConnectLocally &connectLocally)
 {
-    const Result<JmsProvider> provider = JmsProvider::from(properties);
-    if (!provider)
-        return provider.error();
-    const auto destination = provider->destination(properties.trimmed("destinationName"));
-    if (!destination)
-        return destination.error();
-    const Result<qint64> interval = readNumber(properties, "reconnectIntervalMillis", 10000, 0,
-                                               INT_MAX);
-    if (!interval)
-        return interval.error();
-    amqp::ReceiverOptions receiver{*destination, properties.trimmed("selector")};
+    ASSIGN_OR_RETURN(const JmsProvider provider, JmsProvider::from(properties));
+    ASSIGN_OR_RETURN(const auto destination,
+                     provider.destination(properties.trimmed("destinationName")));
+    ASSIGN_OR_RETURN(const qint64 interval,
+                     readNumber(properties, "reconnectIntervalMillis", 10000, 0, INT_MAX));
+    amqp::ReceiverOptions receiver{destination, properties.trimmed("selector")};
     if (properties.flag("topic", false) && properties.flag("durableTopic", false)) {
-        receiver.durableName = provider->options().clientId;
+        receiver.durableName = provider.options().clientId;
         if (receiver.durableName.isEmpty())
             return Error{ErrorCode::Invalid, u"clientId is needed for a durable subscription."_s};
     }
     constexpr qint64 shortestInterval = 50; // Keeps a lasting failure from using a whole core.
-    return JmsListener::Settings{*provider, connectLocally, receiver,
-                                 std::chrono::milliseconds(std::max(*interval, shortestInterval))};
+    return JmsListener::Settings{provider, connectLocally, receiver,
+                                 std::chrono::milliseconds(std::max(interval, shortestInterval))};
 }
 
 // The header changes with each delivery, so it is left out.
@@ -89,10 +84,9 @@ ConnectorType JmsListener::descriptor(const amqp::ConnectLocally &connectLocally
     type.sourceMapKeys = QStringList();
     type.createSource =
         [connectLocally](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {
-        const auto settings = readListenerSettings(context.config().properties, connectLocally);
-        if (!settings)
-            return settings.error();
-        return std::unique_ptr<SourceConnector>(std::make_unique<JmsListener>(context, *settings));
+        ASSIGN_OR_RETURN(const auto settings,
+                         readListenerSettings(context.config().properties, connectLocally));
+        return std::unique_ptr<SourceConnector>(std::make_unique<JmsListener>(context, settings));
     };
     return type;
 }
@@ -103,11 +97,9 @@ JmsListener::JmsListener(ConnectorContext &context, Settings settings)
 
 Result<void> JmsListener::start()
 {
-    const auto options = jmsClientOptions(m_settings.provider, context(),
-                                          m_settings.connectLocally);
-    if (!options)
-        return options.error();
-    m_options = *options;
+    ASSIGN_OR_RETURN(const auto options,
+                     jmsClientOptions(m_settings.provider, context(), m_settings.connectLocally));
+    m_options = options;
     setFailing(false);
     m_lastError.clear();
     // The embedded broker answers at once, so a started channel can already have its subscription.
@@ -151,14 +143,10 @@ void JmsListener::run(const std::stop_token &stop)
 Result<void> JmsListener::subscribe(const std::stop_token &stop)
 {
     context().connectionChanged(ConnectionState::Connecting, endpoint());
-    auto client = amqp::Client::connect(m_options, stop);
-    if (!client)
-        return client.error();
-    const auto receiver = (*client)->openReceiver(m_settings.receiver, stop);
-    if (!receiver)
-        return receiver.error();
-    m_client = std::move(*client);
-    m_receiver = *receiver;
+    ASSIGN_OR_RETURN(auto client, amqp::Client::connect(m_options, stop));
+    ASSIGN_OR_RETURN(const auto receiver, client->openReceiver(m_settings.receiver, stop));
+    m_client = std::move(client);
+    m_receiver = receiver;
     m_lastError.clear();
     context().connectionChanged(ConnectionState::Connected, endpoint());
     return {};
@@ -211,19 +199,17 @@ bool JmsListener::storeWithRetries(const QByteArray &encoded, const std::stop_to
 
 Result<void> JmsListener::store(const QByteArray &encoded)
 {
-    const Result<AmqpMessage> message = amqp::decodeMessage(encoded);
-    if (!message)
-        return message.error();
+    ASSIGN_OR_RETURN(const AmqpMessage message, amqp::decodeMessage(encoded));
     RawMessage raw;
-    if (message->bodyKind == AmqpMessage::BodyKind::Binary || !message->body.isValidUtf8())
+    if (message.bodyKind == AmqpMessage::BodyKind::Binary || !message.body.isValidUtf8())
         raw.form = ContentForm::Binary;
     raw.outputDurability = Durability::Durable;
     // A batch that comes back continues after the messages that the channel has taken.
     const bool isBatch = context().splitting() != Splitting::Off;
-    const QString inputId = isBatch ? batchIdOf(*message) : QString();
-    MemorySource batch(message->body);
+    const QString inputId = isBatch ? batchIdOf(message) : QString();
+    MemorySource batch(message.body);
     if (!isBatch)
-        raw.content = message->body;
+        raw.content = message.body;
     const Result<DispatchResult> result = isBatch
         ? context().dispatchStream(std::move(raw), batch, {.inputId = inputId})
         : context().dispatch(std::move(raw));

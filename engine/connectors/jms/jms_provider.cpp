@@ -81,16 +81,13 @@ Result<JmsProvider> JmsProvider::from(const PropertyTree &properties)
     provider.m_usesJndi = properties.flag("useJndi", false);
     provider.m_isTopic = properties.flag("topic", false);
     if (provider.m_usesJndi) {
-        if (const Result<void> read = provider.readJndi(properties); !read)
-            return read.error();
+        RETURN_IF_ERROR(provider.readJndi(properties));
     } else if (!isEmbedded(properties)
                && properties.trimmed("connectionFactoryClass") != qpidFactory) {
         return otherProvider(u"connectionFactoryClass"_s, u"is not %1."_s.arg(qpidFactory));
     }
-    if (!isEmbedded(properties)) {
-        if (const Result<void> read = provider.readConnectionProperties(properties); !read)
-            return read.error();
-    }
+    if (!isEmbedded(properties))
+        RETURN_IF_ERROR(provider.readConnectionProperties(properties));
     if (hasCredentials(properties.trimmed("jndiProviderUrl")))
         return misplacedCredentials(u"jndiProviderUrl"_s);
     amqp::ClientOptions &options = provider.m_options;
@@ -146,8 +143,7 @@ Result<void> JmsProvider::readConnectionProperties(const PropertyTree &propertie
     const QString key = u"connectionProperties"_s;
     for (const auto &[name, value] : connectionProperties(properties)) {
         if (name == "remoteURI"_L1) {
-            if (const Result<void> read = readUrl(key, value); !read)
-                return read;
+            RETURN_IF_ERROR(readUrl(key, value));
         } else if (isCredentialName(name.toUtf8())) {
             return misplacedCredentials(key);
         } else if (!setOption("jms."_L1 + name, value)) {

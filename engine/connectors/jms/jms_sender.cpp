@@ -63,15 +63,11 @@ ConnectorType JmsSender::descriptor(const amqp::ConnectLocally &connectLocally)
         [connectLocally](
             ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         const PropertyTree &properties = context.config().properties;
-        const Result<JmsProvider> provider = JmsProvider::from(properties);
-        if (!provider)
-            return provider.error();
-        if (const QString name = fixedText(properties, "destinationName"); !name.isEmpty()) {
-            if (const auto destination = provider->destination(name); !destination)
-                return destination.error();
-        }
+        ASSIGN_OR_RETURN(const JmsProvider provider, JmsProvider::from(properties));
+        if (const QString name = fixedText(properties, "destinationName"); !name.isEmpty())
+            RETURN_IF_ERROR(provider.destination(name));
         return std::unique_ptr<DestinationConnector>(
-            std::make_unique<JmsSender>(context, *provider, connectLocally));
+            std::make_unique<JmsSender>(context, provider, connectLocally));
     };
     return type;
 }
@@ -84,10 +80,8 @@ JmsSender::JmsSender(ConnectorContext &context, JmsProvider provider,
 
 Result<void> JmsSender::start()
 {
-    const auto options = jmsClientOptions(m_provider, context(), m_connectLocally);
-    if (!options)
-        return options.error();
-    m_options = *options;
+    ASSIGN_OR_RETURN(const auto options, jmsClientOptions(m_provider, context(), m_connectLocally));
+    m_options = options;
     return {};
 }
 

@@ -250,41 +250,31 @@ Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree
         return server;
     server->tls = tls;
     if (rendered.flag("overrideLocalBinding", false)) {
-        const Result<qint64> port = readNumber(rendered, "localPort", 0, 0, 65535);
-        if (!port)
-            return port.error();
-        server->localAddress = {rendered.trimmed("localAddress"), quint16(*port)};
+        ASSIGN_OR_RETURN(const qint64 port, readNumber(rendered, "localPort", 0, 0, 65535));
+        server->localAddress = {rendered.trimmed("localAddress"), quint16(port)};
     }
     return server;
 }
 
 Result<SmtpServer> smtpServerOf(const ActionRequest &request)
 {
-    const Result<SharedTls> tls = loadTls(request.context, TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    return smtpServerOf(request.properties, request.properties, *tls);
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(request.context, TlsRole::Client));
+    return smtpServerOf(request.properties, request.properties, tls);
 }
 
 Result<ActionOutcome> testSmtpConnection(const ActionRequest &request)
 {
-    const Result<SmtpServer> server = smtpServerOf(request);
-    if (!server)
-        return server.error();
-    if (const Result<void> checked = checkSmtpServer(*server, {.token = request.stop}); !checked)
-        return checked.error();
-    return ActionOutcome{.message = u"Connected to %1."_s.arg(server->address.text())};
+    ASSIGN_OR_RETURN(const SmtpServer server, smtpServerOf(request));
+    RETURN_IF_ERROR(checkSmtpServer(server, {.token = request.stop}));
+    return ActionOutcome{.message = u"Connected to %1."_s.arg(server.address.text())};
 }
 
 Result<ActionOutcome> sendTestEmail(const ActionRequest &request)
 {
-    const Result<SmtpServer> server = smtpServerOf(request);
-    if (!server)
-        return server.error();
+    ASSIGN_OR_RETURN(const SmtpServer server, smtpServerOf(request));
     const Mail mail = testMail(request.properties.trimmed("from"),
                                request.properties.trimmed("to"));
-    if (const Result<QByteArray> sent = sendMail(*server, mail, {.token = request.stop}); !sent)
-        return sent.error();
+    RETURN_IF_ERROR(sendMail(server, mail, {.token = request.stop}));
     return ActionOutcome{.message = u"Sent a test email to %1."_s.arg(mail.to)};
 }
 
@@ -341,10 +331,8 @@ ConnectorType SmtpSender::descriptor()
 
 Result<void> SmtpSender::start()
 {
-    const Result<SharedTls> loaded = loadTls(context(), TlsRole::Client);
-    if (!loaded)
-        return loaded.error();
-    m_tls = *loaded;
+    ASSIGN_OR_RETURN(const SharedTls loaded, loadTls(context(), TlsRole::Client));
+    m_tls = loaded;
     return {};
 }
 
@@ -376,17 +364,11 @@ Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
 Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
 {
     const PropertyTree &settings = *message.properties;
-    const Result<Charset> charset = Charset::named(settings.string("charsetEncoding"));
-    if (!charset)
-        return charset.error();
-    Result<std::vector<MailPart>> attachments = attachmentsOf(message, *charset);
-    if (!attachments)
-        return attachments.error();
+    ASSIGN_OR_RETURN(const Charset charset, Charset::named(settings.string("charsetEncoding")));
+    ASSIGN_OR_RETURN(std::vector<MailPart> attachments, attachmentsOf(message, charset));
     const QByteArray type = settings.flag("html", false) ? "text/html" : "text/plain";
-    const Result<QByteArray> body = message.encode(withMailLineBreaks(settings.value("body")),
-                                                   *charset);
-    if (!body)
-        return body.error();
+    ASSIGN_OR_RETURN(const QByteArray body,
+                     message.encode(withMailLineBreaks(settings.value("body")), charset));
     return Mail{.from = settings.string("from"),
                 .to = settings.string("to"),
                 .cc = settings.string("cc"),
@@ -395,28 +377,26 @@ Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
                 .subject = settings.string("subject"),
                 .headers = nameValues(context(), message,
                                       {"headers", "isUseHeadersVariable", "headersVariable"}),
-                .body = {*body, type + "; charset=" + charset->name()},
-                .attachments = std::move(*attachments)};
+                .body = {body, type + "; charset=" + charset.name()},
+                .attachments = std::move(attachments)};
 }
 
 Result<std::vector<MailPart>> SmtpSender::attachmentsOf(const OutgoingMessage &message,
                                                         const Charset &charset) const
 {
-    const Result<std::vector<AttachmentEntry>> entries = mailAttachmentEntries(context(), message);
-    if (!entries)
-        return entries.error();
+    ASSIGN_OR_RETURN(const std::vector<AttachmentEntry> entries,
+                     mailAttachmentEntries(context(), message));
     std::vector<MailPart> parts;
-    for (const AttachmentEntry &entry : *entries) {
+    for (const AttachmentEntry &entry : entries) {
         MailPart &part = parts.emplace_back();
         part.fileName = QString::fromUtf8(entry.name);
         part.contentType = entry.mimeType.contains('/') ? entry.mimeType.trimmed()
                                                         : QByteArray("text/plain");
         const HttpContentType type = HttpContentType::parse(part.contentType);
         if (type.mimeType.startsWith("text/") || type.mimeType == "application/xml") {
-            const Result<QByteArray> encoded = message.encode(entry.content, type.charset(charset));
-            if (!encoded)
-                return encoded.error();
-            part.content = *encoded;
+            ASSIGN_OR_RETURN(const QByteArray encoded,
+                             message.encode(entry.content, type.charset(charset)));
+            part.content = encoded;
             const QString declared = QString::fromLatin1(type.parameters.value("charset"));
             if (declared.isEmpty())
                 part.contentType += "; charset=" + charset.name();

@@ -324,10 +324,8 @@ Result<void> TcpListener::start()
         return tls.error();
     m_tls = *tls;
     if (m_settings.replyOn != TcpListenerSettings::ReplyOn::SameConnection) {
-        const Result<SharedTls> replyTls = loadTls(context(), TlsRole::Client);
-        if (!replyTls)
-            return replyTls.error();
-        m_replyTls = *replyTls;
+        ASSIGN_OR_RETURN(const SharedTls replyTls, loadTls(context(), TlsRole::Client));
+        m_replyTls = replyTls;
     }
     if (isClient) {
         m_acceptor = std::thread([this] { keepConnected(); });

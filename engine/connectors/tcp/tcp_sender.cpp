@@ -56,15 +56,11 @@ Result<ConnectionKey> readKey(const PropertyTree &properties)
     key.remote.host = properties.trimmed("remoteAddress");
     if (key.remote.host.isEmpty())
         return Error{ErrorCode::Invalid, u"remoteAddress is empty"_s};
-    const Result<quint16> port = readPort(properties, "remotePort");
-    if (!port)
-        return port.error();
-    key.remote.port = *port;
+    ASSIGN_OR_RETURN(const quint16 port, readPort(properties, "remotePort"));
+    key.remote.port = port;
     if (properties.flag("overrideLocalBinding", false)) {
-        const Result<qint64> localPort = readNumber(properties, "localPort", 0, 0, 65535);
-        if (!localPort)
-            return localPort.error();
-        key.local = {properties.trimmed("localAddress"), quint16(*localPort)};
+        ASSIGN_OR_RETURN(const qint64 localPort, readNumber(properties, "localPort", 0, 0, 65535));
+        key.local = {properties.trimmed("localAddress"), quint16(localPort)};
     }
     return key;
 }
@@ -92,9 +88,7 @@ QByteArray verdictOf(QByteArray reply)
 Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties,
                                                   qint64 maxFrameBytes)
 {
-    const Result<FrameFormat> frame = readFrameFormat(properties);
-    if (!frame)
-        return frame.error();
+    ASSIGN_OR_RETURN(const FrameFormat frame, readFrameFormat(properties));
     const Result<qint64> bufferSize = readBufferSize(properties);
     const Result<qint64> sendTimeout = readNumber(properties, "sendTimeout", 5000, 0, maxInt);
     const Result<qint64> responseTimeout = readNumber(properties, "responseTimeout", 5000, 0,
@@ -106,16 +100,14 @@ Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties
     TcpSenderSettings s;
     s.serverMode = properties.flag("serverMode", false);
     if (s.serverMode) {
-        const Result<qint64> maxConnections = readNumber(properties, "maxConnections", 10, 1,
-                                                         100000);
-        if (!maxConnections)
-            return maxConnections.error();
-        s.maxConnections = int(*maxConnections);
+        ASSIGN_OR_RETURN(const qint64 maxConnections,
+                         readNumber(properties, "maxConnections", 10, 1, 100000));
+        s.maxConnections = int(maxConnections);
         if (const auto port = readPort(properties, "localPort");
             !port && !properties.value("localPort").contains('$'))
             return port.error();
     }
-    s.frame = *frame;
+    s.frame = frame;
     s.bufferSize = *bufferSize;
     s.sendTimeout = Socket::Timeout(*sendTimeout);
     s.responseTimeout = Socket::Timeout(*responseTimeout);
@@ -343,18 +335,13 @@ Result<void> TcpSender::listen()
     PropertyTree address;
     for (const auto &[key, target] : {std::pair("localAddress", TemplateTarget::Host),
                                       std::pair("localPort", TemplateTarget::Port)}) {
-        const auto text = context().render(TemplateText(properties().value(key)), target);
-        if (!text)
-            return text.error();
-        address.set(key, *text);
+        ASSIGN_OR_RETURN(const auto text,
+                         context().render(TemplateText(properties().value(key)), target));
+        address.set(key, text);
     }
-    const Result<quint16> port = readPort(address, "localPort");
-    if (!port)
-        return port.error();
-    Result<Socket> listening = Socket::listenOn(address.trimmed("localAddress"), *port);
-    if (!listening)
-        return listening.error();
-    m_clients = std::make_unique<TcpClients>(context(), std::move(*listening), m_tls,
+    ASSIGN_OR_RETURN(const quint16 port, readPort(address, "localPort"));
+    ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(address.trimmed("localAddress"), port));
+    m_clients = std::make_unique<TcpClients>(context(), std::move(listening), m_tls,
                                              m_settings.maxConnections);
     return {};
 }

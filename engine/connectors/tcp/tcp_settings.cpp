@@ -76,15 +76,11 @@ Result<FrameFormat> readFrameFormat(const PropertyTree &properties)
         return Error{ErrorCode::Invalid,
                      u"transmissionModeProperties/useMLLPv2 is true, but MLLP "
                      "release 2 is not supported"_s};
-    const Result<QByteArray> start = readHex(
-        properties, "transmissionModeProperties/startOfMessageBytes", "0B");
-    if (!start)
-        return start.error();
-    const Result<QByteArray> end = readHex(properties,
-                                           "transmissionModeProperties/endOfMessageBytes", "1C0D");
-    if (!end)
-        return end.error();
-    return FrameFormat{*start, *end};
+    ASSIGN_OR_RETURN(const QByteArray start,
+                     readHex(properties, "transmissionModeProperties/startOfMessageBytes", "0B"));
+    ASSIGN_OR_RETURN(const QByteArray end,
+                     readHex(properties, "transmissionModeProperties/endOfMessageBytes", "1C0D"));
+    return FrameFormat{start, end};
 }
 
 PropertySpec bufferSizeSpec()

@@ -57,10 +57,8 @@ Result<Wsdl> SoapClient::loadWsdl(Wsdl::Schemas schemas) const
         if (options.authentication != HttpAuthentication::None)
             options.authentication = isSameSoapServer(first, url) ? HttpAuthentication::Basic
                                                                   : HttpAuthentication::None;
-        const Result<HttpResponse> response = readUrl(url, options, m_limits, m_stop);
-        if (!response)
-            return response.error();
-        return xmlBodyText({response->headers, response->body});
+        ASSIGN_OR_RETURN(const HttpResponse response, readUrl(url, options, m_limits, m_stop));
+        return xmlBodyText({response.headers, response.body});
     });
 }
 

@@ -44,20 +44,16 @@ struct XopParts
             element.text = contents[id].toBase64();
             element.children.clear();
         }
-        for (XmlElement &child : element.children) {
-            if (const Result<void> done = includeIn(child); !done)
-                return done;
-        }
+        for (XmlElement &child : element.children)
+            RETURN_IF_ERROR(includeIn(child));
         return {};
     }
 };
 
 Result<SoapEnvelope> parseSoapPart(const MimePart &part)
 {
-    const Result<QByteArray> xml = xmlBodyText(part);
-    if (!xml)
-        return xml.error();
-    return SoapEnvelope::parse(*xml);
+    ASSIGN_OR_RETURN(const QByteArray xml, xmlBodyText(part));
+    return SoapEnvelope::parse(xml);
 }
 
 } // namespace
@@ -81,20 +77,18 @@ Result<QByteArray> xmlBodyText(const MimePart &entity)
 
 Result<SoapEnvelope> SoapEnvelope::parse(const QByteArray &xml)
 {
-    Result<XmlElement> element = XmlElement::parse(xml);
-    if (!element)
-        return element.error();
-    const QByteArray uri = element->name.uri;
-    if (element->name.local != "Envelope"
+    ASSIGN_OR_RETURN(XmlElement element, XmlElement::parse(xml));
+    const QByteArray uri = element.name.uri;
+    if (element.name.local != "Envelope"
         || (uri != soapNamespace(SoapVersion::Soap11) && uri != soapNamespace(SoapVersion::Soap12)))
         return Error{ErrorCode::Invalid, u"the document is not a SOAP envelope"_s};
-    std::vector<XmlElement> &children = element->children;
+    std::vector<XmlElement> &children = element.children;
     const ExpandedName headerName{uri, "Header"};
     if (children.empty() || children[0].name != headerName)
-        children.insert(children.begin(), XmlElement{headerName, element->prefix});
+        children.insert(children.begin(), XmlElement{headerName, element.prefix});
     if (children.size() < 2 || children[1].name != ExpandedName{uri, "Body"})
         return Error{ErrorCode::Invalid, u"the envelope has no Body"_s};
-    return SoapEnvelope(std::move(*element));
+    return SoapEnvelope(std::move(element));
 }
 
 Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity)
@@ -102,16 +96,14 @@ Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity)
     const auto type = HttpContentType::of(entity.headers);
     if (type.mimeType != "multipart/related")
         return parseSoapPart(entity);
-    const Result<MimeMultipart> multipart = readMultipart(entity.body,
-                                                          type.parameters.value("boundary"));
-    if (!multipart)
-        return multipart.error();
+    ASSIGN_OR_RETURN(const MimeMultipart multipart,
+                     readMultipart(entity.body, type.parameters.value("boundary")));
 
     const QByteArray start = bareContentId(type.parameters.value("start"));
     const MimePart *rootPart = nullptr;
     XopParts xop;
     xop.bytesLeft = 4 * entity.body.size();
-    for (const MimePart &part : multipart->parts) {
+    for (const MimePart &part : multipart.parts) {
         const QByteArray id = bareContentId(headerValue(part.headers, "Content-ID"));
         if (!rootPart && (start.isEmpty() || id == start))
             rootPart = &part;
@@ -123,9 +115,8 @@ Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity)
     Result<SoapEnvelope> envelope = parseSoapPart(*rootPart);
     if (!envelope)
         return envelope;
-    if (const Result<void> done = xop.includeIn(envelope->m_root); !done)
-        return done.error();
-    envelope->m_hasOtherParts = size_t(xop.included.size()) + 1 < multipart->parts.size();
+    RETURN_IF_ERROR(xop.includeIn(envelope->m_root));
+    envelope->m_hasOtherParts = size_t(xop.included.size()) + 1 < multipart.parts.size();
     return envelope;
 }
 
@@ -172,10 +163,8 @@ Result<MimePart> soapRequest(SoapVersion version, QByteArray envelope, const QBy
                            {"Content-Type", "application/xop+xml; charset=utf-8; type=" + rootType},
                            {"Content-Transfer-Encoding", "binary"}},
                           request.body});
-    const Result<QByteArray> multipart = writeMultipart(parts, boundary);
-    if (!multipart)
-        return multipart.error();
-    request.body = *multipart;
+    ASSIGN_OR_RETURN(const QByteArray multipart, writeMultipart(parts, boundary));
+    request.body = multipart;
     request.headers.emplace_back("Content-Type",
                                  "multipart/related; type=\"application/xop+xml\"; boundary="
                                      + mimeQuoted(boundary) + "; start=" + mimeQuoted(rootId)

@@ -29,15 +29,11 @@ struct WsdlSession
 ActionHandler withWsdl(Wsdl::Schemas schemas, Result<ActionOutcome> (*action)(const WsdlSession &))
 {
     return [schemas, action](const ActionRequest &request) -> Result<ActionOutcome> {
-        const Result<SharedTls> tls = loadTls(request.properties, request.context.limits(),
-                                              TlsRole::Client);
-        if (!tls)
-            return tls.error();
-        const SoapClient client(request.properties, request.context.limits(), *tls, request.stop);
-        const Result<Wsdl> wsdl = client.loadWsdl(schemas);
-        if (!wsdl)
-            return wsdl.error();
-        return action({request, *tls, client, *wsdl});
+        ASSIGN_OR_RETURN(const SharedTls tls,
+                         loadTls(request.properties, request.context.limits(), TlsRole::Client));
+        const SoapClient client(request.properties, request.context.limits(), tls, request.stop);
+        ASSIGN_OR_RETURN(const Wsdl wsdl, client.loadWsdl(schemas));
+        return action({request, tls, client, wsdl});
     };
 }
 
@@ -134,9 +130,7 @@ Result<ActionOutcome> getOperations(const WsdlSession &session)
 
 Result<ActionOutcome> generateEnvelope(const WsdlSession &session)
 {
-    const Result<WsdlPort> port = session.client.selectedPort(session.wsdl);
-    if (!port)
-        return port.error();
+    ASSIGN_OR_RETURN(const WsdlPort port, session.client.selectedPort(session.wsdl));
     if (session.request.answers.empty()) {
         ActionQuestion question{.text = SpecText::tr("Replace the SOAP envelope with a new one?")};
         question.options.push_back({u"all"_s, SpecText::tr("With optional elements")});
@@ -147,7 +141,7 @@ Result<ActionOutcome> generateEnvelope(const WsdlSession &session)
     if (answer != "all"_L1 && answer != "required"_L1)
         return Error{ErrorCode::Invalid, u"The answer must be \"all\" or \"required\"."_s};
     const Result<QByteArray> envelope = sampleEnvelope(
-        session.wsdl, *port, session.request.properties.value("operation").trimmed(),
+        session.wsdl, port, session.request.properties.value("operation").trimmed(),
         answer == "all"_L1 ? OptionalParts::Include : OptionalParts::Omit);
     if (!envelope)
         return envelope.error();
@@ -157,10 +151,8 @@ Result<ActionOutcome> generateEnvelope(const WsdlSession &session)
 
 Result<ActionOutcome> testServiceConnection(const WsdlSession &session)
 {
-    const Result<WsdlPort> port = session.client.selectedPort(session.wsdl);
-    if (!port)
-        return port.error();
-    return testUrlConnection(session.client.addressOf(*port), session.tls, session.request.stop);
+    ASSIGN_OR_RETURN(const WsdlPort port, session.client.selectedPort(session.wsdl));
+    return testUrlConnection(session.client.addressOf(port), session.tls, session.request.stop);
 }
 
 } // namespace

@@ -57,8 +57,7 @@ ConnectorType WebServiceListener::descriptor()
 
 Result<std::unique_ptr<SourceConnector>> WebServiceListener::create(ConnectorContext &context)
 {
-    if (const Result<void> checked = checkSettings(context); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(checkSettings(context));
     const QString name = context.config().properties.trimmed("className");
     if (!name.isEmpty() && name != QLatin1String(defaultServiceClass))
         return Error{ErrorCode::Invalid,

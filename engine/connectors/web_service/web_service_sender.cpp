@@ -244,37 +244,32 @@ Result<MimePart> buildSoapRequest(const ConnectorContext &context, const Outgoin
                                   SoapVersion version)
 {
     const QByteArray xml = message.value("envelope");
-    const Result<SoapEnvelope> envelope = SoapEnvelope::parse(xml);
-    if (!envelope)
-        return envelope.error();
-    if (envelope->version() != version)
+    ASSIGN_OR_RETURN(const SoapEnvelope envelope, SoapEnvelope::parse(xml));
+    if (envelope.version() != version)
         return Error{ErrorCode::Invalid,
                      u"the port needs an envelope with the namespace "_s
                          + QString::fromUtf8(soapNamespace(version))};
     std::optional<std::vector<MimePart>> attachments;
     if (message.properties->flag("useMtom", false)) {
-        Result<std::vector<MimePart>> parts = mtomParts(context, message);
-        if (!parts)
-            return parts.error();
-        attachments = std::move(*parts);
+        ASSIGN_OR_RETURN(std::vector<MimePart> parts, mtomParts(context, message));
+        attachments = std::move(parts);
     }
-    Result<HttpHeaders> headers = outgoingHeaders(
-        context, message, {"headers", "isUseHeadersVariable", "headersVariable"});
-    if (!headers)
-        return headers.error();
+    ASSIGN_OR_RETURN(
+        HttpHeaders headers,
+        outgoingHeaders(context, message, {"headers", "isUseHeadersVariable", "headersVariable"}));
     Result<MimePart> request = soapRequest(version, xml, message.value("soapAction").trimmed(),
                                            attachments);
     if (!request)
         return request;
 
     if (attachments) // Only the generated one has the boundary.
-        removeHeader(*headers, "Content-Type");
+        removeHeader(headers, "Content-Type");
     request->headers.emplace_back("Accept", soapMediaType(version) + ", multipart/related");
     request->headers.emplace_back("User-Agent", "Millrace");
-    for (const auto &header : *headers)
+    for (const auto &header : headers)
         removeHeader(request->headers, header.first);
-    request->headers.insert(request->headers.end(), headers->begin(), headers->end());
-    if (headerValue(*headers, "Content-Encoding").toLower() == "gzip")
+    request->headers.insert(request->headers.end(), headers.begin(), headers.end());
+    if (headerValue(headers, "Content-Encoding").toLower() == "gzip")
         request->body = deflateBytes(request->body, DeflateFormat::Gzip);
     return request;
 }
@@ -359,10 +354,8 @@ ConnectorType WebServiceSender::descriptor()
 
 Result<void> WebServiceSender::start()
 {
-    const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
-    if (!tls)
-        return tls.error();
-    m_tls = *tls;
+    ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context(), TlsRole::Client));
+    m_tls = tls;
     return {};
 }
 
@@ -432,10 +425,8 @@ Result<WsdlPort> WebServiceSender::findPort(const SoapClient &client, const Prop
         if (const WsdlPort *known = m_ports.object(key))
             return *known;
     }
-    const Result<Wsdl> wsdl = client.loadWsdl(Wsdl::Schemas::Skip);
-    if (!wsdl)
-        return wsdl.error();
-    Result<WsdlPort> port = client.selectedPort(*wsdl);
+    ASSIGN_OR_RETURN(const Wsdl wsdl, client.loadWsdl(Wsdl::Schemas::Skip));
+    Result<WsdlPort> port = client.selectedPort(wsdl);
     if (port) {
         const std::lock_guard lock(m_mutex);
         m_ports.insert(key, new WsdlPort(*port));

@@ -102,10 +102,8 @@ Result<void> DelimitedSplitter::readTo(qsizetype size)
         m_buffer.remove(0, std::exchange(m_at, 0));
     while (!m_ended && rest().size() < size) {
         QByteArray piece;
-        const Result<bool> more = readMore(m_input.payload, piece);
-        if (!more)
-            return more.error();
-        m_ended = !*more;
+        ASSIGN_OR_RETURN(const bool more, readMore(m_input.payload, piece));
+        m_ended = !more;
         m_buffer += m_rule->reading.ignoresCr ? withoutCr(piece) : piece;
     }
     return {};
@@ -115,8 +113,7 @@ Result<void> DelimitedSplitter::skipHeader()
 {
     const QByteArray &delimiter = m_rule->reading.format.recordDelimiter;
     for (qint64 left = m_rule->headerRecords; left > 0;) {
-        if (const auto read = readTo(delimiter.size()); !read)
-            return read.error();
+        RETURN_IF_ERROR(readTo(delimiter.size()));
         const qsizetype length = rest().indexOf(delimiter);
         if (length >= 0) {
             m_at += length + delimiter.size();
@@ -153,8 +150,7 @@ DelimitedSplitter::BatchRecord DelimitedSplitter::parseRecord(QByteArrayView tex
 Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
 {
     for (qsizetype wanted = m_lookahead + 1;;) {
-        if (const auto read = readTo(wanted); !read)
-            return read.error();
+        RETURN_IF_ERROR(readTo(wanted));
         if (rest().isEmpty())
             return BatchRecord();
         BatchRecord record = parseRecord(rest());
@@ -170,26 +166,22 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
 
 Result<std::optional<QByteArray>> DelimitedSplitter::next()
 {
-    if (!std::exchange(m_headerSkipped, true)) {
-        if (const auto skipped = skipHeader(); !skipped)
-            return skipped.error();
-    }
+    if (!std::exchange(m_headerSkipped, true))
+        RETURN_IF_ERROR(skipHeader());
     QByteArray message;
     std::optional<QByteArray> group;
     for (;;) {
-        const auto record = peekRecord();
-        if (!record)
-            return record.error();
-        if (record->length == 0 || (group && *group != record->groupValue))
+        ASSIGN_OR_RETURN(const auto record, peekRecord());
+        if (record.length == 0 || (group && *group != record.groupValue))
             break;
-        message += rest().first(record->length);
-        m_at += record->length;
+        message += rest().first(record.length);
+        m_at += record.length;
         if (m_input.isTooLong(message.size()))
             return m_input.tooLong();
         if (m_rule->kind == DelimitedBatchRule::Kind::Record)
             break;
         if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn) {
-            group = record->groupValue;
+            group = record.groupValue;
         } else if (rest().startsWith(m_rule->delimiter)) { // The lookahead covers it.
             m_at += m_rule->delimiter.size();
             if (m_rule->includesDelimiter)
@@ -202,21 +194,19 @@ Result<std::optional<QByteArray>> DelimitedSplitter::next()
 
 Result<BatchFormat> delimitedBatchFormat(const PropertyTree &properties)
 {
-    auto own = DelimitedProperties::from(properties);
-    if (!own)
-        return own.error();
+    ASSIGN_OR_RETURN(auto own, DelimitedProperties::from(properties));
     const QString splitType = properties.trimmed("batchProperties/splitType", u"Record"_s);
     if (splitType == QLatin1String("JavaScript")) {
         auto format = scriptBatchFormat(properties);
         const qint64 headerRecords = properties.number("batchProperties/batchSkipRecords", 0);
         if (format) {
-            format->scriptVariables = [reading = own->reading, headerRecords](qint64 runsBefore) {
+            format->scriptVariables = [reading = own.reading, headerRecords](qint64 runsBefore) {
                 return scriptVariables(reading, runsBefore == 0 ? headerRecords : 0);
             };
         }
         return format;
     }
-    auto rule = ruleFrom(properties, splitType, std::move(own->reading));
+    auto rule = ruleFrom(properties, splitType, std::move(own.reading));
     if (!rule)
         return rule.error();
     BatchFormat format;

@@ -147,20 +147,16 @@ Result<DelimitedProperties> DelimitedProperties::from(const PropertyTree &tree)
 {
     DelimitedProperties p;
     GroupReader reading(tree, "serializationProperties");
-    auto read = reading.format();
-    if (!read)
-        return read.error();
-    p.reading.format = std::move(*read);
+    ASSIGN_OR_RETURN(auto read, reading.format());
+    p.reading.format = std::move(read);
     p.reading.columnNames = reading.list("columnNames");
     p.reading.numbersRows = reading.flag("numberedRows", false);
     p.reading.ignoresCr = reading.flag("ignoreCR", true);
     p.hasCustomReadOptions = reading.differs();
 
     GroupReader writing(tree, "deserializationProperties");
-    auto written = writing.format();
-    if (!written)
-        return written.error();
-    p.writing = std::move(*written);
+    ASSIGN_OR_RETURN(auto written, writing.format());
+    p.writing = std::move(written);
     p.hasCustomWriteOptions = writing.differs();
     return p;
 }

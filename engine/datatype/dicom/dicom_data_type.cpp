@@ -23,26 +23,18 @@ DataTypeInfo DicomDataType::info()
 
 Result<QByteArray> DicomDataType::serialize(const QByteArray &content) const
 {
-    const auto bytes = dicomFromBase64(content);
-    if (!bytes)
-        return bytes.error();
-    const auto file = readDicom(*bytes);
-    if (!file)
-        return file.error();
-    return dicomToXml(*file);
+    ASSIGN_OR_RETURN(const auto bytes, dicomFromBase64(content));
+    ASSIGN_OR_RETURN(const auto file, readDicom(bytes));
+    return dicomToXml(file);
 }
 
 Result<QByteArray> DicomDataType::deserialize(const QByteArray &serialized) const
 {
     if (serialized.isEmpty())
         return QByteArray();
-    const auto file = xmlToDicom(serialized);
-    if (!file)
-        return file.error();
-    const auto bytes = writeDicom(*file);
-    if (!bytes)
-        return bytes.error();
-    return mimeBase64(*bytes);
+    ASSIGN_OR_RETURN(const auto file, xmlToDicom(serialized));
+    ASSIGN_OR_RETURN(const auto bytes, writeDicom(file));
+    return mimeBase64(bytes);
 }
 
 MessageMetaData DicomDataType::describe(const QByteArray &) const

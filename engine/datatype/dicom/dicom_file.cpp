@@ -329,32 +329,23 @@ bool isSequence(quint32 tag, const QByteArray &privateCreator)
 
 Result<DicomFile> readDicom(QByteArrayView file)
 {
-    if (const auto ready = prepareDcmtk(); !ready)
-        return ready.error();
+    RETURN_IF_ERROR(prepareDcmtk());
     if (file.isEmpty())
         return Error{ErrorCode::Invalid, u"The DICOM file is empty"_s};
-    Result<DicomStart> start = readDicomStart(file);
-    if (!start)
-        return start.error();
-    QByteArrayView data = file.sliced(start->dataStart);
+    ASSIGN_OR_RETURN(DicomStart start, readDicomStart(file));
+    QByteArrayView data = file.sliced(start.dataStart);
     QByteArray inflated;
-    if (start->syntax.isDeflated) {
-        auto whole = inflateDicom(data);
-        if (!whole)
-            return whole.error();
-        inflated = std::move(*whole);
+    if (start.syntax.isDeflated) {
+        ASSIGN_OR_RETURN(auto whole, inflateDicom(data));
+        inflated = std::move(whole);
         data = inflated;
     }
-    auto offsets = checkDicomData(data, start->syntax, start->dataStart, isSequence);
-    if (!offsets)
-        return offsets.error();
-    const E_TransferSyntax syntax = dcmtkSyntax(start->syntax);
-    const auto set = parsed(data, syntax);
-    if (!set)
-        return set.error();
-    DicomFile read{std::move(start->meta), {}};
-    TreeReader reader(syntax, std::move(*offsets));
-    if (!reader.elements(**set, read.data))
+    ASSIGN_OR_RETURN(auto offsets, checkDicomData(data, start.syntax, start.dataStart, isSequence));
+    const E_TransferSyntax syntax = dcmtkSyntax(start.syntax);
+    ASSIGN_OR_RETURN(const auto set, parsed(data, syntax));
+    DicomFile read{std::move(start.meta), {}};
+    TreeReader reader(syntax, std::move(offsets));
+    if (!reader.elements(*set, read.data))
         return failure("The DICOM file can't be read: ", reader.status());
     return read;
 }
@@ -379,8 +370,7 @@ QByteArray writeDicomMeta(const std::vector<DicomElement> &meta)
 
 Result<QByteArray> writeDicom(const DicomFile &file)
 {
-    if (const auto ready = prepareDcmtk(); !ready)
-        return ready.error();
+    RETURN_IF_ERROR(prepareDcmtk());
     const DicomSyntax syntax = dicomSyntaxOf(file.meta);
     if (!syntax.isEncapsulated && anyFragments(file.data)) {
         return Error{ErrorCode::Invalid,
@@ -396,8 +386,7 @@ Result<QByteArray> writeDicom(const DicomFile &file)
     // Check the data like external input, since it may have come from untrusted XML.
     DicomSyntax plain{.encoding = DicomEncoding::ExplicitLittle};
     plain.isEncapsulated = syntax.isEncapsulated;
-    if (const auto checked = checkDicomData(encoder.bytes, plain, 0, isSequence); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(checkDicomData(encoder.bytes, plain, 0, isSequence));
     const auto set = parsed(encoder.bytes,
                             syntax.isEncapsulated ? anyEncapsulated : EXS_LittleEndianExplicit);
     if (!set)
@@ -410,30 +399,23 @@ Result<QByteArray> writeDicom(const DicomFile &file)
 
 Result<std::vector<DicomElement>> readDicomCommand(QByteArrayView bytes)
 {
-    if (const auto ready = prepareDcmtk(); !ready)
-        return ready.error();
-    if (const auto checked = checkDicomCommand(bytes); !checked)
-        return checked.error();
-    const auto set = parsed(bytes, EXS_LittleEndianImplicit);
-    if (!set)
-        return set.error();
+    RETURN_IF_ERROR(prepareDcmtk());
+    RETURN_IF_ERROR(checkDicomCommand(bytes));
+    ASSIGN_OR_RETURN(const auto set, parsed(bytes, EXS_LittleEndianImplicit));
     std::vector<DicomElement> command;
     TreeReader reader(EXS_LittleEndianImplicit, {});
-    if (!reader.elements(**set, command))
+    if (!reader.elements(*set, command))
         return failure("The DICOM command can't be read: ", reader.status());
     return command;
 }
 
 Result<QByteArray> writeDicomCommand(const std::vector<DicomElement> &command)
 {
-    if (const auto ready = prepareDcmtk(); !ready)
-        return ready.error();
+    RETURN_IF_ERROR(prepareDcmtk());
     Encoder encoder;
     encoder.elements(command);
-    const auto set = parsed(encoder.bytes, EXS_LittleEndianExplicit);
-    if (!set)
-        return set.error();
-    return written(**set, EXS_LittleEndianImplicit);
+    ASSIGN_OR_RETURN(const auto set, parsed(encoder.bytes, EXS_LittleEndianExplicit));
+    return written(*set, EXS_LittleEndianImplicit);
 }
 
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag)

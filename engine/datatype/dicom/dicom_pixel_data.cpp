@@ -25,13 +25,11 @@ DicomVr nativeVr(const std::vector<DicomElement> &data)
 
 Result<DicomParts> takePixelData(const QByteArray &file)
 {
-    auto read = readDicom(file);
-    if (!read)
-        return read.error();
-    const auto pixels = std::find_if(
-        read->data.begin(), read->data.end(),
-        [](const DicomElement &e) { return e.tag == DicomTag::pixelData; });
-    if (pixels == read->data.end())
+    ASSIGN_OR_RETURN(auto read, readDicom(file));
+    const auto pixels = std::find_if(read.data.begin(), read.data.end(), [](const DicomElement &e) {
+        return e.tag == DicomTag::pixelData;
+    });
+    if (pixels == read.data.end())
         return DicomParts{file, {}, false};
     DicomParts parts;
     parts.isFragmented = pixels->isFragmented;
@@ -39,24 +37,20 @@ Result<DicomParts> takePixelData(const QByteArray &file)
         parts.pieces.push_back(std::move(pixels->value));
     for (DicomItem &item : pixels->items)
         parts.pieces.push_back(std::move(item.fragment));
-    read->data.erase(pixels);
-    auto header = writeDicom(*read);
-    if (!header)
-        return header.error();
-    parts.header = std::move(*header);
+    read.data.erase(pixels);
+    ASSIGN_OR_RETURN(auto header, writeDicom(read));
+    parts.header = std::move(header);
     return parts;
 }
 
 Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray> pieces)
 {
-    auto file = readDicom(header);
-    if (!file)
-        return file.error();
-    std::erase_if(file->data, [](const DicomElement &e) { return e.tag == DicomTag::pixelData; });
+    ASSIGN_OR_RETURN(auto file, readDicom(header));
+    std::erase_if(file.data, [](const DicomElement &e) { return e.tag == DicomTag::pixelData; });
     DicomElement pixels;
     pixels.tag = DicomTag::pixelData;
     pixels.vr = DicomVr::OB;
-    pixels.isFragmented = dicomSyntaxOf(file->meta).isEncapsulated;
+    pixels.isFragmented = dicomSyntaxOf(file.meta).isEncapsulated;
     if (pixels.isFragmented) {
         for (QByteArray &piece : pieces)
             pixels.items.push_back({-1, -1, {}, std::move(piece)});
@@ -65,25 +59,23 @@ Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray
             return Error{ErrorCode::Invalid,
                          u"The transfer syntax of the DICOM file allows only one "
                          "piece of pixel data, not %1"_s.arg(pieces.size())};
-        pixels.vr = nativeVr(file->data);
+        pixels.vr = nativeVr(file.data);
         if (!pieces.empty())
             pixels.value = std::move(pieces.front());
     }
     if (!pieces.empty()) {
         const auto place = std::find_if(
-            file->data.begin(), file->data.end(),
+            file.data.begin(), file.data.end(),
             [](const DicomElement &e) { return e.tag > DicomTag::pixelData; });
-        file->data.insert(place, std::move(pixels));
+        file.data.insert(place, std::move(pixels));
     }
-    return writeDicom(*file);
+    return writeDicom(file);
 }
 
 Result<int> dicomFrameCount(const QByteArray &file)
 {
-    const auto read = readDicom(file);
-    if (!read)
-        return read.error();
-    const DicomElement *const frames = findDicomElement(read->data, DicomTag::numberOfFrames);
+    ASSIGN_OR_RETURN(const auto read, readDicom(file));
+    const DicomElement *const frames = findDicomElement(read.data, DicomTag::numberOfFrames);
     bool isNumber = false;
     const int count = frames ? frames->value.trimmed().toInt(&isNumber) : 1;
     return frames && isNumber ? count : 1;

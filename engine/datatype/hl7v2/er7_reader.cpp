@@ -212,8 +212,7 @@ void Er7View::readSegment(QByteArrayView name, QByteArrayView segment, Visitor &
 Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &options)
 {
     const Er7View view(message, options);
-    if (const Result<void> checked = view.check(); !checked)
-        return checked.error();
+    RETURN_IF_ERROR(view.check());
     Er7XmlWriter writer(view);
     writer.xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
     writer.element(view.rootName(), view.root());

@@ -59,10 +59,8 @@ std::optional<Error> Hl7v2Splitter::readPiece()
         return m_input.tooLong();
     const qsizetype before = m_buffer.size();
     m_scanned = std::max<qsizetype>(0, before - 1); // its last byte may be a CR
-    const Result<bool> more = readMore(m_input.payload, m_buffer);
-    if (!more)
-        return more.error();
-    m_ended = !*more;
+    ASSIGN_OR_RETURN(const bool more, readMore(m_input.payload, m_buffer));
+    m_ended = !more;
     const auto isDropped = [](char c) { return c == '\x0b' || c == '\x1c'; };
     m_buffer.erase(std::remove_if(m_buffer.begin() + before, m_buffer.end(), isDropped),
                    m_buffer.end());
@@ -132,11 +130,9 @@ Result<BatchFormat> hl7v2BatchFormat(const PropertyTree &properties)
         return Error{
             ErrorCode::Invalid,
             u"HL7 v2 property batchProperties/splitType: \"%1\" is not known"_s.arg(splitType)};
-    auto own = Hl7v2Properties::from(properties);
-    if (!own)
-        return own.error();
+    ASSIGN_OR_RETURN(auto own, Hl7v2Properties::from(properties));
     BatchFormat format;
-    format.createSplitter = [reading = own->reading](const SplitterInput &input) {
+    format.createSplitter = [reading = own.reading](const SplitterInput &input) {
         return std::make_unique<Hl7v2Splitter>(input, reading);
     };
     format.splitsConnections = true;

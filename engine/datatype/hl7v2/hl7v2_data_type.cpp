@@ -44,10 +44,8 @@ Result<QByteArray> strictXml(const QByteArray &content, const Er7ReadOptions &op
 {
     if (!looksLikeXml(content))
         return er7ToV2Xml(withStandardSegmentEnds(content, options), validation);
-    if (validation == Hl7Validation::On) {
-        if (const Result<QByteArray> er7 = v2XmlToEr7(trimmed(content), validation); !er7)
-            return er7.error();
-    }
+    if (validation == Hl7Validation::On)
+        RETURN_IF_ERROR(v2XmlToEr7(trimmed(content), validation));
     return trimmed(content).toByteArray();
 }
 

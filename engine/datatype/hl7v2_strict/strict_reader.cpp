@@ -78,8 +78,7 @@ private:
 
 Result<void> StrictReader::read()
 {
-    if (const Result<void> found = findStructure(); !found)
-        return found;
+    RETURN_IF_ERROR(findStructure());
     const Hl7Structure generic{.name = "GenericMessage",
                                .children = {{.name = "MSH", .children = {}}}};
     const Hl7Structure &structure = m_structure ? *m_structure : generic;
@@ -381,8 +380,7 @@ void StrictReader::fail(const QString &problem)
 Result<QByteArray> er7ToV2Xml(QByteArrayView message, Hl7Validation validation)
 {
     StrictReader reader(message, validation);
-    if (const Result<void> read = reader.read(); !read)
-        return read.error();
+    RETURN_IF_ERROR(reader.read());
     return reader.takeXml();
 }
 
@@ -390,8 +388,7 @@ Result<MessageMetaData> checkEr7(QByteArrayView message, Hl7Validation validatio
 {
     const Budget::Scope temporary;
     StrictReader reader(message, validation);
-    if (const Result<void> read = reader.read(); !read)
-        return read.error();
+    RETURN_IF_ERROR(reader.read());
     return reader.metaData();
 }
 

@@ -314,10 +314,8 @@ Result<QByteArray> v2XmlToEr7(QByteArrayView xml, Hl7Validation validation)
         || reader.next() != XmlReader::Token::EndOfDocument)
         return reader.error();
     Result<QByteArray> er7 = StrictWriter(root).write();
-    if (er7 && validation == Hl7Validation::On) {
-        if (const Result<MessageMetaData> checked = checkEr7(*er7, validation); !checked)
-            return checked.error();
-    }
+    if (er7 && validation == Hl7Validation::On)
+        RETURN_IF_ERROR(checkEr7(*er7, validation));
     return er7;
 }
 

@@ -63,14 +63,10 @@ DataTypeInfo NcpdpDataType::info()
                          u"NCPDP property deserializationProperties/useStrictValidation: schema "
                          "validation is not supported; turn it off to deploy this channel"_s};
         }
-        auto read = delimitersFrom(tree, "serializationProperties");
-        if (!read)
-            return read.error();
-        auto written = delimitersFrom(tree, "deserializationProperties");
-        if (!written)
-            return written.error();
+        ASSIGN_OR_RETURN(auto read, delimitersFrom(tree, "serializationProperties"));
+        ASSIGN_OR_RETURN(auto written, delimitersFrom(tree, "deserializationProperties"));
         return std::unique_ptr<DataType>(
-            std::make_unique<NcpdpDataType>(std::move(*read), std::move(*written)));
+            std::make_unique<NcpdpDataType>(std::move(read), std::move(written)));
     };
     info.batchFormat = scriptBatchFormat;
     return info;

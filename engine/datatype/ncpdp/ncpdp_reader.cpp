@@ -116,10 +116,8 @@ Result<QByteArray> NcpdpReader::read()
     // The first group may begin before the first segment does.
     const qsizetype group = findDelimiter(m_message.first(end), m_delimiters.group);
     const qsizetype headerEnd = group < 0 ? end : group;
-    if (const auto header = readHeader(m_message.first(headerEnd)); !header)
-        return header.error();
-    if (const auto body = readBody(m_message.sliced(headerEnd)); !body)
-        return body.error();
+    RETURN_IF_ERROR(readHeader(m_message.first(headerEnd)));
+    RETURN_IF_ERROR(readBody(m_message.sliced(headerEnd)));
     if (m_groups > 0) {
         m_xml.close("TRANSACTION");
         m_xml.close("TRANSACTIONS");
@@ -165,8 +163,7 @@ Result<void> NcpdpReader::readBody(QByteArrayView body)
             ++at;
             continue;
         }
-        if (const auto segment = readSegment(body.sliced(begin, at - begin)); !segment)
-            return segment.error();
+        RETURN_IF_ERROR(readSegment(body.sliced(begin, at - begin)));
         if (rest.isEmpty())
             break;
         if (isGroup)
@@ -198,10 +195,8 @@ Result<void> NcpdpReader::readSegment(QByteArrayView segment)
     const QByteArrayView name = ncpdpSegmentName(id, m_version);
     m_xml.open(name);
     m_inCounter = m_inCount = false;
-    for (QByteArrayView field; pieces.next(field);) {
-        if (const auto read = readField(field); !read)
-            return read.error();
-    }
+    for (QByteArrayView field; pieces.next(field);)
+        RETURN_IF_ERROR(readField(field));
     while (!m_openFields.empty())
         closeOpenField();
     m_xml.close(name);

@@ -213,13 +213,10 @@ public:
         if (!m_pending.empty())
             Budget::addInput(m_reader.elementBytes());
         while (m_pending.empty()) {
-            const Result<bool> found = m_reader.nextElement();
+            ASSIGN_OR_RETURN(const bool found, m_reader.nextElement());
             if (!found)
-                return found.error();
-            if (!*found)
                 return std::optional<QByteArray>();
-            if (const Result<void> read = readMessages(); !read)
-                return read.error();
+            RETURN_IF_ERROR(readMessages());
         }
         const xmlNode *node = m_pending.front();
         m_pending.pop_front();
@@ -242,28 +239,23 @@ private:
             || (m_rule.kind == Kind::Level && m_reader.level() != m_rule.level)) {
             return {};
         }
-        const Result<xmlDoc *> document = m_reader.readElement();
-        if (!document)
-            return document.error();
+        ASSIGN_OR_RETURN(xmlDoc *const document, m_reader.readElement());
         m_excessBytes -= Budget::inputFactor * m_reader.elementBytes();
         if (m_rule.kind == Kind::Query)
-            return collectByQuery(**document);
+            return collectByQuery(*document);
         if (m_rule.kind == Kind::Level)
-            m_pending.push_back(xmlDocGetRootElement(*document));
+            m_pending.push_back(xmlDocGetRootElement(document));
         else
-            collectByName(xmlDocGetRootElement(*document));
+            collectByName(xmlDocGetRootElement(document));
         return {};
     }
 
     Result<void> collectByQuery(xmlDoc &document)
     {
         // Check the text after the root element before returning any message.
-        if (const Result<bool> end = m_reader.nextElement(); !end)
-            return end.error();
-        auto selection = m_rule.query->select(document);
-        if (!selection)
-            return selection.error();
-        m_selection = std::move(*selection);
+        RETURN_IF_ERROR(m_reader.nextElement());
+        ASSIGN_OR_RETURN(auto selection, m_rule.query->select(document));
+        m_selection = std::move(selection);
         if (const xmlNodeSet *nodes = m_selection->nodesetval)
             m_pending.assign(nodes->nodeTab, nodes->nodeTab + nodes->nodeNr);
         return {};

@@ -31,13 +31,11 @@ XmlBatchReader::XmlBatchReader(const SplitterInput &input) : m_input(input)
 Result<bool> XmlBatchReader::nextElement()
 {
     for (;;) {
-        const Result<Token> token = nextToken();
-        if (!token)
-            return token.error();
-        if (*token == Token::EndTag)
+        ASSIGN_OR_RETURN(const Token token, nextToken());
+        if (token == Token::EndTag)
             closeElement();
-        else if (*token == Token::StartTag || *token == Token::EndOfInput)
-            return *token == Token::StartTag;
+        else if (token == Token::StartTag || token == Token::EndOfInput)
+            return token == Token::StartTag;
     }
 }
 
@@ -52,24 +50,22 @@ Result<xmlDoc *> XmlBatchReader::readElement()
     xmlNode *cdataParent = nullptr;
     for (const size_t outerDepth = m_open.size() - 1;;) {
         const bool isImplied = m_endPending;
-        const Result<Token> token = nextToken();
-        if (!token)
-            return token.error();
+        ASSIGN_OR_RETURN(const Token token, nextToken());
         const qsizetype bytes = isImplied ? 0 : m_tokenizer.end() - m_tokenizer.begin();
         m_elementBytes += bytes;
         if (m_input.isTooLong(m_elementBytes))
             return m_input.tooLong();
         Budget::addInput(bytes);
-        if (*token == Token::StartTag)
+        if (token == Token::StartTag)
             Budget::charge(qint64(sizeof(xmlAttr) * m_tokenizer.attributes().size()));
-        if (*token != Token::EndTag)
+        if (token != Token::EndTag)
             Budget::charge(sizeof(xmlNode));
         if (m_open.size() - outerDepth > size_t(maxDepth)) {
             return Error{ErrorCode::Invalid,
                          u"The XML of the batch is nested deeper than %1 elements"_s.arg(maxDepth)};
         }
         // Adjacent CDATA sections are one XPath text node; writers split them around "]]>".
-        if (*token == Token::CData) {
+        if (token == Token::CData) {
             cdataParent = m_open.back().node.get();
             cdata += m_decoded;
             continue;
@@ -80,9 +76,9 @@ Result<xmlDoc *> XmlBatchReader::readElement()
                                                      int(cdata.size()))));
             cdata.clear();
         }
-        if (*token == Token::StartTag)
+        if (token == Token::StartTag)
             continue;
-        xmlNode *node = *token == Token::EndTag ? closeElement().release() : createLeaf(*token);
+        xmlNode *node = token == Token::EndTag ? closeElement().release() : createLeaf(token);
         if (m_open.size() == outerDepth) {
             xmlDocSetRootElement(m_document.get(), node);
             return m_document.get();
@@ -134,8 +130,7 @@ Result<XmlBatchReader::Token> XmlBatchReader::nextToken()
     const Result<Token> token = nextCompleteToken();
     if (!token)
         return token;
-    if (const Result<void> processed = processToken(*token); !processed)
-        return processed.error();
+    RETURN_IF_ERROR(processToken(*token));
     m_markupSeen |= *token != Token::Text && *token != Token::EndOfInput;
     m_endPending = *token == Token::EmptyTag;
     return m_endPending ? Token::StartTag : *token;
@@ -202,22 +197,17 @@ Result<void> XmlBatchReader::openElement()
         const XmlQualifiedName key(attribute.name);
         return std::pair(key.isDeclaration(), key.qualified);
     });
-    for (const XmlTokenizer::Attribute &attribute : attributes) {
-        if (const Result<void> added = addAttribute(element, attribute); !added)
-            return added;
-    }
-    const Result<xmlNs *> ns = namespaceOf(element, name);
-    if (!ns)
-        return ns.error();
-    xmlSetNs(element, *ns);
+    for (const XmlTokenizer::Attribute &attribute : attributes)
+        RETURN_IF_ERROR(addAttribute(element, attribute));
+    ASSIGN_OR_RETURN(xmlNs *const ns, namespaceOf(element, name));
+    xmlSetNs(element, ns);
     return {};
 }
 
 Result<void> XmlBatchReader::addAttribute(xmlNode *element,
                                           const XmlTokenizer::Attribute &attribute)
 {
-    if (const Result<void> decoded = decode(attribute.value, XmlContent::Attribute); !decoded)
-        return decoded;
+    RETURN_IF_ERROR(decode(attribute.value, XmlContent::Attribute));
     const XmlQualifiedName name(attribute.name);
     const qsizetype offset = m_tokenizer.offsetOf(attribute.name);
     Budget::spend(64);
@@ -238,10 +228,8 @@ Result<void> XmlBatchReader::addAttribute(xmlNode *element,
         }
         return {};
     }
-    const Result<xmlNs *> found = namespaceOf(element, name);
-    if (!found)
-        return found.error();
-    xmlNs *ns = name.prefix.empty() ? nullptr : *found;
+    ASSIGN_OR_RETURN(xmlNs *const found, namespaceOf(element, name));
+    xmlNs *ns = name.prefix.empty() ? nullptr : found;
     if (ns
         && !m_prefixedAttributes.emplace(name.local, reinterpret_cast<const char *>(ns->href))
                 .second)

@@ -96,15 +96,11 @@ public:
         if (signer)
             signAwsRequest(request, *signer, "sts", m_options.region,
                            QDateTime::currentMSecsSinceEpoch());
-        const Result<QByteArray> body = fetch(request);
-        if (!body)
-            return body.error();
-        const Result<XmlRecord> record = xmlRecord(*body, u"Credentials");
-        if (!record)
-            return record.error();
-        return AwsCredentials{record->value("AccessKeyId"), record->value("SecretAccessKey"),
-                              record->value("SessionToken").trimmed(),
-                              serverTime(record->value("Expiration"))};
+        ASSIGN_OR_RETURN(const QByteArray body, fetch(request));
+        ASSIGN_OR_RETURN(const XmlRecord record, xmlRecord(body, u"Credentials"));
+        return AwsCredentials{record.value("AccessKeyId"), record.value("SecretAccessKey"),
+                              record.value("SessionToken").trimmed(),
+                              serverTime(record.value("Expiration"))};
     }
 
 private:
@@ -123,13 +119,12 @@ private:
             qEnvironmentVariable("AWS_EC2_METADATA_SERVICE_ENDPOINT", u"http://169.254.169.254"_s)
                 .toUtf8(),
             "latest/");
-        const Result<QByteArray> token = fetchMetadata(
-            "PUT", base + "api/token", "X-aws-ec2-metadata-token-ttl-seconds", "60");
-        if (!token)
-            return token.error();
+        ASSIGN_OR_RETURN(
+            const QByteArray token,
+            fetchMetadata("PUT", base + "api/token", "X-aws-ec2-metadata-token-ttl-seconds", "60"));
         const auto get = [&](const QByteArray &name) {
             return fetchMetadata("GET", base + "meta-data/iam/security-credentials/" + name,
-                                 "X-aws-ec2-metadata-token", *token);
+                                 "X-aws-ec2-metadata-token", token);
         };
         const Result<QByteArray> role = get({});
         return fromJson(role ? get(role->trimmed()) : role);

@@ -148,8 +148,7 @@ public:
         if (!m_examinesFiles)
             return listedFile(path);
         FtpExchange exchange{.commands = {"TYPE I", "*SIZE " + path, "*MDTM " + path}};
-        if (const Result<void> done = perform(exchange); !done)
-            return done.error();
+        RETURN_IF_ERROR(perform(exchange));
         if (exchange.lacks("SIZE") || exchange.lacks("MDTM")) {
             // 501 is about this name only.
             m_examinesFiles = exchange.status("SIZE") == 501 || exchange.status("MDTM") == 501;
@@ -170,8 +169,7 @@ public:
     Result<qint64> sizeOf(const QByteArray &path) override
     {
         FtpExchange exchange{.commands = {"TYPE I", "*SIZE " + path}};
-        if (const Result<void> done = perform(exchange); !done)
-            return done.error();
+        RETURN_IF_ERROR(perform(exchange));
         const int status = exchange.status("SIZE");
         if (status == 213)
             return exchange.answer("SIZE").toLongLong();
@@ -210,11 +208,9 @@ private:
     // Returns the entries of LIST whose names end with `suffix`.
     Result<std::vector<FileEntry>> listedEntries(const QByteArray &folder, const QByteArray &suffix)
     {
-        const Result<QByteArrayList> lines = listing(folder, "LIST");
-        if (!lines)
-            return lines.error();
+        ASSIGN_OR_RETURN(const QByteArrayList lines, listing(folder, "LIST"));
         std::vector<FileEntry> entries;
-        for (const QByteArray &line : *lines) {
+        for (const QByteArray &line : lines) {
             if (line.startsWith("total ") || !line.endsWith(suffix))
                 continue;
             QDateTime modified;
@@ -237,13 +233,12 @@ private:
     Result<FileEntry> listedFile(const QByteArray &path)
     {
         const QByteArray name = lastPathSegment(path);
-        const Result<std::vector<FileEntry>> entries = listedEntries(parentPath(path), name);
-        if (!entries)
-            return entries.error();
-        const auto found = std::ranges::find(*entries, name, &FileEntry::name);
-        if (found == entries->end() && name.startsWith('.'))
+        ASSIGN_OR_RETURN(const std::vector<FileEntry> entries,
+                         listedEntries(parentPath(path), name));
+        const auto found = std::ranges::find(entries, name, &FileEntry::name);
+        if (found == entries.end() && name.startsWith('.'))
             return Error{ErrorCode::Busy, u"the server cannot tell whether a hidden file exists"_s};
-        if (found == entries->end() || found->isFolder)
+        if (found == entries.end() || found->isFolder)
             return Error{ErrorCode::NotFound, u"No such file or directory"_s};
         return FileEntry{.state = found->state};
     }
@@ -335,8 +330,7 @@ private:
             transfer.set(CURLOPT_APPEND, long(file.mode == UploadMode::Append));
             transfer.set(CURLOPT_INFILESIZE_LARGE, curl_off_t(file.content.size()));
         };
-        if (const Result<void> done = perform(exchange); !done)
-            return done.error();
+        RETURN_IF_ERROR(perform(exchange));
         return ValueMap();
     }
 
@@ -383,10 +377,8 @@ private:
         for (const QByteArray &command : m_options.initialCommands)
             commands.append('*' + command); // Each time, because libcurl reconnects silently.
         commands.append(exchange.commands);
-        if (const Result<void> safe = checkPath(commands.join() + exchange.path + server().userName
-                                                + server().password);
-            !safe)
-            return safe;
+        RETURN_IF_ERROR(
+            checkPath(commands.join() + exchange.path + server().userName + server().password));
 
         const QByteArray url = (m_options.hasImplicitTls ? "ftps://" : "ftp://")
             + server().authority() + "/%2F" + exchange.path.mid(1).toPercentEncoding("/");

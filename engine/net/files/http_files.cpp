@@ -82,12 +82,10 @@ Result<std::vector<XmlRecord>> xmlRecords(const QByteArray &document, QStringVie
 
 Result<XmlRecord> xmlRecord(const QByteArray &document, QStringView name)
 {
-    const Result<std::vector<XmlRecord>> records = xmlRecords(document, name);
-    if (!records)
-        return records.error();
-    if (records->empty())
+    ASSIGN_OR_RETURN(const std::vector<XmlRecord> records, xmlRecords(document, name));
+    if (records.empty())
         return Error{ErrorCode::Io, u"the server's answer has no <%1>"_s.arg(name)};
-    return records->front();
+    return records.front();
 }
 
 Timestamp serverTime(const QByteArray &text)

@@ -35,11 +35,11 @@ public:
             m_range.clear();
             m_consumed = 0;
             const qint64 left = m_state.size - m_fetched;
-            Result<QByteArray> next = m_files.readRange(
-                m_path, m_state, {m_fetched, std::min(left, rangeBytes), left <= rangeBytes});
-            if (!next)
-                return next.error();
-            m_range = std::move(*next);
+            ASSIGN_OR_RETURN(
+                QByteArray next,
+                m_files.readRange(m_path, m_state,
+                                  {m_fetched, std::min(left, rangeBytes), left <= rangeBytes}));
+            m_range = std::move(next);
             m_fetched += m_range.size();
         }
         const qsizetype length = std::min(size, m_range.size() - m_consumed);
@@ -117,10 +117,8 @@ Result<std::unique_ptr<ByteSource>> RemoteFileSystem::open(const QByteArray &pat
                                                            const FileState &state)
 {
     if (state.size == 0) { // The real size may be unknown, which rules out ranges.
-        const Result<QByteArray> content = read(path, state);
-        if (!content)
-            return content.error();
-        return std::unique_ptr<ByteSource>(std::make_unique<RangeSource>(*this, *content));
+        ASSIGN_OR_RETURN(const QByteArray content, read(path, state));
+        return std::unique_ptr<ByteSource>(std::make_unique<RangeSource>(*this, content));
     }
     return std::unique_ptr<ByteSource>(std::make_unique<RangeSource>(*this, path, state));
 }
@@ -169,8 +167,7 @@ Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to
     // under another name.
     const QByteArray backup = joinPath(
         parentPath(to), '.' + QUuid::createUuid().toByteArray(QUuid::Id128) + ".old");
-    if (const Result<void> saved = rename(to, backup); !saved)
-        return saved;
+    RETURN_IF_ERROR(rename(to, backup));
     moved = rename(from, to);
     (void)(moved ? remove(backup) : rename(backup, to)); // At worst, the backup stays.
     return moved;
@@ -178,10 +175,8 @@ Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to
 
 Result<qint64> RemoteFileSystem::sizeOf(const QByteArray &path)
 {
-    const Result<FileEntry> entry = entryAt(path);
-    if (!entry)
-        return entry.error();
-    return entry->state.size;
+    ASSIGN_OR_RETURN(const FileEntry entry, entryAt(path));
+    return entry.state.size;
 }
 
 Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file)
@@ -199,10 +194,8 @@ Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file
             || written.error().code == ErrorCode::NotFound)
             written = upload(target, file);
     }
-    if (written && file.usesTemporaryFile) {
-        if (const Result<void> moved = move(target, path); !moved)
-            return moved.error();
-    }
+    if (written && file.usesTemporaryFile)
+        RETURN_IF_ERROR(move(target, path));
     return written;
 }
 

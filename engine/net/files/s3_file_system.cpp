@@ -59,10 +59,8 @@ public:
 
     Result<FileEntry> entryAt(const QByteArray &path) override
     {
-        const Result<HttpResponse> response = send(requestFor("HEAD", path));
-        if (!response)
-            return response.error();
-        const HttpHeaders &headers = response->headers;
+        ASSIGN_OR_RETURN(const HttpResponse response, send(requestFor("HEAD", path)));
+        const HttpHeaders &headers = response.headers;
         FileEntry entry;
         entry.state = {headerValue(headers, "Content-Length").toLongLong(),
                        modifiedAt(serverTime(headerValue(headers, "Last-Modified"))),
@@ -96,13 +94,9 @@ private:
                 request.url += "continuation-token=" + token.toPercentEncoding() + '&';
             request.url += "delimiter=%2F&encoding-type=url&list-type=2&prefix="
                 + prefix.key.toPercentEncoding();
-            const Result<HttpResponse> response = send(request);
-            if (!response)
-                return response.error();
-            const Result<QByteArray> next = readPage(response->body, prefix.key, entries);
-            if (!next)
-                return next.error();
-            token = *next;
+            ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+            ASSIGN_OR_RETURN(const QByteArray next, readPage(response.body, prefix.key, entries));
+            token = next;
         } while (!token.isEmpty() && entries.size() <= maxEntries);
         return entries;
     }
@@ -111,11 +105,9 @@ private:
     static Result<QByteArray> readPage(const QByteArray &body, const QByteArray &prefix,
                                        std::vector<FileEntry> &entries)
     {
-        const Result<XmlRecord> page = xmlRecord(body, u"ListBucketResult");
-        if (!page)
-            return page.error();
+        ASSIGN_OR_RETURN(const XmlRecord page, xmlRecord(body, u"ListBucketResult"));
         const auto nameOf = [&](QByteArray key) {
-            if (page->value("EncodingType") == "url")
+            if (page.value("EncodingType") == "url")
                 key = QByteArray::fromPercentEncoding(key.replace('+', ' '));
             return key.mid(prefix.size());
         };
@@ -131,7 +123,7 @@ private:
         for (const XmlRecord &folder : folders)
             entries.push_back(
                 {.name = nameOf(folder.value("Prefix")).split('/').value(0), .isFolder = true});
-        return page->value("NextContinuationToken");
+        return page.value("NextContinuationToken");
     }
 
     Result<QByteArray> download(const QByteArray &path, FileRange range) override
@@ -147,10 +139,8 @@ private:
         request.headers.emplace_back("Content-Type", "application/octet-stream");
         if (file.mode == UploadMode::Create)
             request.headers.emplace_back("If-None-Match", "*");
-        const Result<HttpResponse> response = send(request);
-        if (!response)
-            return response.error();
-        const HttpHeaders &headers = response->headers;
+        ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+        const HttpHeaders &headers = response.headers;
         ValueMap map;
         addS3Variable(map, "s3ETag", plainEntityTag(headerValue(headers, "ETag")));
         addS3Variable(map, "s3ExpirationTime", headerValue(headers, "x-amz-expiration"));
@@ -214,11 +204,9 @@ private:
         if (!m_credentials
             || (m_credentials->expiration != 0
                 && now + renewalMargin > m_credentials->expiration)) {
-            const Result<AwsCredentials> found = findAwsCredentials(server(), m_options,
-                                                                    {.token = stopToken()});
-            if (!found)
-                return found.error();
-            m_credentials = *found;
+            ASSIGN_OR_RETURN(const AwsCredentials found,
+                             findAwsCredentials(server(), m_options, {.token = stopToken()}));
+            m_credentials = found;
         }
         signAwsRequest(request, *m_credentials, "s3", m_options.region, now);
         return {};
@@ -226,10 +214,8 @@ private:
 
     Result<HttpResponse> send(HttpRequest request)
     {
-        if (!m_options.isAnonymous) {
-            if (const Result<void> done = sign(request); !done)
-                return done.error();
-        }
+        if (!m_options.isAnonymous)
+            RETURN_IF_ERROR(sign(request));
         Result<HttpResponse> response = m_client.send(request, {.token = stopToken()});
         if (!response)
             return response;

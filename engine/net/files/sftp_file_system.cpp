@@ -202,10 +202,8 @@ private:
         // Servers and firewalls drop idle connections, and a failed append could not be repeated.
         if (m_sftp && Clock::now() - m_lastRequest.load() > std::chrono::seconds(1))
             (void)supervise<FileEntry>([this] { return examine("."); });
-        if (!m_sftp) {
-            if (const Result<void> connected = connect(); !connected)
-                return connected.error();
-        }
+        if (!m_sftp)
+            RETURN_IF_ERROR(connect());
         return supervise<T>(work);
     }
 

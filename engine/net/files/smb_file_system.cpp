@@ -235,8 +235,7 @@ private:
 
     Result<void> rename(const QByteArray &from, const QByteArray &to) override
     {
-        if (const Result<void> valid = checkPath(to); !valid)
-            return valid;
+        RETURN_IF_ERROR(checkPath(to));
         return run<void>(from, [target = urlOf(to)](SMBCCTX *smb, const char *url) {
             return smbOutcome(SMBC(getFunctionRename)(smb)(smb, url, smb, target.constData()));
         });
@@ -266,8 +265,7 @@ private:
     Result<T> run(const QByteArray &path,
                   const std::function<Result<T>(SMBCCTX *, const char *)> &work)
     {
-        if (const Result<void> valid = checkPath(path); !valid)
-            return valid.error();
+        RETURN_IF_ERROR(checkPath(path));
         const auto task = [work, context = m_context, url = urlOf(path),
                            stop = stopToken()]() -> Result<T> {
             const auto lock = lockSmbLibrary();

@@ -76,16 +76,14 @@ Error SshSession::lastError() const
 
 Result<void> SshSession::logIn(int socket)
 {
-    if (const Result<void> configured = configure(); !configured)
-        return configured;
+    RETURN_IF_ERROR(configure());
     // libssh closes its descriptor on errors, after which the caller could not safely use it.
     const int own = ::fcntl(socket, F_DUPFD_CLOEXEC, 0);
     if (own < 0)
         return Error{ErrorCode::Io, u"too many files are open"_s};
     if (ssh_options_set(m_session, SSH_OPTIONS_FD, &own) < 0 || ssh_connect(m_session) != SSH_OK)
         return lastError();
-    if (const Result<void> verified = verifyHostKey(); !verified)
-        return verified;
+    RETURN_IF_ERROR(verifyHostKey());
     return authenticate();
 }
 

@@ -17,10 +17,8 @@ public:
 
     Result<FileEntry> entryAt(const QByteArray &path) override
     {
-        const Result<std::vector<XmlRecord>> found = findProperties(path, "0");
-        if (!found)
-            return found.error();
-        return entryFrom(found->front());
+        ASSIGN_OR_RETURN(const std::vector<XmlRecord> found, findProperties(path, "0"));
+        return entryFrom(found.front());
     }
 
     Result<void> remove(const QByteArray &path) override
@@ -33,16 +31,14 @@ private:
 
     Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
     {
-        Result<std::vector<XmlRecord>> found = findProperties(joinPath(folder, {}), "1");
-        if (!found)
-            return found.error();
+        ASSIGN_OR_RETURN(std::vector<XmlRecord> found, findProperties(joinPath(folder, {}), "1"));
         // The folder itself is included, but a proxy may have changed its path.
         const auto own = std::ranges::min_element(
-            *found, {}, [](const XmlRecord &record) { return pathOf(record).size(); });
+            found, {}, [](const XmlRecord &record) { return pathOf(record).size(); });
         if (own->contains("collection"))
-            found->erase(own);
+            found.erase(own);
         std::vector<FileEntry> entries;
-        for (const XmlRecord &record : *found)
+        for (const XmlRecord &record : found)
             entries.push_back(entryFrom(record));
         return entries;
     }
@@ -75,11 +71,9 @@ private:
         request.body = file.content;
         if (file.mode == UploadMode::Create)
             request.headers.emplace_back("If-None-Match", "*");
-        const Result<HttpResponse> response = send(request);
-        if (!response)
-            return response.error();
-        const bool namesVersion = response->body.isEmpty() && hasHeader(response->headers, "ETag");
-        if (confirmsChange(*response) || namesVersion)
+        ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+        const bool namesVersion = response.body.isEmpty() && hasHeader(response.headers, "ETag");
+        if (confirmsChange(response) || namesVersion)
             return ValueMap();
         const Result<FileEntry> entry = entryAt(path);
         if (entry && entry->state.size != file.content.size())
@@ -137,10 +131,8 @@ private:
         request.body = QByteArray("<?xml version='1.0'?><propfind "
                                   "xmlns='DAV:'><prop><resourcetype/><getcontentlength/"
                                   "><getlastmodified/><getetag/></prop></propfind>");
-        const Result<HttpResponse> response = send(request);
-        if (!response)
-            return response.error();
-        Result<std::vector<XmlRecord>> records = xmlRecords(response->body, u"response");
+        ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+        Result<std::vector<XmlRecord>> records = xmlRecords(response.body, u"response");
         if (records && records->empty())
             return Error{ErrorCode::Io, u"the server does not support WebDAV at this path"_s};
         return records;
@@ -175,10 +167,8 @@ private:
     // Sends a request after which `path` must be gone.
     Result<void> takeAway(const HttpRequest &request, const QByteArray &path)
     {
-        const Result<HttpResponse> response = send(request);
-        if (!response)
-            return response.error();
-        if (confirmsChange(*response))
+        ASSIGN_OR_RETURN(const HttpResponse response, send(request));
+        if (confirmsChange(response))
             return {};
         const Result<FileEntry> entry = entryAt(path);
         if (entry || entry.error().code != ErrorCode::NotFound)

@@ -53,27 +53,22 @@ Result<void> EmbeddedBroker::load()
 {
     if (m_server)
         return {};
-    if (const Result<void> writable = m_store.writers().checkWritable(); !writable)
-        return writable;
-    const Result<broker::Settings> saved = settings();
-    if (!saved)
-        return saved.error();
-    auto started = broker::Server::start({.database = m_store.database(),
-                                          .writers = m_store.writers(),
-                                          .codec = m_store.codec(),
-                                          .limits = saved->limits,
-                                          .onFailure = m_onFailure});
-    if (!started)
-        return started.error();
-    m_server = std::move(*started);
+    RETURN_IF_ERROR(m_store.writers().checkWritable());
+    ASSIGN_OR_RETURN(const broker::Settings saved, settings());
+    ASSIGN_OR_RETURN(auto started,
+                     broker::Server::start({.database = m_store.database(),
+                                            .writers = m_store.writers(),
+                                            .codec = m_store.codec(),
+                                            .limits = saved.limits,
+                                            .onFailure = m_onFailure}));
+    m_server = std::move(started);
     return {};
 }
 
 Result<broker::Server *> EmbeddedBroker::server()
 {
     const std::lock_guard lock(m_mutex);
-    if (const Result<void> loaded = load(); !loaded)
-        return loaded.error();
+    RETURN_IF_ERROR(load());
     return m_server.get();
 }
 
@@ -171,8 +166,7 @@ Result<void> EmbeddedBroker::goOnline(std::optional<int> port)
 Result<void> EmbeddedBroker::goOffline()
 {
     const std::lock_guard lock(m_mutex);
-    if (const Result<void> loaded = load(); !loaded)
-        return loaded;
+    RETURN_IF_ERROR(load());
     m_server->goOffline();
     m_state = broker::State::Offline;
     m_url.clear();
@@ -200,13 +194,11 @@ Result<void> EmbeddedBroker::setSettings(const broker::Settings &changed)
     const Result<broker::Settings> after = before ? broker::withValues(*before, values) : before;
     if (!after)
         return after.error();
-    if (const auto options = listenOptions(*after); !options)
-        return options.error();
+    RETURN_IF_ERROR(listenOptions(*after));
     StoredSettings stored;
     for (auto value = values.begin(); value != values.end(); ++value)
         stored.push_back({brokerCategory, value.key(), *value});
-    if (const Result<void> saved = m_store.configuration().saveSettings(stored); !saved)
-        return saved;
+    RETURN_IF_ERROR(m_store.configuration().saveSettings(stored));
     if (after->port != before->port)
         m_port.reset();
     if (m_server)
@@ -237,10 +229,7 @@ Result<void> EmbeddedBroker::setUser(const QString &name, const std::optional<QS
         hash = brokerPasswordHash(*password, QUuid::createUuid().toString(QUuid::Id128));
     if (hash && hash->isEmpty())
         return Error{ErrorCode::Io, u"The password could not be hashed"_s};
-    if (const Result<void> stored = m_store.configuration().saveSettings(
-            {{brokerUserCategory, name, hash}});
-        !stored)
-        return stored;
+    RETURN_IF_ERROR(m_store.configuration().saveSettings({{brokerUserCategory, name, hash}}));
     if (!password && saved->users.size() == 1)
         Log::warning("broker", u"The last user was removed: on loopback, no login is needed now"_s);
     const bool onlyAdds = password && !saved->users.isEmpty() && !saved->users.contains(name);

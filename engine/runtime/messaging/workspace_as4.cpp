@@ -29,20 +29,18 @@ Result<void> notifyBroker(const amqp::ConnectLocally &connectLocally,
                           const broker::DestinationName &destination, const QByteArray &json,
                           const std::stop_token &stop)
 {
-    const Result<QByteArray> encoded = amqp::encodeMessage({.header = {.isDurable = true},
-                                                            .contentType = u"application/json"_s,
-                                                            .bodyKind = AmqpMessage::BodyKind::Text,
-                                                            .body = json});
-    if (!encoded)
-        return encoded.error();
-    const auto client = amqp::Client::connect({.connectLocally = connectLocally}, stop);
-    if (!client)
-        return client.error();
-    const auto sender = (*client)->openSender(
-        {.destination = destination, .creditTimeout = std::chrono::seconds(2)}, stop);
-    if (!sender)
-        return sender.error();
-    const amqp::SendOutcome outcome = (*client)->send({{*sender, *encoded}}, stop).front();
+    ASSIGN_OR_RETURN(const QByteArray encoded,
+                     amqp::encodeMessage({.header = {.isDurable = true},
+                                          .contentType = u"application/json"_s,
+                                          .bodyKind = AmqpMessage::BodyKind::Text,
+                                          .body = json}));
+    ASSIGN_OR_RETURN(const auto client,
+                     amqp::Client::connect({.connectLocally = connectLocally}, stop));
+    ASSIGN_OR_RETURN(
+        const auto sender,
+        client->openSender({.destination = destination, .creditTimeout = std::chrono::seconds(2)},
+                           stop));
+    const amqp::SendOutcome outcome = client->send({{sender, encoded}}, stop).front();
     if (outcome.kind == amqp::SendOutcome::Kind::Accepted)
         return {};
     return Error{

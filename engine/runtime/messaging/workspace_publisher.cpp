@@ -18,16 +18,13 @@ publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &ce
                                     .user = connection.user,
                                     .password = connection.password.value_or(QString())};
         if (!connection.trustedCertificate.isEmpty()) {
-            const Result<CertificateBundle> bundle = certificates.find(
-                connection.trustedCertificate);
-            if (!bundle)
-                return bundle.error();
-            const Result<SharedTls> tls = TlsContext::create(
-                {.trustedCertificates = bundle->trusted, .trustsSystemAuthorities = false},
-                TlsRole::Client);
-            if (!tls)
-                return tls.error();
-            options.tls = *tls;
+            ASSIGN_OR_RETURN(const CertificateBundle bundle,
+                             certificates.find(connection.trustedCertificate));
+            ASSIGN_OR_RETURN(const SharedTls tls,
+                             TlsContext::create({.trustedCertificates = bundle.trusted,
+                                                 .trustsSystemAuthorities = false},
+                                                TlsRole::Client));
+            options.tls = tls;
         }
         return amqp::Client::connect(options, stop);
     };
@@ -37,8 +34,7 @@ publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &ce
 Result<publisher::Receipt> WorkspaceScriptPublisher::publish(
     const publisher::PublishRequest &request, const Cancellation &cancellation)
 {
-    if (const Result<void> permitted = checkPermission(request.documentType); !permitted)
-        return permitted.error();
+    RETURN_IF_ERROR(checkPermission(request.documentType));
     return m_publisher.publish(request, cancellation);
 }
 

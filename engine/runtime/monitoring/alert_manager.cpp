@@ -119,11 +119,9 @@ Result<void> AlertManager::load()
 {
     if (const auto id = m_store.setting(u"core"_s, u"server.id"_s); id && *id)
         m_serverId = **id;
-    const auto stored = m_store.settings(alertCategory);
-    if (!stored)
-        return stored.error();
+    ASSIGN_OR_RETURN(const auto stored, m_store.settings(alertCategory));
     Alerts alerts;
-    for (const auto &[id, xml] : *stored) {
+    for (const auto &[id, xml] : stored) {
         auto alert = readStoredAlert(xml.toUtf8());
         if (alert)
             alerts.push_back(std::move(*alert));
@@ -175,10 +173,8 @@ std::vector<Alert> AlertManager::alerts() const
 
 Result<void> AlertManager::store(Alert alert)
 {
-    if (auto saved = m_store.saveSetting(alertCategory, alert.id,
-                                         QString::fromUtf8(writeAlert(alert)));
-        !saved)
-        return saved;
+    RETURN_IF_ERROR(
+        m_store.saveSetting(alertCategory, alert.id, QString::fromUtf8(writeAlert(alert))));
     Alerts alerts = *current();
     std::erase_if(alerts, [&alert](const Alert &other) { return other.id == alert.id; });
     alerts.push_back(std::move(alert));
@@ -246,8 +242,7 @@ Result<void> AlertManager::remove(const QString &id)
     Alerts alerts = *current();
     if (!find(alerts, id))
         return noSuchAlert(id);
-    if (auto removed = m_store.removeSetting(alertCategory, id); !removed)
-        return removed;
+    RETURN_IF_ERROR(m_store.removeSetting(alertCategory, id));
     std::erase_if(alerts, [&id](const Alert &alert) { return alert.id == id; });
     const std::lock_guard lock(m_mutex);
     m_counts.erase(id);

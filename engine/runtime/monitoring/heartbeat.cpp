@@ -19,11 +19,9 @@ constexpr std::chrono::milliseconds heartbeatInterval{500};
 Result<std::unique_ptr<Heartbeat>> Heartbeat::start(SqlMessageStore &store, FencedHandler onFenced)
 {
     // The store's connections work only while its own run is the owner.
-    const auto runId = store.configuration().setting(claimCategory, claimName);
-    if (!runId)
-        return runId.error();
+    ASSIGN_OR_RETURN(const auto runId, store.configuration().setting(claimCategory, claimName));
     return std::unique_ptr<Heartbeat>(new Heartbeat(
-        store.database(), store.codec(), runId->value_or(QString()), std::move(onFenced)));
+        store.database(), store.codec(), runId.value_or(QString()), std::move(onFenced)));
 }
 
 Heartbeat::Heartbeat(QString database, ContentCodec codec, QString runId, FencedHandler onFenced)

@@ -72,10 +72,9 @@ private:
         if (m_connection && m_connection->execute("SELECT 1"))
             return {};
         m_reader.reset();
-        auto opened = SqlConnection::open(m_store.database(), DatabaseAccess::ReadOnly);
-        if (!opened)
-            return opened.error();
-        m_connection = std::move(*opened);
+        ASSIGN_OR_RETURN(auto opened,
+                         SqlConnection::open(m_store.database(), DatabaseAccess::ReadOnly));
+        m_connection = std::move(opened);
         return {};
     }
 
@@ -116,18 +115,15 @@ private:
     Result<broker::Status> brokerStatus()
     {
         if (!m_broker.isLoaded()) {
-            Result<QSqlQuery> any = m_connection->query(u"SELECT 1 FROM broker_interest LIMIT 1"_s);
-            if (!any)
-                return any.error();
-            if (!any->next())
+            ASSIGN_OR_RETURN(QSqlQuery any,
+                             m_connection->query(u"SELECT 1 FROM broker_interest LIMIT 1"_s));
+            if (!any.next())
                 return broker::Status();
         }
-        const Result<broker::Server *> server = m_broker.server();
-        if (!server)
-            return server.error();
+        ASSIGN_OR_RETURN(broker::Server *const server, m_broker.server());
         const auto promise = std::make_shared<std::promise<broker::Status>>();
         std::future<broker::Status> status = promise->get_future();
-        (*server)->post([promise](broker::Broker &running) {
+        server->post([promise](broker::Broker &running) {
             promise->set_value(running.administration().status());
         });
         if (status.wait_for(undeliveredCountTimeout) != std::future_status::ready)
@@ -137,12 +133,10 @@ private:
 
     Result<Items> brokerDestinations()
     {
-        const Result<broker::Status> status = brokerStatus();
-        if (!status)
-            return status.error();
+        ASSIGN_OR_RETURN(const broker::Status status, brokerStatus());
         Items items;
         std::map<QString, qint64> waiting;
-        for (const broker::DestinationStatus &each : status->destinations) {
+        for (const broker::DestinationStatus &each : status.destinations) {
             const QString name = reportedName(each.name, each.origin);
             if (each.origin == broker::Origin::System)
                 items.push_back({UndeliveredStore::DeadMessageQueue, name, 0, each.messages});

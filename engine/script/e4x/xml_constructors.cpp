@@ -5,6 +5,8 @@
 #include "engine/script/native_guard.h"
 #include "engine/text/byte_order_mark.h"
 
+#include <variant>
+
 namespace millrace::e4x {
 
 namespace {

@@ -5,6 +5,7 @@
 #include "engine/xml/xml_tokenizer.h"
 
 #include <algorithm>
+#include <variant>
 
 namespace millrace::e4x {
 
@@ -108,10 +109,8 @@ Result<void> insertXml(XmlNode &parent, XmlNode *before, const XmlValue &value)
         return {};
     const auto nodes = nodesOf(parent.pool(), value);
     const XmlRef anchor(before);
-    for (const XmlRef &node : nodes) {
-        if (auto done = insertCopy(parent, *node, before); !done)
-            return done;
-    }
+    for (const XmlRef &node : nodes)
+        RETURN_IF_ERROR(insertCopy(parent, *node, before));
     return {};
 }
 
@@ -122,10 +121,8 @@ Result<void> setXmlChildren(XmlNode &node, const XmlValue &value)
     // Take references first, since the nodes may be among the children being removed.
     const auto nodes = nodesOf(node.pool(), value);
     node.removeChildren();
-    for (const XmlRef &child : nodes) {
-        if (auto done = insertCopy(node, *child, nullptr); !done)
-            return done;
-    }
+    for (const XmlRef &child : nodes)
+        RETURN_IF_ERROR(insertCopy(node, *child, nullptr));
     return {};
 }
 
@@ -137,8 +134,7 @@ Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value)
     if (key.isAttribute) {
         if (!key.local)
             return invalid("@* can't be assigned to");
-        if (Result<void> valid = checkName(key); !valid)
-            return valid;
+        RETURN_IF_ERROR(checkName(key));
         node.setAttribute(nameFor(key, pool), plainText(value));
         return {};
     }
@@ -229,8 +225,7 @@ Result<XmlNode *> XmlList::makeItem()
 {
     if (std::holds_alternative<std::monostate>(m_target) || m_key.isAttribute || !m_key.local)
         return invalid("An empty XMLList without a target can't be assigned to");
-    if (const Result<void> valid = checkName(m_key); !valid)
-        return valid.error();
+    RETURN_IF_ERROR(checkName(m_key));
     XmlNode *parent = nullptr;
     if (const XmlRef *node = std::get_if<XmlRef>(&m_target)) {
         parent = node->get();
@@ -263,10 +258,8 @@ Result<void> XmlList::put(const XmlKey &key, const XmlValue &value)
         return invalid("Assignment to lists with more than one item is not supported");
     if (size() == 1)
         return putXml(*at(0), key, value);
-    const Result<XmlNode *> item = makeItem();
-    if (!item)
-        return item.error();
-    return putXml(**item, key, value);
+    ASSIGN_OR_RETURN(XmlNode *const item, makeItem());
+    return putXml(*item, key, value);
 }
 
 // Returns the parent for list[length] = value: the common parent of the items or, for an empty
@@ -320,8 +313,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
             XmlNode *inserted = node.get();
             if (parent) {
                 const XmlRef anchor(before);
-                if (auto done = insertCopy(*parent, *node, before); !done)
-                    return done;
+                RETURN_IF_ERROR(insertCopy(*parent, *node, before));
                 inserted = before ? before->previous() : parent->lastChild();
             }
             items().insert(index++, XmlRef(inserted));
@@ -334,13 +326,11 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
     if (text) { // an item like the others
         if (!wasEmpty && at(0)->isElement()) { // As in OIE, it has the first item's attributes.
             const XmlRef item(m_pool->copy(*at(0)));
-            if (auto done = setXmlChildren(*item, value); !done)
-                return done;
+            RETURN_IF_ERROR(setXmlChildren(*item, value));
             content = item;
         } else if (m_key.local && !m_key.isAttribute
                    && !std::holds_alternative<std::monostate>(m_target)) {
-            if (auto valid = checkName(m_key); !valid)
-                return valid;
+            RETURN_IF_ERROR(checkName(m_key));
             content = XmlRef(newElement(*m_pool, m_key, *text));
         }
     }
@@ -350,8 +340,7 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
     for (const XmlRef &node : nodesOf(*m_pool, content)) {
         XmlNode *inserted = node.get();
         if (parent) {
-            if (auto done = insertCopy(*parent, *node, nullptr); !done)
-                return done;
+            RETURN_IF_ERROR(insertCopy(*parent, *node, nullptr));
             inserted = parent->lastChild();
         }
         append(inserted);

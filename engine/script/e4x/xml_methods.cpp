@@ -6,6 +6,7 @@
 #include "engine/script/native_guard.h"
 
 #include <unordered_map>
+#include <variant>
 
 namespace millrace::e4x {
 

@@ -9,6 +9,7 @@
 #include <QScopeGuard>
 
 #include <algorithm>
+#include <variant>
 
 namespace millrace::e4x {
 

@@ -255,11 +255,9 @@ public:
     static const Result<JavaNames> &names(JNIEnv *env)
     {
         static const Result<JavaNames> loaded = [env]() -> Result<JavaNames> {
-            const Result<jclass> bridge = Jvm::define(env, scriptJavaClasses,
-                                                      "millrace/ScriptBridge");
-            if (!bridge)
-                return bridge.error();
-            const JavaNames found{env, *bridge};
+            ASSIGN_OR_RETURN(const jclass bridge,
+                             Jvm::define(env, scriptJavaClasses, "millrace/ScriptBridge"));
+            const JavaNames found{env, bridge};
             const JNINativeMethod methods[] = {
                 {const_cast<char *>("answer"),
                  const_cast<char *>("(J[Ljava/lang/Object;)Ljava/lang/Object;"),

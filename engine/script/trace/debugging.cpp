@@ -30,22 +30,18 @@ public:
     {
         if (frame < 0 || size_t(frame) >= m_stack.size())
             return Error{ErrorCode::NotFound, u"The call stack has no frame %1"_s.arg(frame)};
-        const auto answer = ask("evaluate", frame, expression, timeout);
-        if (!answer)
-            return answer.error();
-        return valueOf(answer->array());
+        ASSIGN_OR_RETURN(const auto answer, ask("evaluate", frame, expression, timeout));
+        return valueOf(answer.array());
     }
 
     Result<std::vector<DebugValue>> children(int reference,
                                              std::chrono::milliseconds timeout) override
     {
-        const auto answer = ask("children", reference, {}, timeout);
-        if (!answer)
-            return answer.error();
-        if (!answer->isArray())
+        ASSIGN_OR_RETURN(const auto answer, ask("children", reference, {}, timeout));
+        if (!answer.isArray())
             return Error{ErrorCode::NotFound, u"The value belongs to an earlier pause"_s};
         std::vector<DebugValue> values;
-        for (const QJsonValue child : answer->array())
+        for (const QJsonValue child : answer.array())
             values.push_back(valueOf(child.toArray()));
         return values;
     }

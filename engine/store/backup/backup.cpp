@@ -62,32 +62,26 @@ private:
     static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
                                        const QString &problem)
     {
-        const Result<int> version = Schema::storedVersion(connection);
-        if (!version)
-            return version.error();
-        if (*version < lowest || *version > highest)
+        ASSIGN_OR_RETURN(const int version, Schema::storedVersion(connection));
+        if (version < lowest || version > highest)
             return Error{ErrorCode::Invalid, u"%1 %2"_s.arg(connection.name(), problem)};
         return {};
     }
 
     Result<void> copyWorkspace()
     {
-        const auto channels = Schema::localChannelIds(m_source);
-        if (!channels)
-            return channels.error();
-        const Result<int> version = Schema::storedVersion(m_source);
-        if (!version)
-            return version.error();
+        ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(m_source));
+        ASSIGN_OR_RETURN(const int version, Schema::storedVersion(m_source));
         Result<void> state = Schema::createWorkspaceTables(m_target, {});
-        for (const QString &table : Schema::workspaceTableNames(*version)) {
+        for (const QString &table : Schema::workspaceTableNames(version)) {
             // Removed channels are about to be dropped, and a search index is rebuilt.
             if (state && table != u"removed_channels" && table != u"indexed_channels")
                 state = copyTable(table);
         }
-        for (const auto &[id, local] : *channels) {
+        for (const auto &[id, local] : channels) {
             if (state)
                 state = copyChannel(id, local);
-            if (state && *version >= oldestIndexedVersion)
+            if (state && version >= oldestIndexedVersion)
                 state = enableIndexLikeSource(local);
         }
         if (state)
@@ -98,8 +92,7 @@ private:
 
     Result<void> copyChannel(const ChannelId &id, LocalChannelId local)
     {
-        if (const auto created = Schema::createChannelTables(m_target, id); !created)
-            return created.error();
+        RETURN_IF_ERROR(Schema::createChannelTables(m_target, id));
         Result<void> state = Schema::copyMetaDataColumns(m_source, m_target, local);
         for (const QString &table : Schema::channelTableNames(local)) {
             const qint64 rowsBefore = m_rows;
@@ -122,37 +115,30 @@ private:
 
     Result<QByteArrayList> quotedColumnNames(const QString &table)
     {
-        Result<QSqlQuery> columns = m_source.query(m_source.dialect().columnsOf.arg(table));
-        if (!columns)
-            return columns.error();
+        ASSIGN_OR_RETURN(QSqlQuery columns,
+                         m_source.query(m_source.dialect().columnsOf.arg(table)));
         QByteArrayList names;
-        while (columns->next())
-            names << Schema::quoted(columns->value(0).toString());
+        while (columns.next())
+            names << Schema::quoted(columns.value(0).toString());
         return names;
     }
 
     Result<void> copyTable(const QString &table)
     {
-        const Result<QByteArrayList> columns = quotedColumnNames(table);
-        if (!columns)
-            return columns.error();
-        const QByteArrayList &names = *columns;
+        ASSIGN_OR_RETURN(const QByteArrayList columns, quotedColumnNames(table));
+        const QByteArrayList &names = columns;
         QByteArrayList parameters;
         for (qsizetype number = 1; number <= names.size(); ++number)
             parameters << '?' + QByteArray::number(number);
         // Some tables are created with a row.
-        if (const Result<void> cleared = m_target.execute("DELETE FROM " + table.toUtf8());
-            !cleared)
-            return cleared;
-        const auto insert = m_target.prepare("INSERT INTO " + table.toUtf8() + " ("
-                                             + names.join(',') + ") VALUES (" + parameters.join(',')
-                                             + ')');
-        if (!insert)
-            return insert.error();
+        RETURN_IF_ERROR(m_target.execute("DELETE FROM " + table.toUtf8()));
+        ASSIGN_OR_RETURN(const auto insert,
+                         m_target.prepare("INSERT INTO " + table.toUtf8() + " (" + names.join(',')
+                                          + ") VALUES (" + parameters.join(',') + ')'));
         const int rowsPerFetch = names.contains("\"content\"") ? 16 : 1000; // Content can be large.
         return m_source.scan(
             u"SELECT %1 FROM %2"_s.arg(QString::fromUtf8(names.join(',')), table), rowsPerFetch,
-            [&](const QSqlQuery &row) { return copyRow(row, int(names.size()), **insert); });
+            [&](const QSqlQuery &row) { return copyRow(row, int(names.size()), *insert); });
     }
 
     Result<void> copyRow(const QSqlQuery &row, int columnCount, SqlStatement &insert)
@@ -188,17 +174,12 @@ private:
 Result<qint64> copyDatabase(const QString &from, const QString &to,
                             const CancellationCheck &proceed)
 {
-    const auto source = SqlConnection::open(from, DatabaseAccess::ReadOnly);
-    if (!source)
-        return source.error();
-    const auto target = SqlConnection::open(to, DatabaseAccess::ReadWrite);
-    if (!target)
-        return target.error();
-    if ((*target)->isSqlite()) { // A log would double the space, and a failed copy is discarded.
-        if (const Result<void> set = (*target)->execute("PRAGMA journal_mode = MEMORY"); !set)
-            return set.error();
+    ASSIGN_OR_RETURN(const auto source, SqlConnection::open(from, DatabaseAccess::ReadOnly));
+    ASSIGN_OR_RETURN(const auto target, SqlConnection::open(to, DatabaseAccess::ReadWrite));
+    if (target->isSqlite()) { // A log would double the space, and a failed copy is discarded.
+        RETURN_IF_ERROR(target->execute("PRAGMA journal_mode = MEMORY"));
     }
-    return DatabaseCopier(**source, **target, proceed).run();
+    return DatabaseCopier(*source, *target, proceed).run();
 }
 
 // The file gets its name only when it is complete.
@@ -206,9 +187,7 @@ Result<qint64> copyDatabaseToFile(const QString &from, const QString &path,
                                   const CancellationCheck &proceed)
 {
     const QString partial = path + u".partial"_s;
-    if (const Result<void> created = writeFileAtomically(partial, "", FileAccess::OwnerOnly);
-        !created)
-        return created.error();
+    RETURN_IF_ERROR(writeFileAtomically(partial, "", FileAccess::OwnerOnly));
     const Result<qint64> messages = copyDatabase(from, partial, proceed);
     if (!messages)
         return messages;
@@ -228,10 +207,8 @@ Result<void> copyKeyFiles(const QDir &from, const QDir &to)
             continue;
         if (!file.open(QIODevice::ReadOnly))
             return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
-        if (const Result<void> written = writeFileAtomically(to.filePath(name), file.readAll(),
-                                                             FileAccess::OwnerOnly);
-            !written)
-            return written;
+        RETURN_IF_ERROR(
+            writeFileAtomically(to.filePath(name), file.readAll(), FileAccess::OwnerOnly));
     }
     return {};
 }
@@ -271,10 +248,8 @@ Result<void> verifyBackup(const QDir &backup)
         return Error{ErrorCode::Corrupt,
                      u"%1 is not a complete backup: %2: %3"_s.arg(backup.path(), manifestName,
                                                                   file.errorString())};
-    const Result<QByteArray> manifest = manifestOf(backup);
-    if (!manifest)
-        return manifest.error();
-    if (file.read(manifest->size() + 1) != *manifest)
+    ASSIGN_OR_RETURN(const QByteArray manifest, manifestOf(backup));
+    if (file.read(manifest.size() + 1) != manifest)
         return Error{ErrorCode::Corrupt,
                      u"The backup %1 is damaged: its checksum does not match"_s.arg(backup.path())};
     return {};
@@ -287,8 +262,7 @@ Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
     if (!to.isEmpty())
         return Error{ErrorCode::Invalid,
                      u"%1 is not empty; choose a new or empty folder"_s.arg(to.path())};
-    if (const Result<void> created = createFolders(to.path(), FileAccess::OwnerOnly); !created)
-        return created.error();
+    RETURN_IF_ERROR(createFolders(to.path(), FileAccess::OwnerOnly));
     const auto lock = FolderLock::take(to.path());
     if (!lock)
         return lock.error();
@@ -311,23 +285,17 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
     const QDir folder(backup);
     auto report = fillEmptyFolder(QDir(workspace), folder, [&]() -> Result<qint64> {
         // Taken first, so that all files that the snapshot refers to are still there.
-        Result<std::shared_ptr<void>> lock = lockSpool(QDir(workspace), proceed);
-        if (!lock)
-            return lock.error();
+        ASSIGN_OR_RETURN(std::shared_ptr<void> lock, lockSpool(QDir(workspace), proceed));
         // A key rotation may have held the lock since the key was copied.
-        if (const Result<void> keys = copyKeyFiles(QDir(workspace), folder); !keys)
-            return keys.error();
+        RETURN_IF_ERROR(copyKeyFiles(QDir(workspace), folder));
         const Result<qint64> messages = copyDatabaseToFile(
             database, folder.filePath(backupFileName), proceed);
         if (!messages)
             return messages;
-        if (const Result<void> copied = copySpool(QDir(workspace), folder, proceed); !copied)
-            return copied.error();
-        lock->reset();
-        const Result<QByteArray> manifest = manifestOf(folder);
-        if (!manifest)
-            return manifest.error();
-        const Result<void> written = writeFileAtomically(folder.filePath(manifestName), *manifest,
+        RETURN_IF_ERROR(copySpool(QDir(workspace), folder, proceed));
+        lock.reset();
+        ASSIGN_OR_RETURN(const QByteArray manifest, manifestOf(folder));
+        const Result<void> written = writeFileAtomically(folder.filePath(manifestName), manifest,
                                                          FileAccess::OwnerOnly);
         return written ? messages : Result<qint64>(written.error());
     });
@@ -340,20 +308,15 @@ Result<BackupReport> restoreBackup(const QString &backup, const QString &workspa
                                    const QString &database, const CancellationCheck &proceed)
 {
     const QDir folder(backup);
-    if (const Result<void> verified = verifyBackup(folder); !verified)
-        return verified.error();
+    RETURN_IF_ERROR(verifyBackup(folder));
     return fillEmptyFolder(folder, QDir(workspace), [&]() -> Result<qint64> {
-        const Result<QString> target = workspaceDatabase(workspace, database);
-        if (!target)
-            return target.error();
+        ASSIGN_OR_RETURN(const QString target, workspaceDatabase(workspace, database));
         // Recorded first, so that an interrupted restore is reported as a missing database.
-        if (const Result<void> saved = saveWorkspaceDatabase(workspace, *target); !saved)
-            return saved.error();
-        if (const Result<void> copied = copySpool(folder, QDir(workspace), proceed); !copied)
-            return copied.error();
+        RETURN_IF_ERROR(saveWorkspaceDatabase(workspace, target));
+        RETURN_IF_ERROR(copySpool(folder, QDir(workspace), proceed));
         const QString source = folder.filePath(backupFileName);
-        return database.isEmpty() ? copyDatabaseToFile(source, *target, proceed)
-                                  : copyDatabase(source, *target, proceed);
+        return database.isEmpty() ? copyDatabaseToFile(source, target, proceed)
+                                  : copyDatabase(source, target, proceed);
     });
 }
 

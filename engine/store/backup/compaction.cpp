@@ -24,16 +24,13 @@ Result<qint64> allocatedBytes(SqlConnection &connection)
 
 Result<qint64> compactDatabase(const QString &database)
 {
-    const auto opened = SqlConnection::open(database, DatabaseAccess::ReadWrite);
-    if (!opened)
-        return opened.error();
-    SqlConnection &connection = **opened;
+    ASSIGN_OR_RETURN(const auto opened, SqlConnection::open(database, DatabaseAccess::ReadWrite));
+    SqlConnection &connection = *opened;
     const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive);
     const Result<qint64> before = locked ? allocatedBytes(connection) : locked.error();
     if (!before)
         return before;
-    if (const Result<void> freed = freeAllRemovedSlices(connection); !freed)
-        return freed.error();
+    RETURN_IF_ERROR(freeAllRemovedSlices(connection));
     // SQLite's temporary copy may not fit in memory.
     const Result<void> rewritten = connection.execute(
         connection.isSqlite() ? "PRAGMA temp_store = FILE; VACUUM" : "VACUUM FULL");

@@ -56,11 +56,9 @@ private:
             return {};
         for (const QString &text : describeDamagedLogs(m_connection.name()))
             m_report.addProblem(u"Database: "_s + text);
-        Result<QSqlQuery> rows = m_connection.query(u"PRAGMA integrity_check"_s);
-        if (!rows)
-            return rows.error();
-        while (rows->next()) {
-            if (const QString text = rows->value(0).toString(); text != u"ok")
+        ASSIGN_OR_RETURN(QSqlQuery rows, m_connection.query(u"PRAGMA integrity_check"_s));
+        while (rows.next()) {
+            if (const QString text = rows.value(0).toString(); text != u"ok")
                 m_report.addProblem(u"Database: "_s + text.simplified());
         }
         return {};
@@ -68,37 +66,33 @@ private:
 
     Result<void> checkDefinitions()
     {
-        Result<QSqlQuery> rows = m_connection.query(u"SELECT id, name, channel FROM channel"_s);
-        if (!rows)
-            return rows.error();
+        ASSIGN_OR_RETURN(QSqlQuery rows,
+                         m_connection.query(u"SELECT id, name, channel FROM channel"_s));
         Result<void> state;
-        while (state && rows->next()) {
-            const auto row = RowIdentity::channelDefinition(rows->value(0).toString());
-            state = record(u"Channel \"%1\""_s.arg(rows->value(1).toString()),
-                           m_codec.decode(rows->value(2).toByteArray(), row));
+        while (state && rows.next()) {
+            const auto row = RowIdentity::channelDefinition(rows.value(0).toString());
+            state = record(u"Channel \"%1\""_s.arg(rows.value(1).toString()),
+                           m_codec.decode(rows.value(2).toByteArray(), row));
         }
         return state;
     }
 
     Result<void> checkSettings()
     {
-        Result<QSqlQuery> rows = m_connection.query(u"SELECT category, name FROM configuration"_s);
-        if (!rows)
-            return rows.error();
+        ASSIGN_OR_RETURN(QSqlQuery rows,
+                         m_connection.query(u"SELECT category, name FROM configuration"_s));
         Result<void> state;
-        while (state && rows->next())
+        while (state && rows.next())
             state = record(u"Settings"_s,
-                           selectSetting(m_connection, m_codec, rows->value(0).toString(),
-                                         rows->value(1).toString()));
+                           selectSetting(m_connection, m_codec, rows.value(0).toString(),
+                                         rows.value(1).toString()));
         return state;
     }
 
     Result<void> checkChannels()
     {
-        const auto channels = Schema::localChannelIds(m_connection);
-        if (!channels)
-            return channels.error();
-        for (const auto &[id, local] : *channels) {
+        ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(m_connection));
+        for (const auto &[id, local] : channels) {
             const ChannelRows channel{m_connection, m_codec, id, local, {}};
             const Result<QString> name = channel.channelName();
             const QString place = u"Channel \"%1\""_s.arg(name && !name->isEmpty() ? *name : id);
@@ -107,10 +101,7 @@ private:
                 return record(place + u", message %1"_s.arg(messageId),
                               checkMessage(channel, messageId));
             };
-            if (const Result<void> checked = record(place,
-                                                    channel.forEachId(u"d_m"_s, u"id"_s, visit));
-                !checked)
-                return checked;
+            RETURN_IF_ERROR(record(place, channel.forEachId(u"d_m"_s, u"id"_s, visit)));
         }
         return {};
     }
@@ -186,12 +177,10 @@ private:
 
     Result<void> checkMessage(const ChannelRows &channel, MessageId id) const
     {
-        const Result<Message> message = LoadQueries::load(channel, id);
-        if (!message)
-            return message.error();
-        if (const QString damage = message->damage(); !damage.isEmpty())
+        ASSIGN_OR_RETURN(const Message message, LoadQueries::load(channel, id));
+        if (const QString damage = message.damage(); !damage.isEmpty())
             return Error{ErrorCode::Corrupt, damage};
-        for (const AttachmentInfo &info : message->attachments) {
+        for (const AttachmentInfo &info : message.attachments) {
             Result<void> checked = checkAttachment(channel, id, info.id);
             // The files vanish if the attachment is deleted or replaced while they are being read.
             if (!checked && checked.error().code == ErrorCode::Corrupt && info.isStreamed)
@@ -205,13 +194,11 @@ private:
     Result<void> checkAttachment(const ChannelRows &channel, MessageId messageId,
                                  const QString &id) const
     {
-        const Result<Attachment> attachment = LoadQueries::attachment(channel, messageId, id,
-                                                                      m_spool);
-        if (!attachment)
-            return attachment.error();
-        if (!attachment->streamed)
+        ASSIGN_OR_RETURN(const Attachment attachment,
+                         LoadQueries::attachment(channel, messageId, id, m_spool));
+        if (!attachment.streamed)
             return {};
-        return attachment->streamed->copyTo([this](QByteArrayView) { return m_proceed(); });
+        return attachment.streamed->copyTo([this](QByteArrayView) { return m_proceed(); });
     }
 
     SqlConnection &m_connection;
@@ -226,10 +213,9 @@ private:
 Result<CheckReport> checkDatabase(const QString &database, const SecretKey &key, const Spool &spool,
                                   const CancellationCheck &proceed)
 {
-    const auto connection = SqlConnection::open(database, DatabaseAccess::ReadOnly);
-    if (!connection)
-        return connection.error();
-    return DatabaseChecker(**connection, key, spool, proceed).run();
+    ASSIGN_OR_RETURN(const auto connection,
+                     SqlConnection::open(database, DatabaseAccess::ReadOnly));
+    return DatabaseChecker(*connection, key, spool, proceed).run();
 }
 
 } // namespace millrace

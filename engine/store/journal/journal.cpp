@@ -138,8 +138,7 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
         std::optional<Suspension> suspension;
         if (mustPurge)
             suspension.emplace(*this);
-        if (const Result<void> applied = apply(); !applied)
-            return applied.error();
+        RETURN_IF_ERROR(apply());
         suspension.reset();
         lock.lock();
     }
@@ -346,18 +345,15 @@ void Journal::wakeSleepers(Lock &lock)
 Result<void> Journal::write(const Entries &entries)
 {
     if (!m_file) {
-        auto opened = VfsFile::open(m_path);
-        if (!opened)
-            return opened.error();
-        m_file = std::move(*opened);
+        ASSIGN_OR_RETURN(auto opened, VfsFile::open(m_path));
+        m_file = std::move(opened);
     }
     for (auto entry = entries.begin(); entry != entries.end();) {
         const qint64 offset = (*entry)->start % journalBytes;
         QByteArray bytes = std::exchange((*entry)->record, {});
         while (++entry != entries.end() && (*entry)->start % journalBytes != 0)
             bytes += std::exchange((*entry)->record, {});
-        if (const Result<void> written = m_file->write(offset, bytes); !written)
-            return written;
+        RETURN_IF_ERROR(m_file->write(offset, bytes));
     }
     return {};
 }

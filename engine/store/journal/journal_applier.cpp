@@ -170,17 +170,15 @@ Result<std::set<ChannelId>> commitJournaled(SqlConnection &connection,
 // Adds the statements that delete the returned records to `deletions`. Damaged ones stay.
 Result<std::vector<QByteArray>> rejectedRecords(SqlConnection &connection, QByteArray &deletions)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT id, content FROM journal_rejected ORDER BY id"_s);
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     connection.query(u"SELECT id, content FROM journal_rejected ORDER BY id"_s));
     std::vector<QByteArray> records;
-    while (rows->next()) {
-        if (!batchFromRecord(rows->value(1).toByteArray()))
+    while (rows.next()) {
+        if (!batchFromRecord(rows.value(1).toByteArray()))
             continue;
-        records.push_back(rows->value(1).toByteArray());
+        records.push_back(rows.value(1).toByteArray());
         deletions += "DELETE FROM journal_rejected WHERE id = "
-            + QByteArray::number(rows->value(0).toLongLong()) + ';';
+            + QByteArray::number(rows.value(0).toLongLong()) + ';';
     }
     return records;
 }
@@ -190,26 +188,21 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
                                               const std::vector<QByteArray> &records,
                                               const QByteArray &serverId, const ContentCodec &codec)
 {
-    const auto channels = Schema::localChannelIds(connection);
-    if (!channels)
-        return channels.error();
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
     std::map<ChannelId, std::shared_ptr<const ChannelTables>> tables;
     std::vector<JournaledBatch> batches;
     for (const QByteArray &record : records) {
-        Result<WriteBatch> batch = batchFromRecord(record);
-        if (!batch)
-            return batch.error();
-        const auto channel = channels->find(batch->channelId());
-        if (channel == channels->end())
+        ASSIGN_OR_RETURN(WriteBatch batch, batchFromRecord(record));
+        const auto channel = channels.find(batch.channelId());
+        if (channel == channels.end())
             continue;
         const auto &[id, local] = *channel;
         if (!tables.contains(id)) {
-            const auto loaded = ChannelTables::load(connection, local, serverId, id, codec);
-            if (!loaded)
-                return loaded.error();
-            tables[id] = *loaded;
+            ASSIGN_OR_RETURN(const auto loaded,
+                             ChannelTables::load(connection, local, serverId, id, codec));
+            tables[id] = loaded;
         }
-        batches.push_back({tables[id], std::move(*batch)});
+        batches.push_back({tables[id], std::move(batch)});
     }
     return batches;
 }
@@ -218,13 +211,11 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
 
 Result<qint64> storedJournalPosition(SqlConnection &connection)
 {
-    Result<QSqlQuery> row = connection.query(u"SELECT position FROM journal_position"_s);
-    if (!row)
-        return row.error();
-    if (!row->next() || row->value(0).toLongLong() < 0)
+    ASSIGN_OR_RETURN(QSqlQuery row, connection.query(u"SELECT position FROM journal_position"_s));
+    if (!row.next() || row.value(0).toLongLong() < 0)
         return Error{ErrorCode::Corrupt,
                      u"%1 lacks the position of its journal"_s.arg(connection.name())};
-    return row->value(0).toLongLong();
+    return row.value(0).toLongLong();
 }
 
 Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
@@ -247,10 +238,8 @@ Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serve
                                              : JournalTail{{}, *position};
     if (!tail)
         return tail.error();
-    if (tail->isDamaged) {
-        if (auto kept = keepDamagedLog(connection.name(), journalPath(connection.name())); !kept)
-            return kept.error();
-    }
+    if (tail->isDamaged)
+        RETURN_IF_ERROR(keepDamagedLog(connection.name(), journalPath(connection.name())));
     records->insert(records->end(), tail->records.begin(), tail->records.end());
     if (!records->empty()) {
         auto batches = batchesOf(connection, *records, serverId, codec);

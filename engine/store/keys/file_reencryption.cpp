@@ -52,8 +52,7 @@ Result<void> stageRecoveryCopy(const QFileInfo &copy, const SecretKey &from, con
         return Error{converted.error().code,
                      u"%1: %2"_s.arg(file.fileName(), converted.error().message)};
     const QDir target(stagingFolder(copy.path(), to));
-    if (const Result<void> created = createFolders(target.path(), FileAccess::OwnerOnly); !created)
-        return created;
+    RETURN_IF_ERROR(createFolders(target.path(), FileAccess::OwnerOnly));
     return writeFileAtomically(target.filePath(copy.fileName()), *converted, FileAccess::OwnerOnly);
 }
 
@@ -102,10 +101,8 @@ Result<void> stageReencryptedFiles(const QDir &workspace, const SecretKey &from,
     QFileInfoList copies;
     for (const QString &folder : recoveryFolders(workspace))
         copies += QDir(folder).entryInfoList(QDir::Files);
-    for (const QFileInfo &copy : std::as_const(copies)) {
-        if (const Result<void> staged = stageRecoveryCopy(copy, from, to); !staged)
-            return staged;
-    }
+    for (const QFileInfo &copy : std::as_const(copies))
+        RETURN_IF_ERROR(stageRecoveryCopy(copy, from, to));
     const QString spool = workspace.filePath(QLatin1String(Spool::folderName));
     return Spool(spool, from).reencryptTo(stagingFolder(spool, to), to);
 }
@@ -114,13 +111,9 @@ Result<void> adoptStagedFiles(const QDir &workspace, const SecretKey &key)
 {
     for (const QString &folder : encryptedFolders(workspace)) {
         const QString staging = stagingFolder(folder, key);
-        const Result<QStringList> paths = listStagedFiles(staging);
-        if (!paths)
-            return paths.error();
-        for (const QString &path : *paths) {
-            if (auto moved = moveStagedFile(path, folder + path.mid(staging.size())); !moved)
-                return moved;
-        }
+        ASSIGN_OR_RETURN(const QStringList paths, listStagedFiles(staging));
+        for (const QString &path : paths)
+            RETURN_IF_ERROR(moveStagedFile(path, folder + path.mid(staging.size())));
     }
     return {};
 }

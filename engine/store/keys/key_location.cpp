@@ -54,8 +54,7 @@ Result<void> saveDisplacedKeys(const QString &path, const QByteArray &newContent
         if (!key || newContent.contains(key->toText()) || QFile::exists(oldKeyPath(path, *key)))
             continue;
         const QString copy = u"%1.other-%2"_s.arg(path, key->id());
-        if (auto saved = writeFileAtomically(copy, key->toText(), FileAccess::OwnerOnly); !saved)
-            return saved;
+        RETURN_IF_ERROR(writeFileAtomically(copy, key->toText(), FileAccess::OwnerOnly));
     }
     return {};
 }
@@ -76,8 +75,7 @@ Result<void> replaceKeyFile(const QString &keyFile, const QByteArray &content)
     });
     if (folder >= 0)
         ::flock(folder, LOCK_EX);
-    if (const Result<void> saved = saveDisplacedKeys(path, content); !saved)
-        return saved;
+    RETURN_IF_ERROR(saveDisplacedKeys(path, content));
     const gid_t group = QFileInfo(path).groupId();
     const Result<void> written = writeFileAtomically(path, content, FileAccess::Default);
     if (written && ::chown(QFile::encodeName(path).constData(), uid_t(-1), group) != 0)
@@ -106,10 +104,8 @@ Result<SecretKey> readKeyFile(const QString &path, const QString &id = {})
 // Reads the key back, because losing it would lose the workspace.
 Result<void> storeInKeyring(const KeyLocation &location, const SecretKey &key)
 {
-    if (const Result<void> stored = location.keyring->store(key); !stored)
-        return stored;
-    if (const Result<SecretKey> found = location.keyring->find(key.id()); !found)
-        return found.error();
+    RETURN_IF_ERROR(location.keyring->store(key));
+    RETURN_IF_ERROR(location.keyring->find(key.id()));
     return writeFileAtomically(QDir(location.folder).filePath(KeyLocation::keyringMarkerName),
                                "The key of this workspace is in the desktop's keyring.\n",
                                FileAccess::OwnerOnly);
@@ -152,9 +148,7 @@ Result<SecretKey> KeyLocation::findOrCreate() const
         Log::warning("store", u"The keyring is not available, so the key is kept in a file"_s,
                      {{"file", path}, {"reason", stored.error().message}});
     }
-    if (const Result<void> written = writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly);
-        !written)
-        return written.error();
+    RETURN_IF_ERROR(writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly));
     return key;
 }
 

@@ -67,11 +67,9 @@ Result<void> checkSpoolIsHere(SqlConnection &connection, const QString &database
         return report.error();
     if (!report->problems.isEmpty())
         return refusal(report->problems.front());
-    Result<QSqlQuery> transfers = connection.query(
-        u"SELECT 1 FROM as4_transfer WHERE expires = 0 LIMIT 1"_s);
-    if (!transfers)
-        return transfers.error();
-    if (transfers->next() && spoolFiles(workspace).isEmpty())
+    ASSIGN_OR_RETURN(QSqlQuery transfers,
+                     connection.query(u"SELECT 1 FROM as4_transfer WHERE expires = 0 LIMIT 1"_s));
+    if (transfers.next() && spoolFiles(workspace).isEmpty())
         return refusal(u"AS4 transfers are unfinished, but this spool is empty"_s);
     return {};
 }
@@ -79,13 +77,11 @@ Result<void> checkSpoolIsHere(SqlConnection &connection, const QString &database
 // Opening the store upgrades it, and applies the journal and what an earlier rotation has left.
 Result<SecretKey> keyAfterRecovery(const SqlStoreOptions &options)
 {
-    const auto store = SqlMessageStore::open(options);
-    if (!store)
-        return store.error();
+    ASSIGN_OR_RETURN(const auto store, SqlMessageStore::open(options));
     // The copy of a damaged log cannot be converted.
     if (const QStringList damage = describeDamagedLogs(options.database); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage.front()};
-    return (*store)->key();
+    return store->key();
 }
 
 Result<void> freeRemovedChannels(SqlConnection &connection)
@@ -128,11 +124,9 @@ Result<void> purgeReplacedRows(SqlConnection &connection)
         connection.truncateLog();
         return purged;
     }
-    const auto channels = Schema::localChannelIds(connection);
-    if (!channels)
-        return channels.error();
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
     QStringList tables = Schema::workspaceTableNames(Schema::currentVersion);
-    for (const auto &[id, local] : *channels)
+    for (const auto &[id, local] : channels)
         tables += Schema::channelTableNames(local);
     return connection.execute("VACUUM FULL " + tables.join(u',').toUtf8());
 }
@@ -143,20 +137,13 @@ Result<RotatedKey> replaceKey(const QString &database, const KeyLocation &locati
     const auto noBackup = lockSpool(location.folder, [] { return Result<void>(); });
     if (!noBackup)
         return noBackup.error();
-    const auto opened = SqlConnection::open(database, DatabaseAccess::ReadWrite);
-    if (!opened)
-        return opened.error();
-    SqlConnection &connection = **opened;
-    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive); !locked)
-        return locked.error();
-    if (const auto here = checkSpoolIsHere(connection, database, location.folder, old); !here)
-        return here.error();
-    const Result<QString> oldKeyFile = location.saveCopy(old);
-    if (!oldKeyFile)
-        return oldKeyFile.error();
+    ASSIGN_OR_RETURN(const auto opened, SqlConnection::open(database, DatabaseAccess::ReadWrite));
+    SqlConnection &connection = *opened;
+    RETURN_IF_ERROR(connection.lock(SqlConnection::EngineLock::Exclusive));
+    RETURN_IF_ERROR(checkSpoolIsHere(connection, database, location.folder, old));
+    ASSIGN_OR_RETURN(const QString oldKeyFile, location.saveCopy(old));
     const SecretKey next = SecretKey::generate();
-    if (const Result<void> committed = commitNewKey(connection, location, old, next); !committed)
-        return committed.error();
+    RETURN_IF_ERROR(commitNewKey(connection, location, old, next));
 
     Result<void> state = adoptStagedFiles(location.folder, next);
     if (state)
@@ -164,7 +151,7 @@ Result<RotatedKey> replaceKey(const QString &database, const KeyLocation &locati
     if (state)
         state = purgeReplacedRows(connection);
     if (state)
-        return RotatedKey{next.id(), *oldKeyFile};
+        return RotatedKey{next.id(), oldKeyFile};
     return Error{
         state.error().code,
         u"The key was changed, but data under the old one may remain. Rotate it again: %1"_s.arg(
@@ -174,14 +161,12 @@ Result<RotatedKey> replaceKey(const QString &database, const KeyLocation &locati
 // Also proves that the workspace opens with the key as it was stored.
 Result<void> recordRotation(const SqlStoreOptions &options)
 {
-    const auto store = SqlMessageStore::open(options);
-    if (!store)
-        return store.error();
+    ASSIGN_OR_RETURN(const auto store, SqlMessageStore::open(options));
     ServerEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
     event.name = u"Rotate key"_s;
-    event.attributes.insert(u"fingerprint"_s, (*store)->key().id());
-    const auto appended = (*store)->eventStore().appendEvents({event});
+    event.attributes.insert(u"fingerprint"_s, store->key().id());
+    const auto appended = store->eventStore().appendEvents({event});
     return appended ? Result<void>() : appended.error();
 }
 
@@ -189,16 +174,11 @@ Result<void> recordRotation(const SqlStoreOptions &options)
 
 Result<RotatedKey> rotateKey(const QString &database, const KeyLocation &location)
 {
-    if (const Result<void> allowed = checkRotatingUser(location.folder); !allowed)
-        return allowed.error();
-    if (const Result<void> exists = checkWorkspaceExists(database, location.folder); !exists)
-        return exists.error();
-    if (const Result<void> single = checkSingleKeyFile(location); !single)
-        return single.error();
-    const auto lock = FolderLock::take(location.folder);
-    if (!lock)
-        return lock.error();
-    (*lock)->passOnAbandonment();
+    RETURN_IF_ERROR(checkRotatingUser(location.folder));
+    RETURN_IF_ERROR(checkWorkspaceExists(database, location.folder));
+    RETURN_IF_ERROR(checkSingleKeyFile(location));
+    ASSIGN_OR_RETURN(const auto lock, FolderLock::take(location.folder));
+    lock->passOnAbandonment();
     const SqlStoreOptions options{database, DatabaseAccess::ReadWrite, location};
     const Result<SecretKey> old = keyAfterRecovery(options);
     const Result<RotatedKey> rotated = old ? replaceKey(database, location, *old) : old.error();

@@ -19,20 +19,15 @@ public:
 
     Result<void> run()
     {
-        const auto channels = Schema::localChannelIds(m_connection);
-        if (!channels)
-            return channels.error();
+        ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(m_connection));
         addWorkspaceColumns();
         addMessagingColumns();
-        for (const auto &[id, local] : *channels) {
+        for (const auto &[id, local] : channels) {
             addChannelColumns(id, local);
-            if (const Result<void> reset = resetIndex(local); !reset)
-                return reset;
+            RETURN_IF_ERROR(resetIndex(local));
         }
-        for (const Column &column : m_columns) {
-            if (const Result<void> converted = convertColumn(column); !converted)
-                return converted;
-        }
+        for (const Column &column : m_columns)
+            RETURN_IF_ERROR(convertColumn(column));
         const auto updated = m_connection.query(u"UPDATE schema_version SET key_id = ?"_s,
                                                 {m_to.key().id()});
         return updated ? Result<void>() : updated.error();
@@ -59,10 +54,9 @@ private:
              const QStringList &details, const std::function<RowIdentity(Row)> &identify)
     {
         const auto convert = [this, identify](Row row) -> Result<QVariant> {
-            const auto stored = convertValue(row.value(0).toByteArray(), identify(row));
-            if (!stored)
-                return stored.error();
-            return QVariant(*stored);
+            ASSIGN_OR_RETURN(const auto stored,
+                             convertValue(row.value(0).toByteArray(), identify(row)));
+            return QVariant(stored);
         };
         m_columns.push_back({table, name, keys, details, convert});
     }
@@ -138,31 +132,27 @@ private:
 
     Result<QVariant> convertSetting(Row row) const
     {
-        const auto stored = convertValue(QByteArray::fromBase64(row.value(0).toByteArray()),
-                                         RowIdentity::setting(text(row, 1), text(row, 2)));
-        if (!stored)
-            return stored.error();
-        return QVariant(QString::fromLatin1(stored->toBase64()));
+        ASSIGN_OR_RETURN(const auto stored,
+                         convertValue(QByteArray::fromBase64(row.value(0).toByteArray()),
+                                      RowIdentity::setting(text(row, 1), text(row, 2))));
+        return QVariant(QString::fromLatin1(stored.toBase64()));
     }
 
     Result<QVariant> convertRecord(Row row) const
     {
-        Result<WriteBatch> batch = batchFromRecord(row.value(0).toByteArray());
-        if (!batch)
-            return batch.error();
-        for (WriteBatch::Operation &operation : batch->operations()) {
+        ASSIGN_OR_RETURN(WriteBatch batch, batchFromRecord(row.value(0).toByteArray()));
+        for (WriteBatch::Operation &operation : batch.operations()) {
             auto *part = std::get_if<WriteBatch::StoreContent>(&operation);
             if (!part || !part->isEncoded)
                 continue;
-            const auto stored = convertValue(part->content,
-                                             RowIdentity::content(batch->channelId(),
-                                                                  part->messageId, part->metaDataId,
-                                                                  part->type, part->dataType));
-            if (!stored)
-                return stored.error();
-            part->content = *stored;
+            ASSIGN_OR_RETURN(
+                const auto stored,
+                convertValue(part->content,
+                             RowIdentity::content(batch.channelId(), part->messageId,
+                                                  part->metaDataId, part->type, part->dataType)));
+            part->content = stored;
         }
-        return QVariant(batchToRecord(*batch));
+        return QVariant(batchToRecord(batch));
     }
 
     static Error rowError(const Column &column, Row row, const Error &cause)

@@ -144,18 +144,14 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
     for (const ContentCondition &condition : query.contents) {
         Text text{condition, {}, {}};
         if (condition.kind == ContentCondition::Kind::Pattern) {
-            const Result<QRegularExpression> pattern = patternOf(condition.text);
-            if (!pattern)
-                return pattern.error();
-            text.pattern = *pattern;
+            ASSIGN_OR_RETURN(const QRegularExpression pattern, patternOf(condition.text));
+            text.pattern = pattern;
         } else if (isAscii(condition.text)) {
             text.lower = condition.text.toLatin1().toLower();
         }
         if (!condition.field.isEmpty()) {
-            const Result<FieldSelector> field = FieldSelector::parse(condition.field);
-            if (!field)
-                return field.error();
-            text.field = *field;
+            ASSIGN_OR_RETURN(const FieldSelector field, FieldSelector::parse(condition.field));
+            text.field = field;
             text.pattern = fieldValuePattern(condition);
             if (condition.types.empty())
                 text.condition.types = fieldContentTypes();
@@ -279,10 +275,8 @@ Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArra
             continue;
         if (recurs && std::exchange(m_lastScanned[i], content) == content)
             continue;
-        const Result<bool> found = text.isIn(type, content);
-        if (!found)
-            return found.error();
-        m_found[i] = *found;
+        ASSIGN_OR_RETURN(const bool found, text.isIn(type, content));
+        m_found[i] = found;
     }
     return {};
 }

@@ -114,11 +114,10 @@ Result<std::vector<SearchTerm>> termsOfBlock(const ChannelRows &channel, Block b
 Result<QByteArray> sqliteReplacement(SqlConnection &connection, LocalChannelId local, Block block,
                                      const std::vector<SearchTerm> &terms)
 {
-    Result<QSqlQuery> row = connection.query(
-        u"SELECT terms FROM d_mx%1 WHERE block = ?"_s.arg(local), {block});
-    if (!row)
-        return row.error();
-    const QByteArray oldBytes = row->next() ? row->value(0).toByteArray() : QByteArray();
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        connection.query(u"SELECT terms FROM d_mx%1 WHERE block = ?"_s.arg(local), {block}));
+    const QByteArray oldBytes = row.next() ? row.value(0).toByteArray() : QByteArray();
     std::vector<SearchTerm> old(size_t(oldBytes.size()) / sizeof(SearchTerm));
     if (!old.empty())
         qFromLittleEndian<SearchTerm>(oldBytes.constData(), qsizetype(old.size()), old.data());
@@ -164,10 +163,8 @@ Result<std::vector<Block>> candidateBlocks(const ChannelRows &channel, const Que
     } else {
         // The planner overlooks how large the arrays are, and would read them all. Adding 0 keeps
         // it from the primary key.
-        if (const auto set = channel.connection.execute(
-                "SET LOCAL enable_seqscan = off; SET LOCAL jit = off");
-            !set)
-            return set.error();
+        RETURN_IF_ERROR(
+            channel.connection.execute("SET LOCAL enable_seqscan = off; SET LOCAL jit = off"));
         sql += forChannel(" UNION SELECT block FROM d_mx@", channel.local) + " WHERE (terms @> "
             + postgresArray(terms.required) + " OR terms && " + postgresArray(terms.sufficient)
             + ") AND block + 0" + range;
@@ -218,13 +215,13 @@ Result<bool> isEnabled(SqlConnection &connection, LocalChannelId local)
 
 Result<std::map<ChannelId, LocalChannelId>> enabledChannels(SqlConnection &connection)
 {
-    Result<QSqlQuery> rows = connection.query(
-        u"SELECT channel_id, local_channel_id FROM indexed_channels JOIN d_channels USING (local_channel_id)"_s);
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT channel_id, local_channel_id FROM indexed_channels JOIN d_channels USING (local_channel_id)"_s));
     std::map<ChannelId, LocalChannelId> channels;
-    while (rows->next())
-        channels[rows->value(0).toString()] = rows->value(1).toLongLong();
+    while (rows.next())
+        channels[rows.value(0).toString()] = rows.value(1).toLongLong();
     return channels;
 }
 
@@ -247,12 +244,11 @@ Result<void> disable(SqlConnection &connection, LocalChannelId local)
 
 Result<bool> freeSlice(SqlConnection &connection, LocalChannelId local, int rows)
 {
-    Result<QSqlQuery> tables = connection.query(
-        connection.dialect().tableCountLike.arg(u"d\\_mxp%1"_s.arg(local)));
-    if (!tables)
-        return tables.error();
-    const bool exists = tables->next() && tables->value(0).toInt() > 0;
-    tables->finish();
+    ASSIGN_OR_RETURN(
+        QSqlQuery tables,
+        connection.query(connection.dialect().tableCountLike.arg(u"d\\_mxp%1"_s.arg(local))));
+    const bool exists = tables.next() && tables.value(0).toInt() > 0;
+    tables.finish();
     if (!exists)
         return false;
     int deleted = 0;
@@ -299,26 +295,23 @@ Result<qint64> pendingBlocks(const ChannelRows &channel)
 
 Result<Update> readPending(const ChannelRows &channel)
 {
-    Result<QSqlQuery> marks = channel.connection.query(
-        u"SELECT id, block FROM d_mxp%1 ORDER BY id LIMIT %2"_s.arg(channel.local)
-            .arg(marksPerUpdate));
-    if (!marks)
-        return marks.error();
+    ASSIGN_OR_RETURN(QSqlQuery marks,
+                     channel.connection.query(
+                         u"SELECT id, block FROM d_mxp%1 ORDER BY id LIMIT %2"_s.arg(channel.local)
+                             .arg(marksPerUpdate)));
     constexpr size_t termsPerBlockRead = 100; // Blocks with few terms take time too.
     Update update;
-    for (size_t count = 0; marks->next();) {
-        const Block block = marks->value(1).toLongLong();
+    for (size_t count = 0; marks.next();) {
+        const Block block = marks.value(1).toLongLong();
         if (!update.terms.contains(block)) {
             update.hasMore = count >= termsPerUpdate;
             if (update.hasMore)
                 continue;
-            Result<std::vector<SearchTerm>> terms = termsOfBlock(channel, block);
-            if (!terms)
-                return terms.error();
-            count += terms->size() + termsPerBlockRead;
-            update.terms[block] = std::move(*terms);
+            ASSIGN_OR_RETURN(std::vector<SearchTerm> terms, termsOfBlock(channel, block));
+            count += terms.size() + termsPerBlockRead;
+            update.terms[block] = std::move(terms);
         }
-        update.marks.push_back(marks->value(0).toLongLong());
+        update.marks.push_back(marks.value(0).toLongLong());
     }
     update.hasMore = update.hasMore || update.marks.size() == marksPerUpdate;
     return update;
@@ -330,8 +323,7 @@ Result<void> store(SqlConnection &connection, LocalChannelId local, const Update
         const Result<QByteArray> sql = connection.isSqlite()
             ? sqliteReplacement(connection, local, block, terms)
             : postgresReplacement(local, block, terms);
-        if (const Result<void> stored = sql ? connection.execute(*sql) : sql.error(); !stored)
-            return stored;
+        RETURN_IF_ERROR(sql ? connection.execute(*sql) : sql.error());
     }
     return connection.execute(forChannel(
         "DELETE FROM d_mxp@ WHERE id IN (" + joinedNumbers(update.marks, ",") + ')', local));

@@ -24,10 +24,8 @@ Result<std::optional<LocalChannelId>> indexedNumber(SqlConnection &connection, c
     const auto local = Schema::localChannelId(connection, id);
     if (!local || !*local)
         return local;
-    const Result<bool> isEnabled = SearchIndex::isEnabled(connection, **local);
-    if (!isEnabled)
-        return isEnabled.error();
-    return *isEnabled ? *local : std::nullopt;
+    ASSIGN_OR_RETURN(const bool isEnabled, SearchIndex::isEnabled(connection, **local));
+    return isEnabled ? *local : std::nullopt;
 }
 
 } // namespace
@@ -68,17 +66,13 @@ Result<void> SearchIndexer::update(std::unique_ptr<SqlConnection> &reader,
                                    const std::stop_token &stop)
 {
     if (!reader || reader->isLost()) {
-        auto opened = SqlConnection::open(m_database, DatabaseAccess::ReadOnly);
-        if (!opened)
-            return opened.error();
-        reader = std::move(*opened);
+        ASSIGN_OR_RETURN(auto opened, SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
+        reader = std::move(opened);
     }
-    auto channels = SearchIndex::enabledChannels(*reader);
-    if (!channels)
-        return channels.error();
+    ASSIGN_OR_RETURN(auto channels, SearchIndex::enabledChannels(*reader));
     Result<void> outcome;
-    while (!channels->empty() && !stop.stop_requested()) {
-        std::erase_if(*channels, [&](const auto &channel) {
+    while (!channels.empty() && !stop.stop_requested()) {
+        std::erase_if(channels, [&](const auto &channel) {
             const ChannelId &id = channel.first;
             const Result<bool> hasMore = stop.stop_requested() ? false : indexSome(*reader, id);
             if (!hasMore)

@@ -185,13 +185,12 @@ Result<bool> boundByDates(const ChannelRows &channel, MessageQuery &query, Messa
         && (query.before || !query.receivedBefore);
     if (!hasDates || isBounded || !query.ids.empty()) // A paging caller supplies the bounds.
         return true;
-    const auto range = idsReceived(channel, query.receivedFrom, query.receivedBefore);
-    if (!range)
-        return range.error();
-    if (!range->has_value())
+    ASSIGN_OR_RETURN(const auto range,
+                     idsReceived(channel, query.receivedFrom, query.receivedBefore));
+    if (!range.has_value())
         return false;
-    query.since = std::max(query.since.value_or(0), (*range)->lowest);
-    query.before = std::min(query.before.value_or((*range)->highest + 1), (*range)->highest + 1);
+    query.since = std::max(query.since.value_or(0), range->lowest);
+    query.before = std::min(query.before.value_or(range->highest + 1), range->highest + 1);
     lowestId = *query.since;
     return true;
 }
@@ -202,16 +201,14 @@ Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery
     QStringList clauses;
     if (query.columns.empty())
         return clauses;
-    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(channel.connection,
-                                                                                channel.local);
-    if (!columns)
-        return columns.error();
+    ASSIGN_OR_RETURN(const std::vector<MetaDataColumn> columns,
+                     Schema::metaDataColumns(channel.connection, channel.local));
     for (const ColumnCondition &condition : query.columns) {
         if (!matcher.isEvaluatedInSql(condition))
             continue;
         const QString name = condition.column.toUpper();
         const bool exists = std::any_of(
-            columns->begin(), columns->end(),
+            columns.begin(), columns.end(),
             [&name](const MetaDataColumn &column) { return column.name == name; });
         if (!exists) { // The column is created at the next deployment and has no values yet.
             clauses += condition.wanted == Wanted::Present ? u"FALSE"_s : u"TRUE"_s;
@@ -263,10 +260,8 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
         sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
     }
     QStringList ofMessage = messageClauses(channel.local, query, values);
-    const Result<QStringList> ofColumns = columnClauses(channel, query, matcher, values);
-    if (!ofColumns)
-        return ofColumns.error();
-    ofMessage += *ofColumns;
+    ASSIGN_OR_RETURN(const QStringList ofColumns, columnClauses(channel, query, matcher, values));
+    ofMessage += ofColumns;
     if (!ofMessage.isEmpty()) {
         const QString clauses = ofMessage.join(u" AND "_s);
         sql += hasIndex
@@ -282,20 +277,16 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
 Result<bool> contentsMatch(const ChannelRows &channel, MessageId messageId,
                            const MessageMatcher &matcher)
 {
-    Result<QSqlQuery> rows = channel.connection.query(
-        u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local)
-            + matcher.contentClause(),
-        {messageId});
-    if (!rows)
-        return rows.error();
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local)
+                + matcher.contentClause(),
+            {messageId}));
     MessageMatcher::ContentScan scan(matcher);
-    while (!scan.isDecided() && rows->next()) {
-        const Result<QByteArray> content = contentOf(channel, *rows);
-        if (!content)
-            return content.error();
-        if (const Result<void> taken = scan.take(ContentType(rows->value(2).toInt()), *content);
-            !taken)
-            return taken.error();
+    while (!scan.isDecided() && rows.next()) {
+        ASSIGN_OR_RETURN(const QByteArray content, contentOf(channel, rows));
+        RETURN_IF_ERROR(scan.take(ContentType(rows.value(2).toInt()), content));
     }
     return scan.matches();
 }
@@ -307,21 +298,18 @@ Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matc
         QStringList list;
         for (const MessageId id : ids)
             list += QString::number(id);
-        const Result<MetaDataRows> columns = channel.metaData(list.join(u','));
-        if (!columns)
-            return columns.error();
+        ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(list.join(u',')));
         const auto columnsMatch = [&](MessageId id) -> Result<bool> {
             std::vector<std::pair<MetaDataId, const ValueMap *>> rows;
-            for (auto row = columns->lower_bound({id, 0});
-                 row != columns->end() && row->first.first == id; ++row) {
+            for (auto row = columns.lower_bound({id, 0});
+                 row != columns.end() && row->first.first == id; ++row) {
                 if (!row->second)
                     return row->second.error();
                 rows.emplace_back(row->first.second, &*row->second);
             }
             return matcher.columnsMatch(rows);
         };
-        if (const Result<void> kept = filterIds(channel, ids, columnsMatch); !kept)
-            return kept;
+        RETURN_IF_ERROR(filterIds(channel, ids, columnsMatch));
     }
     return matcher.readsContents()
         ? filterIds(channel, ids, [&](MessageId id) { return contentsMatch(channel, id, matcher); })
@@ -335,16 +323,14 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
     const size_t slice = matcher.readsContents() || matcher.readsColumns() ? size_t(searchSlice)
                                                                            : limit;
     for (bool atEnd = false; !atEnd && found.size() < limit;) {
-        Result<std::vector<MessageId>> ids = candidates(channel, query, matcher, int(slice));
-        if (!ids)
-            return ids.error();
-        atEnd = ids->size() < slice;
-        if (!ids->empty())
-            query.before = ids->back();
-        if (const Result<void> kept = keepMatching(channel, matcher, *ids); !kept)
-            return kept;
-        found.insert(found.end(), ids->begin(),
-                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
+        ASSIGN_OR_RETURN(std::vector<MessageId> ids,
+                         candidates(channel, query, matcher, int(slice)));
+        atEnd = ids.size() < slice;
+        if (!ids.empty())
+            query.before = ids.back();
+        RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
+        found.insert(found.end(), ids.begin(),
+                     ids.begin() + std::ptrdiff_t(std::min(ids.size(), limit - found.size())));
     }
     return {};
 }
@@ -380,9 +366,7 @@ Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery
                 query.since.reset();
             if (range.highest + 1 < unlimited)
                 query.before = range.highest + 1;
-            if (const Result<void> added = addMatches(channel, query, *matcher, limit, found);
-                !added)
-                return added.error();
+            RETURN_IF_ERROR(addMatches(channel, query, *matcher, limit, found));
         }
         rest.highest = ranges.back().lowest - 1;
     }
@@ -395,24 +379,19 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
 {
     MessageQuery query = wanted;
     MessagePage page;
-    const Result<std::vector<MessageId>> newest = channel.idList(
-        u"SELECT coalesce(max(id), 0) FROM d_m%1"_s.arg(channel.local), {});
-    if (!newest)
-        return newest.error();
-    page.newestId = newest->front();
-    const Result<bool> bounded = boundByDates(channel, query, page.lowestId);
+    ASSIGN_OR_RETURN(
+        const std::vector<MessageId> newest,
+        channel.idList(u"SELECT coalesce(max(id), 0) FROM d_m%1"_s.arg(channel.local), {}));
+    page.newestId = newest.front();
+    ASSIGN_OR_RETURN(const bool bounded, boundByDates(channel, query, page.lowestId));
     if (!bounded)
-        return bounded.error();
-    if (!*bounded)
         return page;
     const size_t limit = size_t(std::max(1, query.limit));
-    Result<std::vector<MessageId>> found = foundIds(channel, query, limit + 1);
-    if (!found)
-        return found.error();
-    page.more = found->size() > limit;
+    ASSIGN_OR_RETURN(std::vector<MessageId> found, foundIds(channel, query, limit + 1));
+    page.more = found.size() > limit;
     if (page.more)
-        found->pop_back();
-    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, *found);
+        found.pop_back();
+    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, found);
     if (!rows)
         return rows.error();
     page.messages = std::move(rows).value();
@@ -423,11 +402,9 @@ Result<std::vector<MessageId>> findIds(const ChannelRows &channel, const Message
 {
     MessageQuery query = wanted;
     MessageId lowestId = 0;
-    const Result<bool> bounded = boundByDates(channel, query, lowestId);
-    if (!bounded)
-        return bounded.error();
-    return *bounded ? foundIds(channel, query, size_t(std::max(1, query.limit)))
-                    : std::vector<MessageId>();
+    ASSIGN_OR_RETURN(const bool bounded, boundByDates(channel, query, lowestId));
+    return bounded ? foundIds(channel, query, size_t(std::max(1, query.limit)))
+                   : std::vector<MessageId>();
 }
 
 Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,
@@ -444,12 +421,10 @@ Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,
         sql += u" AND received_date < ?"_s;
         values += *before;
     }
-    Result<QSqlQuery> row = channel.connection.query(sql, values);
-    if (!row)
-        return row.error();
-    if (!row->next() || row->isNull(0))
+    ASSIGN_OR_RETURN(QSqlQuery row, channel.connection.query(sql, values));
+    if (!row.next() || row.isNull(0))
         return std::optional<IdRange>();
-    return std::optional(IdRange{row->value(0).toLongLong(), row->value(1).toLongLong()});
+    return std::optional(IdRange{row.value(0).toLongLong(), row.value(1).toLongLong()});
 }
 
 Result<std::vector<MessageId>> removableIds(const ChannelRows &channel,

@@ -92,10 +92,8 @@ public:
     Result<QString> newTemporaryPath() const
     {
         const QString folder = pathOf(temporaryFolder);
-        if (!QFileInfo::exists(folder)) {
-            if (const Result<void> created = createFolders(folder, FileAccess::OwnerOnly); !created)
-                return created.error();
-        }
+        if (!QFileInfo::exists(folder))
+            RETURN_IF_ERROR(createFolders(folder, FileAccess::OwnerOnly));
         return QString(folder + u'/' + QUuid::createUuid().toString(QUuid::Id128));
     }
 
@@ -222,10 +220,8 @@ public:
     {
         if (m_position >= m_data.size())
             return 0;
-        if (const qint64 index = m_position / spoolChunkBytes; index != m_index) {
-            if (const Result<void> loaded = load(index); !loaded)
-                return loaded.error();
-        }
+        if (const qint64 index = m_position / spoolChunkBytes; index != m_index)
+            RETURN_IF_ERROR(load(index));
         const qint64 start = m_position % spoolChunkBytes;
         const qsizetype length = std::min<qint64>(size, m_chunk.size() - start);
         std::memcpy(buffer, m_chunk.constData() + start, size_t(length));
@@ -297,9 +293,7 @@ public:
             return m_state.error();
         if (!m_data && m_chunk.size() < minLinkedBytes)
             return Blob(m_chunk);
-        if (const Result<void> written = m_chunk.isEmpty() ? Result<void>() : writeChunk();
-            !written)
-            return written.error();
+        RETURN_IF_ERROR(m_chunk.isEmpty() ? Result<void>() : writeChunk());
         // A later descriptor might not learn that writing back has failed.
         if (m_use == Spool::Use::Keep && ::fsync(m_file->get()) != 0)
             return spoolError(u"sync"_s, m_data->path);
@@ -310,23 +304,17 @@ public:
 private:
     Result<void> writeChunk()
     {
-        if (const Result<void> hasSpace = m_folder->checkFreeSpace(); !hasSpace)
-            return hasSpace;
+        RETURN_IF_ERROR(m_folder->checkFreeSpace());
         if (!m_data) {
-            const Result<QString> path = m_folder->newTemporaryPath();
-            if (!path)
-                return path.error();
-            if (m_file.emplace(*path, O_WRONLY | O_CREAT | O_EXCL).get() < 0)
-                return spoolError(u"create"_s, *path);
-            m_data = std::make_shared<DataFile>(m_folder, *path, QUuid::createUuid().toRfc4122(), 0,
+            ASSIGN_OR_RETURN(const QString path, m_folder->newTemporaryPath());
+            if (m_file.emplace(path, O_WRONLY | O_CREAT | O_EXCL).get() < 0)
+                return spoolError(u"create"_s, path);
+            m_data = std::make_shared<DataFile>(m_folder, path, QUuid::createUuid().toRfc4122(), 0,
                                                 DataFile::Lifetime::Temporary);
         }
         const Result<QByteArray> stored = m_folder->key.encrypt(
             m_chunk, chunkContext(m_data->id, m_data->plainSize / spoolChunkBytes));
-        if (const Result<void> written = stored ? m_folder->append(*m_file, m_data->path, *stored)
-                                                : stored.error();
-            !written)
-            return written;
+        RETURN_IF_ERROR(stored ? m_folder->append(*m_file, m_data->path, *stored) : stored.error());
         m_data->plainSize += m_chunk.size();
         m_chunk.resize(0);
         // Lets the disk work while the rest is being produced.
@@ -401,10 +389,8 @@ private:
 
     Result<void> addInline(const Blob &content)
     {
-        const Result<QByteArray> bytes = content.read(minLinkedBytes);
-        if (!bytes)
-            return bytes.error();
-        m_stream << QByteArray() << *bytes;
+        ASSIGN_OR_RETURN(const QByteArray bytes, content.read(minLinkedBytes));
+        m_stream << QByteArray() << bytes;
         return {};
     }
 
@@ -554,8 +540,7 @@ Result<Blob> Spool::write(ByteSource &source, qint64 maxBytes, Use use)
 
 Result<void> Spool::keep(const QString &name, const Blob &content)
 {
-    if (const Result<void> valid = checkSpoolName(name); !valid)
-        return valid;
+    RETURN_IF_ERROR(checkSpoolName(name));
     const QString path = d->pathOf(name);
     d->removeName(path);
     Result<void> state = createFolders(QFileInfo(path).path(), FileAccess::OwnerOnly);
@@ -573,8 +558,7 @@ Result<void> Spool::keep(const QString &name, const Blob &content)
 
 Result<Blob> Spool::open(const QString &name) const
 {
-    if (const Result<void> valid = checkSpoolName(name); !valid)
-        return valid.error();
+    RETURN_IF_ERROR(checkSpoolName(name));
     const QString path = d->pathOf(name);
     const SpoolDescriptor descriptor(path, O_RDONLY);
     QFile file;
@@ -648,9 +632,7 @@ Result<void> Spool::reencryptTo(const QString &folder, const SecretKey &key)
     SpoolReencryption reencryption(*d, target);
     for (const QString &name : names) {
         const Result<Blob> content = open(name);
-        if (auto copied = content ? reencryption.copyName(name, *content) : content.error();
-            !copied)
-            return copied;
+        RETURN_IF_ERROR(content ? reencryption.copyName(name, *content) : content.error());
     }
     return {};
 }

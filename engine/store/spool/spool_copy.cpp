@@ -57,8 +57,7 @@ Result<std::shared_ptr<void>> lockSpool(const QDir &workspace, const Cancellatio
         if (::geteuid() == 0
             && ::chown(native.constData(), parent.ownerId(), parent.groupId()) != 0)
             return spoolLockError(path);
-        if (const Result<void> synced = syncFolderOf(path); !synced)
-            return synced.error();
+        RETURN_IF_ERROR(syncFolderOf(path));
     } else if (errno == EROFS && !QFileInfo::exists(path)) {
         return std::shared_ptr<void>(); // No engine can be running there.
     } else if (!QFileInfo::exists(path)) {
@@ -71,8 +70,7 @@ Result<std::shared_ptr<void>> lockSpool(const QDir &workspace, const Cancellatio
     while (::flock(folder, LOCK_EX | LOCK_NB) != 0) {
         if (errno != EWOULDBLOCK)
             return spoolLockError(path);
-        if (const Result<void> goesOn = proceed(); !goesOn)
-            return goesOn.error();
+        RETURN_IF_ERROR(proceed());
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
     return lock;
@@ -119,8 +117,7 @@ Result<void> copySpool(const QDir &from, const QDir &to, const CancellationCheck
         }
         const QString path = to.filePath(name);
         const QString folder = QFileInfo(path).path();
-        if (const Result<void> created = createFolders(folder, FileAccess::OwnerOnly); !created)
-            return created;
+        RETURN_IF_ERROR(createFolders(folder, FileAccess::OwnerOnly));
         const QByteArray identity = fileIdentity(source.fileName());
         if (!identity.isEmpty() && copies.contains(identity)
             && ::link(QFile::encodeName(copies.value(identity)).constData(),
@@ -129,14 +126,11 @@ Result<void> copySpool(const QDir &from, const QDir &to, const CancellationCheck
             linkByFolder[folder] = path;
             continue;
         }
-        if (const Result<void> copied = copyOpenFile(source, path, proceed); !copied)
-            return copied;
+        RETURN_IF_ERROR(copyOpenFile(source, path, proceed));
         copies.insert(identity, path);
     }
-    for (const auto &[folder, link] : linkByFolder) {
-        if (const Result<void> synced = syncFolderOf(link); !synced)
-            return synced;
-    }
+    for (const auto &[folder, link] : linkByFolder)
+        RETURN_IF_ERROR(syncFolderOf(link));
     return {};
 }
 

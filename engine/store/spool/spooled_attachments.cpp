@@ -49,16 +49,13 @@ public:
     Result<QStringList> namesOf(const QString &hash, MessageId messageId)
     {
         if (!m_connection) {
-            auto opened = SqlConnection::open(m_database, DatabaseAccess::ReadOnly);
-            if (!opened)
-                return opened.error();
-            m_connection = std::move(*opened);
+            ASSIGN_OR_RETURN(auto opened,
+                             SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
+            m_connection = std::move(opened);
         }
         // Read each time, because removing all messages changes a channel's number.
-        const auto channels = Schema::localChannelIds(*m_connection);
-        if (!channels)
-            return channels.error();
-        for (const auto &[id, local] : *channels) {
+        ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(*m_connection));
+        for (const auto &[id, local] : channels) {
             if (channelHash(id) == hash)
                 return LoadQueries::spoolNames({*m_connection, m_codec, id, local, {}}, messageId);
         }

@@ -165,10 +165,8 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
     runInlineOrAsync(
         this, engineHost(*this).isEmpty() ? m_shown->streamed->size() : maxInlineBytes + 1,
         [whole = *attachment]() -> Result<Attachment> {
-            const Result<QByteArray> bytes = whole.streamed->read(maxStreamedPreviewBytes);
-            if (!bytes)
-                return bytes.error();
-            return Attachment{whole.id, whole.type, *bytes};
+            ASSIGN_OR_RETURN(const QByteArray bytes, whole.streamed->read(maxStreamedPreviewBytes));
+            return Attachment{whole.id, whole.type, bytes};
         },
         [this, message, id](const Result<Attachment> &loaded) {
             showContent(message, id, loaded);
