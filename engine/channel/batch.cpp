@@ -11,13 +11,13 @@ namespace millrace {
 
 namespace {
 
-std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &parts,
+std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &compiled,
                                             const RawMessage &envelope, const SplitterInput &input,
                                             const std::stop_token &halted)
 {
-    if (parts.batching->format.createSplitter)
-        return parts.batching->format.createSplitter(input);
-    return std::make_unique<ScriptSplitter>(parts, envelope, input, halted);
+    if (compiled.batching->format.createSplitter)
+        return compiled.batching->format.createSplitter(input);
+    return std::make_unique<ScriptSplitter>(compiled, envelope, input, halted);
 }
 
 // Gives each call of another splitter its own budget.
@@ -49,7 +49,7 @@ private:
 };
 
 // Copies a result for replying at the end of the batch, without its permit and callbacks.
-DispatchResult answerOf(const CompiledChannel &parts, const DispatchResult &result)
+DispatchResult answerOf(const CompiledChannel &compiled, const DispatchResult &result)
 {
     DispatchResult answer;
     answer.messageId = result.messageId;
@@ -58,7 +58,7 @@ DispatchResult answerOf(const CompiledChannel &parts, const DispatchResult &resu
     answer.merged = result.merged;
     answer.delivered = [](const QString &) {}; // As in OIE, this delivery is not recorded.
     answer.notDelivered = [] {};
-    answer.warn = [id = result.messageId, channel = parts.config.name](const QString &warning) {
+    answer.warn = [id = result.messageId, channel = compiled.config.name](const QString &warning) {
         Log::warning(
             "channel", u"The reply to a batch has a warning"_s,
             {{"channel", channel}, {"message", QString::number(id)}, {"warning", warning}});
@@ -67,14 +67,14 @@ DispatchResult answerOf(const CompiledChannel &parts, const DispatchResult &resu
 }
 
 // Reads past the messages that were accepted earlier. Returns the position of the next one.
-Result<BatchPosition> skipAccepted(const CompiledChannel &parts, BatchSplitter &splitter,
+Result<BatchPosition> skipAccepted(const CompiledChannel &compiled, BatchSplitter &splitter,
                                    const QString &inputId)
 {
     BatchPosition place;
     place.inputId = inputId;
     if (inputId.isEmpty())
         return place;
-    const auto stored = parts.store->openReader()->batchPosition(parts.config.id, inputId);
+    const auto stored = compiled.store->openReader()->batchPosition(compiled.config.id, inputId);
     if (!stored)
         return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
     if (!stored->has_value())
@@ -87,13 +87,14 @@ Result<BatchPosition> skipAccepted(const CompiledChannel &parts, BatchSplitter &
         place.bytes += content->size();
     }
     if (place.bytes != last.bytes) {
-        forgetBatchPosition(parts, inputId);
+        forgetBatchPosition(compiled, inputId);
         return Error{
             ErrorCode::Busy,
             u"An interrupted batch now splits differently and will be read from its start"_s};
     }
-    Log::warning("channel", u"An interrupted batch is resumed"_s,
-                 {{"channel", parts.config.name}, {"skipped", QString::number(last.sequenceId)}});
+    Log::warning(
+        "channel", u"An interrupted batch is resumed"_s,
+        {{"channel", compiled.config.name}, {"skipped", QString::number(last.sequenceId)}});
     place.firstId = last.firstId;
     return place;
 }
@@ -107,15 +108,15 @@ qint64 heldBytesOf(const RawMessage &message)
 }
 
 // A source queue answers early by itself. Without Raw content, a halt would lose what was answered.
-bool repliesEarly(const CompiledChannel &parts, const StreamOptions &options)
+bool repliesEarly(const CompiledChannel &compiled, const StreamOptions &options)
 {
-    return options.earlyReply.send && parts.sourceSettings.firstResponse
-        && parts.sourceSettings.respondAfterProcessing && parts.storage.rawDurable;
+    return options.earlyReply.send && compiled.sourceSettings.firstResponse
+        && compiled.sourceSettings.respondAfterProcessing && compiled.storage.rawDurable;
 }
 
 } // namespace
 
-Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
+Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
                                 const DispatchRest &dispatchRest)
@@ -130,12 +131,12 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     const QString inputId = std::exchange(envelope.inputId, {});
     ByteOrderMarkFilter text(payload);
     BudgetedSplitter splitter(
-        makeSplitter(parts, envelope, {text, options.origin, options.maxMessageBytes}, halted),
-        parts.budget, halted);
-    DispatchResult answer = answerOf(parts, {});
+        makeSplitter(compiled, envelope, {text, options.origin, options.maxMessageBytes}, halted),
+        compiled.budget, halted);
+    DispatchResult answer = answerOf(compiled, {});
 
     const Result<BatchPosition> first = skipAccepted(
-        parts, splitter, options.inputId.isEmpty() ? inputId : options.inputId);
+        compiled, splitter, options.inputId.isEmpty() ? inputId : options.inputId);
     if (!first)
         return first.error();
     BatchPosition &place = envelope.batch.emplace(*first);
@@ -154,7 +155,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
             && result.response->status == MessageStatus::Error)
             options.onErrorResponse();
 
-        const bool answers = parts.sourceSettings.firstResponse ? !place.firstId : isLast;
+        const bool answers = compiled.sourceSettings.firstResponse ? !place.firstId : isLast;
         if (!place.firstId)
             place.firstId = result.messageId;
         if (answers && options.reply) {
@@ -165,7 +166,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
             if (result.response)
                 result.notDelivered();
             if (answers)
-                answer = answerOf(parts, result);
+                answer = answerOf(compiled, result);
         }
         return {};
     };
@@ -180,7 +181,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
         place.bytes += envelope.content.size();
         heldBytes += heldBytesOf(held.emplace_back(envelope));
         const bool isReplyWaiting = reply ? reply->response.has_value() : answer.messageId != 0;
-        const bool holdsBack = following && isReplyWaiting && repliesEarly(parts, options);
+        const bool holdsBack = following && isReplyWaiting && repliesEarly(compiled, options);
         for (; heldBytes > (holdsBack ? maxHeldBytes : 0); held.pop_front()) {
             heldBytes -= heldBytesOf(held.front());
             if (const Result<void> done = process(std::move(held.front())); !done)
@@ -202,23 +203,24 @@ Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelop
     return answer;
 }
 
-Result<DispatchResult> findEarlierDispatch(const CompiledChannel &parts, const QString &inputId)
+Result<DispatchResult> findEarlierDispatch(const CompiledChannel &compiled, const QString &inputId)
 {
-    const auto stored = parts.store->openReader()->batchPosition(parts.config.id, inputId);
+    const auto stored = compiled.store->openReader()->batchPosition(compiled.config.id, inputId);
     if (!stored)
         return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
     DispatchResult earlier;
     earlier.messageId = *stored ? (*stored)->firstId.value_or(0) : 0;
-    return answerOf(parts, earlier);
+    return answerOf(compiled, earlier);
 }
 
-void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId)
+void forgetBatchPosition(const CompiledChannel &compiled, const QString &inputId)
 {
-    WriteBatch batch(parts.config.id, StorageSettings{});
+    WriteBatch batch(compiled.config.id, StorageSettings{});
     batch.removeBatchPosition(inputId);
-    if (const auto removed = parts.store->commit(std::move(batch), Durability::Relaxed); !removed) {
+    if (const auto removed = compiled.store->commit(std::move(batch), Durability::Relaxed);
+        !removed) {
         Log::warning("channel", u"The position in a finished batch could not be deleted"_s,
-                     {{"channel", parts.config.name}, Log::reason(removed.error())});
+                     {{"channel", compiled.config.name}, Log::reason(removed.error())});
     }
 }
 

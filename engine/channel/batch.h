@@ -28,16 +28,16 @@ using DispatchRest =
 ///
 /// With `options.inputId`, continues after the stored position. Fails with Busy if the input no
 /// longer splits as it did; the next call then starts over.
-Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
+Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
                                 const DispatchRest &dispatchRest);
 
 /// Returns the result for a repeat of the message `inputId`, or one whose message ID is 0 if that
 /// message is new. Fails with Io.
-Result<DispatchResult> findEarlierDispatch(const CompiledChannel &parts, const QString &inputId);
+Result<DispatchResult> findEarlierDispatch(const CompiledChannel &compiled, const QString &inputId);
 
 /// Deletes the stored position of an input. Blocks; a failure is logged.
-void forgetBatchPosition(const CompiledChannel &parts, const QString &inputId);
+void forgetBatchPosition(const CompiledChannel &compiled, const QString &inputId);
 
 } // namespace millrace

@@ -31,13 +31,14 @@ class Withdrawal
 {
 public:
     // Blocks until no queue thread holds the message.
-    Withdrawal(const CompiledChannel &parts, const RawMessage &raw, const std::stop_token &halted)
+    Withdrawal(const CompiledChannel &compiled, const RawMessage &raw,
+               const std::stop_token &halted)
     {
         if (!raw.reprocessing || raw.reprocessing->target != Reprocessing::Target::Overwrite)
             return;
         m_messageId = raw.reprocessing->messageId;
         const auto &chosen = raw.destinationIds;
-        for (const auto &destination : parts.destinations) {
+        for (const auto &destination : compiled.destinations) {
             const MetaDataId md = destination->position().metaDataId;
             if (!destination->queue()
                 || (chosen && std::find(chosen->begin(), chosen->end(), md) == chosen->end()))
@@ -70,38 +71,39 @@ private:
 
 using DeliveryCommits = std::vector<std::pair<MessageId, PendingCommits>>;
 
-void awaitDeliveries(const CompiledChannel &parts, DeliveryCommits deliveries)
+void awaitDeliveries(const CompiledChannel &compiled, DeliveryCommits deliveries)
 {
     for (auto &[messageId, commits] : deliveries) {
         if (auto settled = commits.waitForAll(); !settled) {
             Log::error("channel", u"A delivered response could not be stored"_s,
-                       {{"channel", parts.config.name},
+                       {{"channel", compiled.config.name},
                         {"message", QString::number(messageId)},
                         Log::reason(settled.error())});
         }
     }
 }
 
-void applyWarningPolicy(const CompiledChannel &parts, RawMessage &raw)
+void applyWarningPolicy(const CompiledChannel &compiled, RawMessage &raw)
 {
-    if (parts.warningPolicy == WarningPolicy::Fail && raw.error.isEmpty()) {
+    if (compiled.warningPolicy == WarningPolicy::Fail && raw.error.isEmpty()) {
         if (const auto allowed = checkWarnings(inputWarnings(raw), WarningPolicy::Fail); !allowed)
             raw.error = allowed.error().message;
     }
 }
 
-void logNotStored(const MessageProcessor &processor, const CompiledChannel &parts,
+void logNotStored(const MessageProcessor &processor, const CompiledChannel &compiled,
                   const Error &error)
 {
     Log::error("channel", u"A message could not be stored completely"_s,
-               {{"channel", parts.config.name},
+               {{"channel", compiled.config.name},
                 {"message", QString::number(processor.source().messageId)},
                 Log::reason(error)});
 }
 
-QString dispatchThreadName(const CompiledChannel &parts)
+QString dispatchThreadName(const CompiledChannel &compiled)
 {
-    return u"Channel Dispatch Thread on %1 < %2"_s.arg(parts.threadSuffix, ThreadName::current());
+    return u"Channel Dispatch Thread on %1 < %2"_s.arg(compiled.threadSuffix,
+                                                       ThreadName::current());
 }
 
 } // namespace
@@ -125,13 +127,14 @@ private:
     Channel &m_channel;
 };
 
-Channel::Channel(CompiledChannel parts)
-    : m_parts(std::move(parts)), m_state(m_parts.events, m_parts.config.id, m_parts.config.name)
+Channel::Channel(CompiledChannel compiled)
+    : m_compiled(std::move(compiled)),
+      m_state(m_compiled.events, m_compiled.config.id, m_compiled.config.name)
 {
-    m_parts.storeOutage = &m_storeOutage;
-    if (!m_parts.sourceSettings.respondAfterProcessing)
-        m_sourceQueue = std::make_unique<SourceQueue>(m_parts);
-    for (const auto &context : m_parts.connectorContexts)
+    m_compiled.storeOutage = &m_storeOutage;
+    if (!m_compiled.sourceSettings.respondAfterProcessing)
+        m_sourceQueue = std::make_unique<SourceQueue>(m_compiled);
+    for (const auto &context : m_compiled.connectorContexts)
         context->attach(*this);
 }
 
@@ -153,11 +156,11 @@ Result<std::unique_ptr<Channel>> Channel::open(ChannelBuild build)
 {
     if (const ChannelProblem *error = firstError(build.problems))
         return Error{ErrorCode::Invalid, error->sentence()};
-    const ChannelConfig &config = build.parts.config;
+    const ChannelConfig &config = build.compiled.config;
     for (const ChannelProblem &warning : build.problems)
         Log::warning("channel", warning.sentence(), {{"channel", config.name}});
-    RETURN_IF_ERROR(build.parts.store->openChannel(config.id, config.metaDataColumns));
-    return std::unique_ptr<Channel>(new Channel(std::move(build.parts)));
+    RETURN_IF_ERROR(build.compiled.store->openChannel(config.id, config.metaDataColumns));
+    return std::unique_ptr<Channel>(new Channel(std::move(build.compiled)));
 }
 
 Result<void> Channel::dispatchSeries(const ConnectorContext::Series &series)
@@ -200,16 +203,16 @@ Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
 
 Result<void> Channel::runDeployScript()
 {
-    if (m_parts.config.clearGlobalChannelMap)
-        m_parts.globalChannelMap->clear();
-    if (!m_parts.deployScript.valid())
+    if (m_compiled.config.clearGlobalChannelMap)
+        m_compiled.globalChannelMap->clear();
+    if (!m_compiled.deployScript.valid())
         return {};
-    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::DeployScript});
-    ScriptContext context = lifecycleScriptContext(m_parts, haltToken());
-    if (auto outcome = m_parts.scripts->runLifecycle(m_parts.deployScript, context);
+    const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::DeployScript});
+    ScriptContext context = lifecycleScriptContext(m_compiled, haltToken());
+    if (auto outcome = m_compiled.scripts->runLifecycle(m_compiled.deployScript, context);
         outcome.failure) {
         const QString text = outcome.failure->text(u"Deploy script"_s);
-        publishError(m_parts, ErrorEventType::DeployScript, text);
+        publishError(m_compiled, ErrorEventType::DeployScript, text);
         return Error{ErrorCode::Script, text};
     }
     return {};
@@ -217,16 +220,16 @@ Result<void> Channel::runDeployScript()
 
 void Channel::runUndeployScript()
 {
-    if (!m_parts.undeployScript.valid())
+    if (!m_compiled.undeployScript.valid())
         return;
-    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::UndeployScript});
-    ScriptContext context = lifecycleScriptContext(m_parts, haltToken());
+    const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::UndeployScript});
+    ScriptContext context = lifecycleScriptContext(m_compiled, haltToken());
     context.loggerName = "undeploy";
-    if (auto outcome = m_parts.scripts->runLifecycle(m_parts.undeployScript, context);
+    if (auto outcome = m_compiled.scripts->runLifecycle(m_compiled.undeployScript, context);
         outcome.failure) {
         const QString text = outcome.failure->text(u"Undeploy script"_s);
-        publishError(m_parts, ErrorEventType::UndeployScript, text);
-        Log::error("channel", text, {{"channel", m_parts.config.name}});
+        publishError(m_compiled, ErrorEventType::UndeployScript, text);
+        Log::error("channel", text, {{"channel", m_compiled.config.name}});
     }
 }
 
@@ -236,26 +239,26 @@ Result<void> Channel::startPipeline()
     m_state = ChannelState::Starting;
     {
         const std::lock_guard lock(m_mutex);
-        m_permits = std::make_shared<FairSemaphore>(m_parts.sourceSettings.processingThreads);
+        m_permits = std::make_shared<FairSemaphore>(m_compiled.sourceSettings.processingThreads);
     }
     m_pool = std::make_unique<WorkerPool>();
-    for (const auto &destination : m_parts.destinations) {
-        if (auto started = destination->start(m_parts); !started)
+    for (const auto &destination : m_compiled.destinations) {
+        if (auto started = destination->start(m_compiled); !started)
             return abandonStart({started.error().code,
                                  u"Destination \"%1\": %2"_s.arg(destination->config().name,
                                                                  started.error().message)});
     }
-    if (m_parts.execution == Execution::Preview)
+    if (m_compiled.execution == Execution::Preview)
         return {};
     warnOfBacklog();
-    if (m_parts.attempts)
-        m_parts.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
+    if (m_compiled.attempts)
+        m_compiled.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)
         return abandonStart(recovered.error());
     m_admitsAwaited = true;
-    for (const auto &destination : m_parts.destinations) {
-        if (auto started = destination->startQueue(m_parts, haltToken()); !started)
+    for (const auto &destination : m_compiled.destinations) {
+        if (auto started = destination->startQueue(m_compiled, haltToken()); !started)
             return abandonStart(started.error());
     }
     if (m_sourceQueue) {
@@ -266,7 +269,7 @@ Result<void> Channel::startPipeline()
     if (haltToken().stop_requested())
         return abandonStart(
             {ErrorCode::Stopped,
-             u"Channel \"%1\" was halted while starting"_s.arg(m_parts.config.name)});
+             u"Channel \"%1\" was halted while starting"_s.arg(m_compiled.config.name)});
     return {};
 }
 
@@ -274,17 +277,17 @@ Result<void> Channel::startPipeline()
 void Channel::warnOfBacklog() const
 {
     for (const auto &[connector, counters] :
-         m_parts.store->statistics(m_parts.config.id).connectors) {
-        const bool isDrained = std::any_of(m_parts.destinations.begin(), m_parts.destinations.end(),
-                                           [id = connector](const auto &destination) {
-                                               return destination->position().metaDataId == id
-                                                   && destination->queue();
-                                           });
+         m_compiled.store->statistics(m_compiled.config.id).connectors) {
+        const bool isDrained = std::any_of(
+            m_compiled.destinations.begin(), m_compiled.destinations.end(),
+            [id = connector](const auto &destination) {
+                return destination->position().metaDataId == id && destination->queue();
+            });
         if (connector != sourceMetaDataId && counters.lifetime.queued > 0 && !isDrained) {
             Log::warning(
                 "channel",
                 u"Messages are queued for a destination whose queue is off; they are not sent"_s,
-                {{"channel", m_parts.config.name},
+                {{"channel", m_compiled.config.name},
                  {"connector", QString::number(connector)},
                  {"messages", QString::number(counters.lifetime.queued)}});
         }
@@ -305,8 +308,8 @@ Result<void> Channel::recover()
 {
     Result<void> recovered;
     auto task = m_pool->run([&] {
-        const ThreadName name(u"Recovery Task Thread on "_s + m_parts.threadSuffix);
-        recovered = recoverMessages(m_parts, *m_pool, haltToken(), [this] {
+        const ThreadName name(u"Recovery Task Thread on "_s + m_compiled.threadSuffix);
+        recovered = recoverMessages(m_compiled, *m_pool, haltToken(), [this] {
             m_admitsAwaited = true; // Recovery has chosen its messages and ignores new ones.
             const std::lock_guard lock(m_mutex);
             m_recoveringSince = std::chrono::steady_clock::now();
@@ -320,7 +323,7 @@ Result<void> Channel::recover()
     if (recovered || recovered.error().code == ErrorCode::Stopped)
         return recovered;
     Log::error("channel", u"Messages could not be recovered"_s,
-               {{"channel", m_parts.config.name}, Log::reason(recovered.error())});
+               {{"channel", m_compiled.config.name}, Log::reason(recovered.error())});
     return {};
 }
 
@@ -334,15 +337,15 @@ Result<void> Channel::start()
 {
     if (m_state != ChannelState::Stopped)
         return Error{ErrorCode::Invalid,
-                     u"Channel \"%1\" is not stopped"_s.arg(m_parts.config.name)};
+                     u"Channel \"%1\" is not stopped"_s.arg(m_compiled.config.name)};
     RETURN_IF_ERROR(startPipeline());
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
     if (auto started = startSource(); !started) {
         stop();
-        return Error{
-            started.error().code,
-            u"Source (%1): %2"_s.arg(m_parts.config.source.transportName, started.error().message)};
+        return Error{started.error().code,
+                     u"Source (%1): %2"_s.arg(m_compiled.config.source.transportName,
+                                              started.error().message)};
     }
     return {};
 }
@@ -356,13 +359,13 @@ Result<void> Channel::startPaused()
 
 Result<void> Channel::startSource()
 {
-    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::SourceConnector});
+    const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::SourceConnector});
     return m_source.start();
 }
 
 void Channel::stopSource()
 {
-    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::SourceConnector});
+    const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::SourceConnector});
     m_source.stop();
 }
 
@@ -376,7 +379,7 @@ void Channel::drain()
     waitUntilEmpty();
     if (m_sourceQueue)
         m_sourceQueue->stop();
-    for (const auto &destination : m_parts.destinations) {
+    for (const auto &destination : m_compiled.destinations) {
         if (destination->queue())
             destination->stop();
     }
@@ -403,8 +406,8 @@ void Channel::interrupt()
         halt = m_halt;
     }
     halt.request_stop(); // Runs callbacks, so it must be outside the lock.
-    m_parts.scripts->requestStop();
-    m_parts.source->interrupt();
+    m_compiled.scripts->requestStop();
+    m_compiled.source->interrupt();
 }
 
 // A stop, and thus the exit of the process, must not depend on the database coming back.
@@ -424,7 +427,7 @@ void Channel::halt()
     interrupt();
     m_admitsAwaited = false;
     m_source.halt();
-    for (const auto &destination : m_parts.destinations)
+    for (const auto &destination : m_compiled.destinations)
         destination->halt();
     waitUntilEmpty();
     stopPipeline();
@@ -441,14 +444,14 @@ void Channel::endHalt()
         const std::lock_guard lock(m_mutex);
         m_halt = newStopSource();
     }
-    m_parts.scripts->reset();
+    m_compiled.scripts->reset();
 }
 
 Result<void> Channel::pause()
 {
     if (m_state != ChannelState::Started)
         return Error{ErrorCode::Invalid,
-                     u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
+                     u"Channel \"%1\" is not started"_s.arg(m_compiled.config.name)};
     m_state = ChannelState::Pausing;
     stopSource();
     m_state = ChannelState::Paused;
@@ -459,7 +462,7 @@ Result<void> Channel::resume()
 {
     if (m_state != ChannelState::Paused)
         return Error{ErrorCode::Invalid,
-                     u"Channel \"%1\" is not paused"_s.arg(m_parts.config.name)};
+                     u"Channel \"%1\" is not paused"_s.arg(m_compiled.config.name)};
     m_state = ChannelState::Started;
     auto started = startSource();
     if (!started)
@@ -471,14 +474,14 @@ Result<Destination *> Channel::destinationToSwitch(MetaDataId metaDataId) const
 {
     if (m_state != ChannelState::Started && m_state != ChannelState::Paused)
         return Error{ErrorCode::Invalid,
-                     u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
-    for (const auto &destination : m_parts.destinations) {
+                     u"Channel \"%1\" is not started"_s.arg(m_compiled.config.name)};
+    for (const auto &destination : m_compiled.destinations) {
         if (destination->position().metaDataId == metaDataId)
             return destination.get();
     }
-    return Error{
-        ErrorCode::NotFound,
-        u"Channel \"%1\" has no enabled destination %2"_s.arg(m_parts.config.name).arg(metaDataId)};
+    return Error{ErrorCode::NotFound,
+                 u"Channel \"%1\" has no enabled destination %2"_s.arg(m_compiled.config.name)
+                     .arg(metaDataId)};
 }
 
 Result<void> Channel::startConnector(MetaDataId metaDataId)
@@ -488,8 +491,8 @@ Result<void> Channel::startConnector(MetaDataId metaDataId)
     ASSIGN_OR_RETURN(const auto destination, destinationToSwitch(metaDataId));
     if (destination->isStarted())
         return {};
-    RETURN_IF_ERROR(destination->start(m_parts));
-    auto sending = destination->startQueue(m_parts, haltToken());
+    RETURN_IF_ERROR(destination->start(m_compiled));
+    auto sending = destination->startQueue(m_compiled, haltToken());
     if (!sending)
         destination->stop();
     return sending;
@@ -526,7 +529,7 @@ void Channel::stopPipeline()
 {
     if (m_sourceQueue)
         m_sourceQueue->stop();
-    for (const auto &destination : m_parts.destinations)
+    for (const auto &destination : m_compiled.destinations)
         destination->stop();
     if (m_pool)
         m_pool->shutDown();
@@ -549,14 +552,14 @@ void Channel::waitForDeliveryCommits()
     std::unique_lock lock(m_mutex);
     DeliveryCommits late = std::exchange(m_deliveryCommits, {});
     lock.unlock();
-    awaitDeliveries(m_parts, std::move(late));
+    awaitDeliveries(m_compiled, std::move(late));
 }
 
 void Channel::invalidateQueues()
 {
     if (m_sourceQueue)
         m_sourceQueue->invalidate();
-    for (const auto &destination : m_parts.destinations) {
+    for (const auto &destination : m_compiled.destinations) {
         if (destination->queue())
             destination->queue()->buffer().invalidate();
     }
@@ -576,7 +579,7 @@ Error Channel::notOpen() const
 {
     return Error{
         ErrorCode::Stopped,
-        u"Channel \"%1\" is %2"_s.arg(m_parts.config.name, channelStateName(m_state).toLower())};
+        u"Channel \"%1\" is %2"_s.arg(m_compiled.config.name, channelStateName(m_state).toLower())};
 }
 
 bool Channel::isOpenFor(Admission admission) const
@@ -623,14 +626,14 @@ Result<FairSemaphore::Permit> Channel::waitForPermit(FairSemaphore &permits,
 {
     auto permit = sender ? permits.tryAcquire() : permits.acquire(halted);
     if (!permit && sender) {
-        const WaitGraph::Wait wait(*m_parts.waits, sender, WaitGraph::Wait::For::Permit,
-                                   {m_parts.config.id});
+        const WaitGraph::Wait wait(*m_compiled.waits, sender, WaitGraph::Wait::For::Permit,
+                                   {m_compiled.config.id});
         if (wait.closesCycle()) {
             return Error{
                 ErrorCode::Busy,
                 u"Channel \"%1\" is waiting for this message: routing to it would "
                 "deadlock. Turn on its source queue or the sending destination's queue."_s.arg(
-                    m_parts.config.name)};
+                    m_compiled.config.name)};
         }
         std::stop_source either = newStopSource();
         const auto giveUp = [&either] { either.request_stop(); };
@@ -639,7 +642,8 @@ Result<FairSemaphore::Permit> Channel::waitForPermit(FairSemaphore &permits,
         permit = permits.acquire(either.get_token());
     }
     if (!permit || halted.stop_requested())
-        return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
+        return Error{ErrorCode::Stopped,
+                     u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
     return std::move(*permit);
 }
 
@@ -654,7 +658,7 @@ Result<std::shared_ptr<Channel::ActiveDispatch>> Channel::enterBatch(Admission a
 
 Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admission)
 {
-    if (!m_parts.batching)
+    if (!m_compiled.batching)
         return dispatch(std::move(raw), admission);
     MemorySource payload(std::exchange(raw.content, {}));
     return dispatchBatch(std::move(raw), payload, {},
@@ -664,7 +668,7 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
 Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &payload,
                                                const StreamOptions &options)
 {
-    if (!m_parts.batching) {
+    if (!m_compiled.batching) {
         ASSIGN_OR_RETURN(auto content, readAll(payload));
         envelope.content = std::move(content);
         return dispatch(std::move(envelope), Admission::Normal);
@@ -680,7 +684,7 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
     if (!visit)
         return visit.error();
     return runBatch(
-        m_parts, std::move(envelope), payload, options, haltToken(),
+        m_compiled, std::move(envelope), payload, options, haltToken(),
         [this](RawMessage message) -> Result<DispatchResult> {
             // A large file could fill the disk, and it resumes later anyway.
             if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
@@ -698,7 +702,7 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
                                    const std::function<void()> &whenStored)
 {
     using Clock = std::chrono::steady_clock;
-    const ThreadName name(dispatchThreadName(m_parts));
+    const ThreadName name(dispatchThreadName(m_compiled));
     const std::stop_token halted = haltToken();
     FairSemaphore &permits = *m_permits; // Not replaced while the batch is active.
     ASSIGN_OR_RETURN(auto permit, waitForPermit(permits, nullptr, halted));
@@ -716,7 +720,7 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
             Log::warning("channel",
                          u"Newer messages overtake a batch, so that their senders do not time out. "
                          "Turn on the source queue to keep their order"_s,
-                         {{"channel", m_parts.config.name},
+                         {{"channel", m_compiled.config.name},
                           {"message", QString::number(rest.front().source().messageId)}});
             break;
         }
@@ -728,8 +732,8 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
         if (!turn)
             break;
         // The user may have reprocessed it in place meanwhile.
-        const auto current = m_parts.store->openReader()->load(m_parts.config.id,
-                                                               rest.front().source().messageId);
+        const auto current = m_compiled.store->openReader()->load(m_compiled.config.id,
+                                                                  rest.front().source().messageId);
         if (!current || !current->processed)
             processStored(rest.front());
     }
@@ -744,10 +748,10 @@ Result<void> Channel::storeAll(std::deque<RawMessage> messages, std::list<Messag
         outcome = unlessOutOfMemory([&] {
             RawMessage &raw = messages.front();
             raw.duringOutage = DuringOutage::Wait; // A refusal could leave a gap in the batch.
-            applyWarningPolicy(m_parts, raw);
+            applyWarningPolicy(m_compiled, raw);
             std::list<MessageProcessor> next;
             const Result<void> received =
-                next.emplace_back(m_parts, *m_pool, haltToken()).receive(std::move(raw));
+                next.emplace_back(m_compiled, *m_pool, haltToken()).receive(std::move(raw));
             if (received)
                 stored.splice(stored.end(), next);
             return received;
@@ -768,7 +772,7 @@ void Channel::processStored(MessageProcessor &processor)
 {
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     if (const auto done = unlessOutOfMemory([&] { return processor.runReceived(); }); !done) {
-        logNotStored(processor, m_parts, done.error());
+        logNotStored(processor, m_compiled, done.error());
         return;
     }
     waitForDeliveryCommits();
@@ -788,33 +792,34 @@ Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, RawMes
         ? processor.enqueue(std::move(raw), keep)
         : processor.run(std::move(raw));
     if (done && queued)
-        done = MessageProcessor(m_parts, *m_pool, haltToken()).process(std::move(*queued));
-    for (const auto &destination : m_parts.destinations)
-        destination->attemptQueuedOnce(m_parts, haltToken());
+        done = MessageProcessor(m_compiled, *m_pool, haltToken()).process(std::move(*queued));
+    for (const auto &destination : m_compiled.destinations)
+        destination->attemptQueuedOnce(m_compiled, haltToken());
     return done;
 }
 
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
 {
-    const ThreadName name(dispatchThreadName(m_parts));
+    const ThreadName name(dispatchThreadName(m_compiled));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
     ASSIGN_OR_RETURN(auto permit, admit(raw, admission));
     auto visit = std::make_shared<ActiveDispatch>(*this);
     if (!raw.inputId.isEmpty()) {
-        Result<DispatchResult> earlier = findEarlierDispatch(m_parts, raw.inputId);
+        Result<DispatchResult> earlier = findEarlierDispatch(m_compiled, raw.inputId);
         if (!earlier || earlier->messageId != 0) {
             permit.release(); // Must precede ~ActiveDispatch.
             return earlier;
         }
     }
-    Withdrawal withdrawal(m_parts, raw, haltToken());
+    Withdrawal withdrawal(m_compiled, raw, haltToken());
     if (!withdrawal.isComplete()) {
         permit.release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
-        return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
+        return Error{ErrorCode::Stopped,
+                     u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
-    applyWarningPolicy(m_parts, raw);
-    auto path = std::make_shared<MessageProcessor>(m_parts, *m_pool, haltToken());
+    applyWarningPolicy(m_compiled, raw);
+    auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken());
     const auto enqueue = [this](ConnectorMessage received) {
         m_sourceQueue->add(std::move(received));
     };
@@ -824,14 +829,14 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     DeliveryCommits earlierDeliveries = std::exchange(m_deliveryCommits, {});
     lock.unlock();
     const auto stored = unlessOutOfMemory([&] {
-        if (m_parts.execution == Execution::Preview)
+        if (m_compiled.execution == Execution::Preview)
             return runWithoutQueueThreads(*path, std::move(raw));
         // A message that has failed already has nothing to wait for.
         return m_sourceQueue && raw.error.isEmpty() ? path->enqueue(std::move(raw), enqueue)
                                                     : path->run(std::move(raw));
     });
     if (!stored) {
-        logNotStored(*path, m_parts, stored.error());
+        logNotStored(*path, m_compiled, stored.error());
         permit.release(); // Must precede ~ActiveDispatch.
         lock.lock();
         std::ranges::move(earlierDeliveries, std::back_inserter(m_deliveryCommits));
@@ -839,7 +844,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
         return stored.error();
     }
 
-    awaitDeliveries(m_parts, std::move(earlierDeliveries));
+    awaitDeliveries(m_compiled, std::move(earlierDeliveries));
     withdrawal.setOverwritten();
 
     DispatchResult result;

@@ -104,8 +104,8 @@ public:
     QString sourceHold() const { return m_source.problem(); }
 
     ChannelState state() const { return m_state; }
-    const ChannelConfig &config() const { return m_parts.config; }
-    const CompiledChannel &parts() const { return m_parts; }
+    const ChannelConfig &config() const { return m_compiled.config; }
+    const CompiledChannel &compiled() const { return m_compiled; }
     Timestamp lastMessageDate() const { return m_lastMessageDate; }
     /// Returns the token that the next interrupt() triggers.
     std::stop_token haltToken();
@@ -122,7 +122,7 @@ public:
     void invalidateQueues();
 
 private:
-    explicit Channel(CompiledChannel parts);
+    explicit Channel(CompiledChannel compiled);
     Result<void> startPipeline();
     Result<void> startSource();
     void stopSource();
@@ -149,8 +149,8 @@ private:
     void waitUntilEmpty();
     void waitForDeliveryCommits();
 
-    CompiledChannel m_parts;
-    StoreOutage m_storeOutage{m_parts, [this] { interruptIfStopping(); }};
+    CompiledChannel m_compiled;
+    StoreOutage m_storeOutage{m_compiled, [this] { interruptIfStopping(); }};
     std::unique_ptr<SourceQueue> m_sourceQueue; ///< Null if the source queue is off.
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;
@@ -165,7 +165,7 @@ private:
     std::stop_source m_halt; ///< Replaced on stop. Guarded by m_mutex.
     /// Commits of delivered replies that have not been awaited yet. Guarded by m_mutex.
     std::vector<std::pair<MessageId, PendingCommits>> m_deliveryCommits;
-    SourceSwitch m_source{*m_parts.source, m_parts.threadSuffix};
+    SourceSwitch m_source{*m_compiled.source, m_compiled.threadSuffix};
 };
 
 } // namespace millrace

@@ -71,49 +71,49 @@ public:
             SharedMap &globalChannelMap)
         : m_services(services), m_java(planJava(withMappedScriptFiles(config, paths()), services))
     {
-        m_parts.config = config;
-        m_parts.storage = StorageSettings::forMode(config.storageMode);
-        m_parts.storage.encryption = config.encryption;
-        m_parts.storage.storeAttachments = m_parts.storage.storeAttachments
+        m_compiled.config = config;
+        m_compiled.storage = StorageSettings::forMode(config.storageMode);
+        m_compiled.storage.encryption = config.encryption;
+        m_compiled.storage.storeAttachments = m_compiled.storage.storeAttachments
             && config.storeAttachments;
-        m_parts.sourceSettings = SourceSettings::from(config.source.properties);
-        m_parts.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
-        m_parts.java = m_java.choice;
-        m_parts.scripts = ScriptPool::create(config.name, services.scriptLimits,
-                                             services.codeTemplates, m_java.jvm,
-                                             services.scriptPool);
-        m_parts.execution = services.execution;
-        m_parts.budget = services.scriptLimits.message;
-        m_parts.warningPolicy = services.warningPolicy;
-        m_parts.globalChannelMap = &globalChannelMap;
-        m_parts.globalMap = &services.globalMap;
-        m_parts.configurationMap = &services.configurationMap;
-        m_parts.host = &services.host;
-        m_parts.store = &services.store;
-        m_parts.events = services.events;
-        m_parts.waits = services.waits;
-        m_parts.attempts = services.attempts;
-        m_parts.scriptServices = services.scriptServices;
+        m_compiled.sourceSettings = SourceSettings::from(config.source.properties);
+        m_compiled.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
+        m_compiled.java = m_java.choice;
+        m_compiled.scripts = ScriptPool::create(config.name, services.scriptLimits,
+                                                services.codeTemplates, m_java.jvm,
+                                                services.scriptPool);
+        m_compiled.execution = services.execution;
+        m_compiled.budget = services.scriptLimits.message;
+        m_compiled.warningPolicy = services.warningPolicy;
+        m_compiled.globalChannelMap = &globalChannelMap;
+        m_compiled.globalMap = &services.globalMap;
+        m_compiled.configurationMap = &services.configurationMap;
+        m_compiled.host = &services.host;
+        m_compiled.store = &services.store;
+        m_compiled.events = services.events;
+        m_compiled.waits = services.waits;
+        m_compiled.attempts = services.attempts;
+        m_compiled.scriptServices = services.scriptServices;
         for (const ConnectorConfig &destination : config.destinations)
-            m_parts.destinationNames.push_back({destination.metaDataId, destination.name});
+            m_compiled.destinationNames.push_back({destination.metaDataId, destination.name});
     }
 
     ChannelBuild build()
     {
-        checkNames(m_parts.config, m_report);
-        checkQueues(m_parts.config, m_parts.sourceSettings, m_parts.storage, m_report);
+        checkNames(m_compiled.config, m_report);
+        checkQueues(m_compiled.config, m_compiled.sourceSettings, m_compiled.storage, m_report);
         scripts();
         attachments();
         source();
         destinations();
         m_report.merge(
-            checkChannelSettings(m_parts.config, m_services.connectors, m_services.dataTypes));
+            checkChannelSettings(m_compiled.config, m_services.connectors, m_services.dataTypes));
         if (!isPreview()) // Simulated connectors use no files.
-            m_report.merge(checkConnectorPaths(m_parts.config, m_services.connectors, paths()));
+            m_report.merge(checkConnectorPaths(m_compiled.config, m_services.connectors, paths()));
         std::vector<ChannelProblem> problems = m_report.take();
         // These come first, because a missing JVM may be the cause of other errors.
         problems.insert(problems.begin(), m_java.problems.begin(), m_java.problems.end());
-        return {std::move(m_parts), std::move(problems)};
+        return {std::move(m_compiled), std::move(problems)};
     }
 
 private:
@@ -123,7 +123,7 @@ private:
     ScriptId compile(ProblemLocation position, const QString &where, const QString &script,
                      CodeContext context)
     {
-        const auto id = m_parts.scripts->compileScript(where, script, context);
+        const auto id = m_compiled.scripts->compileScript(where, script, context);
         if (id)
             return *id;
         m_report.script(std::move(position), where, script, id.error());
@@ -132,25 +132,25 @@ private:
 
     void scripts()
     {
-        for (const ChannelLevelScript &script : channelScripts(m_parts.config, m_services))
-            m_parts.*script.compiled = compile(script.location, script.where, script.text,
-                                               script.context);
+        for (const ChannelLevelScript &script : channelScripts(m_compiled.config, m_services))
+            m_compiled.*script.compiled = compile(script.location, script.where, script.text,
+                                                  script.context);
     }
 
     void attachments()
     {
-        const ConnectorConfig &source = m_parts.config.source;
-        if (source.properties.flag(streamingKey, false) && !m_parts.storage.storeAttachments) {
+        const ConnectorConfig &source = m_compiled.config.source;
+        if (source.properties.flag(streamingKey, false) && !m_compiled.storage.storeAttachments) {
             m_report.error(
                 ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage},
                 describeConnector(source),
                 u"it streams its input as attachments, but the channel does not store "
                 "attachments. Turn on Store Attachments, and choose another storage mode than DISABLED."_s);
         }
-        auto handler = AttachmentHandler::create(m_parts.config.attachmentHandler,
-                                                 *m_parts.scripts);
+        auto handler = AttachmentHandler::create(m_compiled.config.attachmentHandler,
+                                                 *m_compiled.scripts);
         if (handler)
-            m_parts.attachmentHandler = std::move(*handler);
+            m_compiled.attachmentHandler = std::move(*handler);
         else
             m_report.compileError(ProblemKind::Attachments, {{}, ProblemPart::Attachments},
                                   handler.error());
@@ -183,7 +183,7 @@ private:
         const bool hasTypes = inbound && outbound;
         Result<std::unique_ptr<FilterTransformer>, CompileError> made = CompileError(Error());
         if (hasTypes) {
-            made = FilterTransformer::create(position, filter, transformer, *m_parts.scripts,
+            made = FilterTransformer::create(position, filter, transformer, *m_compiled.scripts,
                                              m_services.dataTypes);
             if (made)
                 return std::move(*made);
@@ -214,8 +214,8 @@ private:
 
     ChannelConnectorContext &addContext(const ConnectorConfig &config)
     {
-        return *m_parts.connectorContexts.emplace_back(std::make_unique<ChannelConnectorContext>(
-            m_parts.config, config, m_services.connectors.limits(), m_java.jvm));
+        return *m_compiled.connectorContexts.emplace_back(std::make_unique<ChannelConnectorContext>(
+            m_compiled.config, config, m_services.connectors.limits(), m_java.jvm));
     }
 
     // Validates a connector's properties and compiles its scripts into `context`.
@@ -243,16 +243,16 @@ private:
 
     void source()
     {
-        const ConnectorConfig &config = m_parts.config.source;
+        const ConnectorConfig &config = m_compiled.config.source;
         const QString where = describeConnector(config);
         warnOfResponse();
         if (auto inbound = m_services.dataTypes.create(config.transformer.inbound.name,
                                                        config.transformer.inbound.properties);
             inbound) {
-            m_parts.sourceInbound = std::move(*inbound);
+            m_compiled.sourceInbound = std::move(*inbound);
             batching();
         }
-        m_parts.sourceFilterTransformer = stage(
+        m_compiled.sourceFilterTransformer = stage(
             config, {where, CodeContext::SourceFilterTransformer}, ProblemPart::Transformer,
             config.filter, config.transformer);
         const ConnectorType *type = connectorType(config, where);
@@ -261,7 +261,7 @@ private:
         ChannelConnectorContext &context = addContext(config);
         auto connector = createOrDeferSource(*type, context);
         if (connector)
-            m_parts.source = std::move(*connector);
+            m_compiled.source = std::move(*connector);
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::SourceReceiver);
@@ -269,26 +269,26 @@ private:
 
     void warnOfResponse()
     {
-        const QString &wanted = m_parts.sourceSettings.responseVariable;
-        const QString taken = responseSetting(m_parts.sourceSettings);
+        const QString &wanted = m_compiled.sourceSettings.responseVariable;
+        const QString taken = responseSetting(m_compiled.sourceSettings);
         if (taken == wanted)
             return;
         m_report.warning(
             ProblemKind::Response,
             {sourceMetaDataId, ProblemPart::Properties,
              u"sourceConnectorProperties/responseVariable"_s},
-            describeConnector(m_parts.config.source),
+            describeConnector(m_compiled.config.source),
             u"the response \"%1\" is not possible with the source queue on, because "
             "the response is sent before processing; \"%2\" is used instead."_s.arg(wanted, taken));
     }
 
     void batching()
     {
-        if (!m_parts.sourceSettings.processBatch)
+        if (!m_compiled.sourceSettings.processBatch)
             return;
         const QString where = u"Source, Process Batch"_s;
         const ProblemLocation position{sourceMetaDataId, ProblemPart::DataTypes};
-        const DataTypeConfig &inbound = m_parts.config.source.transformer.inbound;
+        const DataTypeConfig &inbound = m_compiled.config.source.transformer.inbound;
         const DataTypeInfo *type = m_services.dataTypes.find(inbound.name);
         if (!type->batchFormat) {
             m_report.error(ProblemKind::Batch,
@@ -305,7 +305,7 @@ private:
         }
         Batching batching{std::move(*format), {}};
         if (!batching.format.createSplitter) {
-            const auto script = m_parts.scripts->compileScript(
+            const auto script = m_compiled.scripts->compileScript(
                 u"Batch script"_s, batching.format.script, CodeContext::Batch);
             if (!script)
                 m_report.script(position, u"Batch script"_s, batching.format.script,
@@ -315,25 +315,25 @@ private:
             else
                 batching.script = *script;
         }
-        m_parts.batching = std::move(batching);
+        m_compiled.batching = std::move(batching);
     }
 
     void destinations()
     {
-        for (const auto &positions : destinationChains(m_parts.config)) {
+        for (const auto &positions : destinationChains(m_compiled.config)) {
             Chain chain;
             chain.id = positions.front().chainId;
             for (const ChainPosition &position : positions) {
                 std::unique_ptr<Destination> destination = makeDestination(
-                    *m_parts.config.connector(position.metaDataId), position);
+                    *m_compiled.config.connector(position.metaDataId), position);
                 if (!destination) {
                     assert(m_report.hasError()); // Otherwise the channel would run without it.
                     continue;
                 }
                 chain.destinations.push_back(destination.get());
-                m_parts.destinations.push_back(std::move(destination));
+                m_compiled.destinations.push_back(std::move(destination));
             }
-            m_parts.chains.push_back(std::move(chain));
+            m_compiled.chains.push_back(std::move(chain));
         }
     }
 
@@ -349,7 +349,7 @@ private:
         // for the transformer.
         const DataTypeConfig &type = config.transformer.outbound;
         auto made = FilterTransformer::create(position, {}, {{}, type, type, {}, {}},
-                                              *m_parts.scripts, m_services.dataTypes);
+                                              *m_compiled.scripts, m_services.dataTypes);
         if (made)
             return std::move(*made);
         if (m_services.dataTypes.create(type.name, type.properties))
@@ -364,12 +364,12 @@ private:
                                                  const ChainPosition &position)
     {
         const QString where = describeConnector(config);
-        Destination::Compiled compiled;
-        compiled.position = position;
-        compiled.filterTransformer = stage(
+        Destination::Components components;
+        components.position = position;
+        components.filterTransformer = stage(
             config, {where, CodeContext::DestinationFilterTransformer}, ProblemPart::Transformer,
             config.filter, config.transformer);
-        compiled.responseTransformer = responseStage(config, where);
+        components.responseTransformer = responseStage(config, where);
         const ConnectorType *type = connectorType(config, where);
         if (!type)
             return {};
@@ -380,30 +380,30 @@ private:
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);
-        compiled.literalWords = reportLiteralWords(config, *type, m_parts.config, m_services,
-                                                   m_report);
-        if (!connector || !compiled.filterTransformer || !compiled.responseTransformer)
+        components.literalWords = reportLiteralWords(config, *type, m_compiled.config, m_services,
+                                                     m_report);
+        if (!connector || !components.filterTransformer || !components.responseTransformer)
             return {};
-        compiled.connector = std::move(*connector);
+        components.connector = std::move(*connector);
 
         const QString threadNameSuffix =
-            u"%1, %2 (%3)"_s.arg(m_parts.threadSuffix, config.name).arg(config.metaDataId);
-        compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->transportName,
-                                                               threadNameSuffix);
+            u"%1, %2 (%3)"_s.arg(m_compiled.threadSuffix, config.name).arg(config.metaDataId);
+        components.threadName = u"%1 Process Thread on %2"_s.arg(type->transportName,
+                                                                 threadNameSuffix);
         auto settings = DestinationSettings::from(config.properties);
         if (isPreview())
             settings.threadCount = 1;
         if (settings.queueEnabled) {
-            compiled.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
-                m_parts.config.id, config.metaDataId, settings, threadNameSuffix,
-                [maps = sharedMaps(m_parts)](const QString &key) { return maps.shared(key); }});
+            components.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
+                m_compiled.config.id, config.metaDataId, settings, threadNameSuffix,
+                [maps = sharedMaps(m_compiled)](const QString &key) { return maps.shared(key); }});
         }
-        return std::make_unique<Destination>(config, *type, std::move(compiled));
+        return std::make_unique<Destination>(config, *type, std::move(components));
     }
 
     const ChannelServices &m_services;
     const JavaPlan m_java;
-    CompiledChannel m_parts;
+    CompiledChannel m_compiled;
     ProblemReport m_report;
 };
 

@@ -9,7 +9,7 @@ namespace millrace {
 /// The outcome of buildChannel().
 struct ChannelBuild
 {
-    CompiledChannel parts; ///< Complete only if `problems` contains no error.
+    CompiledChannel compiled; ///< Complete only if `problems` contains no error.
     std::vector<ChannelProblem> problems;
 };
 

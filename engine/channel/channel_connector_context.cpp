@@ -45,7 +45,7 @@ Result<DispatchResult> ChannelConnectorContext::dispatchStream(RawMessage envelo
 
 void ChannelConnectorContext::forgetInput(const QString &inputId)
 {
-    forgetBatchPosition(channel().parts(), inputId);
+    forgetBatchPosition(channel().compiled(), inputId);
 }
 
 Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)
@@ -65,7 +65,7 @@ std::stop_token ChannelConnectorContext::haltToken() const
 
 Splitting ChannelConnectorContext::splitting() const
 {
-    const std::optional<Batching> &batching = channel().parts().batching;
+    const std::optional<Batching> &batching = channel().compiled().batching;
     if (!batching)
         return Splitting::Off;
     return batching->format.splitsConnections ? Splitting::Connections : Splitting::Payloads;
@@ -85,8 +85,8 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
     if (!script.valid())
         return std::vector<RawMessage>();
-    ScriptContext scope = readerScriptContext(channel().parts(), channel().haltToken());
-    auto outcome = channel().parts().scripts->runReader(script, scope);
+    ScriptContext scope = readerScriptContext(channel().compiled(), channel().haltToken());
+    auto outcome = channel().compiled().scripts->runReader(script, scope);
     if (!outcome.failure)
         return std::move(*outcome.value);
     return sourceScriptError(*outcome.failure);
@@ -98,9 +98,9 @@ Result<ScriptVerdict> ChannelConnectorContext::runAuthenticationScript(const QBy
     ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
     if (!script.valid())
         return ScriptVerdict();
-    ScriptContext scope = readerScriptContext(channel().parts(), channel().haltToken());
+    ScriptContext scope = readerScriptContext(channel().compiled(), channel().haltToken());
     scope.maps.source = &sourceMap;
-    const auto outcome = channel().parts().scripts->runAuthenticator(script, scope);
+    const auto outcome = channel().compiled().scripts->runAuthenticator(script, scope);
     if (!outcome.failure)
         return *outcome.value;
     const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
@@ -126,7 +126,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
         return std::nullopt;
     ScriptContext scope = message.scriptScope();
     scope.loggerName = responses.loggerName;
-    auto outcome = channel().parts().scripts->runWriter(*script, scope);
+    auto outcome = channel().compiled().scripts->runWriter(*script, scope);
     if (!outcome.failure) {
         if (!outcome.value->isScriptsOwn && !responses.successText.isEmpty())
             outcome.value->response.statusMessage = responses.successText;
@@ -143,8 +143,8 @@ Result<ScriptRows> ChannelConnectorContext::runRowQuery(const QByteArray &key)
     ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
     if (!script.valid())
         return ScriptRows();
-    ScriptContext scope = readerScriptContext(channel().parts(), haltToken());
-    auto outcome = channel().parts().scripts->runRowQuery(script, scope);
+    ScriptContext scope = readerScriptContext(channel().compiled(), haltToken());
+    auto outcome = channel().compiled().scripts->runRowQuery(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);
     return std::move(*outcome.value);
@@ -156,7 +156,7 @@ Result<void> ChannelConnectorContext::runRowUpdate(const QByteArray &key, const 
     ASSIGN_OR_RETURN(const ScriptId script, findScript(key));
     if (!script.valid())
         return {};
-    ScriptContext scope = readerScriptContext(channel().parts(), haltToken());
+    ScriptContext scope = readerScriptContext(channel().compiled(), haltToken());
     scope.processedRows = rows;
     if (message) {
         scope.connectorMessage = message;
@@ -166,7 +166,7 @@ Result<void> ChannelConnectorContext::runRowUpdate(const QByteArray &key, const 
         scope.maps.channel = &message->channelMap;
         scope.maps.response = &message->responseMap;
     }
-    const auto outcome = channel().parts().scripts->runRowUpdate(script, scope);
+    const auto outcome = channel().compiled().scripts->runRowUpdate(script, scope);
     return outcome.failure ? Result<void>(sourceScriptError(*outcome.failure)) : Result<void>();
 }
 
@@ -179,30 +179,30 @@ Error ChannelConnectorContext::sourceScriptError(const ScriptFailure &failure) c
 
 ScriptMaps ChannelConnectorContext::sharedMaps() const
 {
-    return millrace::sharedMaps(channel().parts());
+    return millrace::sharedMaps(channel().compiled());
 }
 
 Result<std::optional<Response>> ChannelConnectorContext::routeMessage(const ChannelId &target,
                                                                       RawMessage message)
 {
-    if (message.origin && !channel().parts().storage.enabled)
+    if (message.origin && !channel().compiled().storage.enabled)
         message.origin->messageId = 0;
-    return channel().parts().host->routeMessage(target, std::move(message));
+    return channel().compiled().host->routeMessage(target, std::move(message));
 }
 
 void ChannelConnectorContext::connectionChanged(ConnectionState state, const QString &text)
 {
-    channel().parts().host->connectionChanged(channelId(), config().metaDataId, state, text);
+    channel().compiled().host->connectionChanged(channelId(), config().metaDataId, state, text);
 }
 
 void ChannelConnectorContext::reportBadFrame(const QString &text, const ByteExcerpt &bytes)
 {
-    channel().parts().host->reportBadFrame(channelId(), config().metaDataId, text, bytes);
+    channel().compiled().host->reportBadFrame(channelId(), config().metaDataId, text, bytes);
 }
 
 void ChannelConnectorContext::reportSourceError(const QString &error)
 {
-    channel().parts().host->sourceFailed(channelId(), error);
+    channel().compiled().host->sourceFailed(channelId(), error);
 }
 
 } // namespace millrace

@@ -5,17 +5,17 @@
 
 namespace millrace {
 
-bool defersContentRemoval(const CompiledChannel &parts)
+bool defersContentRemoval(const CompiledChannel &compiled)
 {
-    return std::any_of(parts.destinations.begin(), parts.destinations.end(),
+    return std::any_of(compiled.destinations.begin(), compiled.destinations.end(),
                        [](const auto &destination) { return destination->queue() != nullptr; });
 }
 
-void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing,
+void submitRemoval(const CompiledChannel &compiled, const ProcessingContext &processing,
                    PendingCommits &pending)
 {
-    const ChannelConfig &config = parts.config;
-    WriteBatch batch(config.id, parts.storage, Transaction::Removal);
+    const ChannelConfig &config = compiled.config;
+    WriteBatch batch(config.id, compiled.storage, Transaction::Removal);
     if (config.removeContentOnCompletion) {
         batch.removeContent(processing.messageId,
                             config.removeOnlyFilteredOnCompletion

@@ -12,9 +12,9 @@
 namespace millrace {
 
 /// Returns whether content is removed by submitRemoval() instead of in the message's final commit.
-bool defersContentRemoval(const CompiledChannel &parts);
+bool defersContentRemoval(const CompiledChannel &compiled);
 /// Submits the removal if the channel is configured for it. Store errors surface through `pending`.
-void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing,
+void submitRemoval(const CompiledChannel &compiled, const ProcessingContext &processing,
                    PendingCommits &pending);
 
 } // namespace millrace

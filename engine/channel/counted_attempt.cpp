@@ -8,10 +8,10 @@ namespace millrace {
 
 namespace {
 
-Result<void> setAsideExhausted(const CompiledChannel &parts, const ConnectorMessage &message)
+Result<void> setAsideExhausted(const CompiledChannel &compiled, const ConnectorMessage &message)
 {
     return failUnfinished(
-        parts, message,
+        compiled, message,
         u"The message was set aside: processing began %1 times, and each time the engine ended or "
         "had to be halted. Remove the cause, then reprocess the message."_s.arg(
             AttemptJournal::limit));
@@ -19,16 +19,16 @@ Result<void> setAsideExhausted(const CompiledChannel &parts, const ConnectorMess
 
 } // namespace
 
-Result<void> runCountedAttempt(const CompiledChannel &parts, const ConnectorMessage &message,
+Result<void> runCountedAttempt(const CompiledChannel &compiled, const ConnectorMessage &message,
                                const std::stop_token &halted,
                                const std::function<Result<void>(std::shared_ptr<Attempt>)> &process)
 {
-    if (!parts.attempts || !parts.attempts->covers(message))
+    if (!compiled.attempts || !compiled.attempts->covers(message))
         return process(nullptr);
-    const auto attempt = std::make_shared<Attempt>(*parts.attempts, message, halted);
+    const auto attempt = std::make_shared<Attempt>(*compiled.attempts, message, halted);
     Result<void> outcome;
     try {
-        outcome = attempt->isExhausted() ? setAsideExhausted(parts, message) : process(attempt);
+        outcome = attempt->isExhausted() ? setAsideExhausted(compiled, message) : process(attempt);
     } catch (const std::bad_alloc &) {
         attempt->end(Error{ErrorCode::Io, u"the system is out of memory"_s});
         throw;

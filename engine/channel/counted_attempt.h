@@ -15,7 +15,7 @@ namespace millrace {
 /// If the attempts are used up, the message is set to ERROR instead, which can fail with the
 /// store's error. Thread-safe.
 Result<void> runCountedAttempt(
-    const CompiledChannel &parts, const ConnectorMessage &message, const std::stop_token &halted,
+    const CompiledChannel &compiled, const ConnectorMessage &message, const std::stop_token &halted,
     const std::function<Result<void>(std::shared_ptr<Attempt>)> &process);
 
 } // namespace millrace

@@ -35,53 +35,53 @@ Result<void> reattachInSetting(PropertyTree &setting, Reattacher::Dicom dicom,
 } // namespace
 
 Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
-                         Compiled compiled)
+                         Components components)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
-      m_properties(config.properties, type, compiled.literalWords), m_streamedKey(type.streamedKey),
-      m_compiled(std::move(compiled))
+      m_properties(config.properties, type, components.literalWords),
+      m_streamedKey(type.streamedKey), m_components(std::move(components))
 {}
 
-Result<void> Destination::start(const CompiledChannel &parts)
+Result<void> Destination::start(const CompiledChannel &compiled)
 {
-    if (m_compiled.queue)
-        RETURN_IF_ERROR(m_compiled.queue->load(*parts.store));
-    RETURN_IF_ERROR(m_compiled.connector->start());
+    if (m_components.queue)
+        RETURN_IF_ERROR(m_components.queue->load(*compiled.store));
+    RETURN_IF_ERROR(m_components.connector->start());
     const std::lock_guard lock(m_mutex);
     m_isStarted = true;
     return {};
 }
 
-Result<void> Destination::startQueue(const CompiledChannel &parts, std::stop_token halted)
+Result<void> Destination::startQueue(const CompiledChannel &compiled, std::stop_token halted)
 {
-    if (!m_compiled.queue)
+    if (!m_components.queue)
         return {};
-    const auto attempt = [this, &parts, halted](ConnectorMessage &message) {
+    const auto attempt = [this, &compiled, halted](ConnectorMessage &message) {
         using Outcome = DestinationQueue::Outcome;
         std::optional<Outcome> outcome; // Stays empty if the message is set aside.
         const auto send = [&](std::shared_ptr<Attempt> counted) -> Result<void> {
-            outcome = attemptQueued(parts, *this, message, halted, std::move(counted));
+            outcome = attemptQueued(compiled, *this, message, halted, std::move(counted));
             if (outcome == Outcome::Halted)
                 return Error{ErrorCode::Stopped, u"the channel was halted"_s};
             return {};
         };
-        const Result<void> done = runCountedAttempt(parts, message, halted, send);
+        const Result<void> done = runCountedAttempt(compiled, message, halted, send);
         return outcome.value_or(done ? Outcome::Ended : Outcome::Failed);
     };
-    return m_compiled.queue->start(*parts.store, attempt, halted);
+    return m_components.queue->start(*compiled.store, attempt, halted);
 }
 
-void Destination::attemptQueuedOnce(const CompiledChannel &parts, const std::stop_token &halted)
+void Destination::attemptQueuedOnce(const CompiledChannel &compiled, const std::stop_token &halted)
 {
-    if (!m_compiled.queue || m_compiled.queue->isEmpty())
+    if (!m_components.queue || m_components.queue->isEmpty())
         return;
-    QueueBuffer &buffer = m_compiled.queue->buffer();
-    const auto reader = parts.store->openReader();
+    QueueBuffer &buffer = m_components.queue->buffer();
+    const auto reader = compiled.store->openReader();
     auto taken = buffer.acquire(0, QueueBuffer::pagesOf(*reader), halted, {});
     if (!taken || !taken->has_value())
         return;
     ConnectorMessage &message = (*taken)->message;
     if (message.sendAttempts == 0)
-        attemptQueued(parts, *this, message, halted, nullptr);
+        attemptQueued(compiled, *this, message, halted, nullptr);
     buffer.finish(message.messageId);
 }
 
@@ -93,9 +93,9 @@ void Destination::stop()
         m_changed.notify_all();
         m_changed.wait(lock, [this] { return m_directSends == 0; });
     }
-    if (m_compiled.queue)
-        m_compiled.queue->stop();
-    m_compiled.connector->stop();
+    if (m_components.queue)
+        m_components.queue->stop();
+    m_components.connector->stop();
 }
 
 bool Destination::isStarted() const
@@ -106,14 +106,14 @@ bool Destination::isStarted() const
 
 bool Destination::sendsDirectly() const
 {
-    return !m_compiled.queue
-        || (m_settings.sendFirst && m_compiled.queue->isEmpty() && isStarted());
+    return !m_components.queue
+        || (m_settings.sendFirst && m_components.queue->isEmpty() && isStarted());
 }
 
 Destination::DirectSend::DirectSend(Destination &destination) : m_destination(destination)
 {
     const std::lock_guard lock(destination.m_mutex);
-    m_isAllowed = !destination.m_compiled.queue || destination.m_isStarted;
+    m_isAllowed = !destination.m_components.queue || destination.m_isStarted;
     if (m_isAllowed)
         ++destination.m_directSends;
 }
@@ -130,7 +130,7 @@ Destination::DirectSend::~DirectSend()
 bool Destination::waitForRetry(std::stop_token halted)
 {
     std::unique_lock lock(m_mutex);
-    const auto isStopped = [this] { return m_compiled.queue && !m_isStarted; };
+    const auto isStopped = [this] { return m_components.queue && !m_isStarted; };
     m_changed.wait_for(lock, halted, std::chrono::milliseconds(m_settings.retryIntervalMillis),
                        isStopped);
     return !isStopped() && !halted.stop_requested();

@@ -26,7 +26,7 @@ class Destination
 {
 public:
     /// The components that buildChannel() creates for a destination.
-    struct Compiled
+    struct Components
     {
         ChainPosition position;
         std::unique_ptr<FilterTransformer> filterTransformer;
@@ -36,31 +36,34 @@ public:
         std::shared_ptr<DestinationQueue> queue; ///< Null if queueing is off.
         QByteArrayList literalWords; ///< See reportLiteralWords().
     };
-    Destination(const ConnectorConfig &config, const ConnectorType &type, Compiled compiled);
+    Destination(const ConnectorConfig &config, const ConnectorType &type, Components components);
 
     const ConnectorConfig &config() const { return m_config; }
     const DestinationSettings &settings() const { return m_settings; }
-    const ChainPosition &position() const { return m_compiled.position; }
-    DestinationConnector &connector() const { return *m_compiled.connector; }
-    const FilterTransformer &filterTransformer() const { return *m_compiled.filterTransformer; }
-    const FilterTransformer &responseTransformer() const { return *m_compiled.responseTransformer; }
-    const QString &threadName() const { return m_compiled.threadName; }
+    const ChainPosition &position() const { return m_components.position; }
+    DestinationConnector &connector() const { return *m_components.connector; }
+    const FilterTransformer &filterTransformer() const { return *m_components.filterTransformer; }
+    const FilterTransformer &responseTransformer() const
+    {
+        return *m_components.responseTransformer;
+    }
+    const QString &threadName() const { return m_components.threadName; }
     /// Returns the queue, or null. It is shared because commit callbacks can outlive the
     /// destination.
-    const std::shared_ptr<DestinationQueue> &queue() const { return m_compiled.queue; }
+    const std::shared_ptr<DestinationQueue> &queue() const { return m_components.queue; }
 
     /// Starts the connector and loads the queue, so that recovery can send. Fails with the
     /// connector's or the store's error.
-    Result<void> start(const CompiledChannel &parts);
+    Result<void> start(const CompiledChannel &compiled);
     /// Starts sending queued messages. Fails with Busy if no thread can be created.
-    Result<void> startQueue(const CompiledChannel &parts, std::stop_token halted);
+    Result<void> startQueue(const CompiledChannel &compiled, std::stop_token halted);
     /// Replaces startQueue() in a preview: makes an attempt for the message in the queue, unless
     /// the chain has made one, and removes it from the queue.
-    void attemptQueuedOnce(const CompiledChannel &parts, const std::stop_token &halted);
+    void attemptQueuedOnce(const CompiledChannel &compiled, const std::stop_token &halted);
     /// Waits for sends in progress, then stops the connector. A queue keeps accepting messages.
     void stop();
     /// Aborts sends in progress. Must be followed by stop().
-    void halt() { m_compiled.connector->halt(); }
+    void halt() { m_components.connector->halt(); }
     bool isStarted() const;
 
     /// Returns whether a new message is sent immediately: there is no queue, or it is empty and
@@ -97,7 +100,7 @@ private:
     const DestinationSettings m_settings;
     const OutgoingProperties m_properties;
     const std::function<QByteArray(const PropertyTree &)> m_streamedKey; ///< May be null.
-    Compiled m_compiled;
+    Components m_components;
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;

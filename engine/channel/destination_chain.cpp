@@ -29,7 +29,7 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     return message;
 }
 
-void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run,
+void runChain(const CompiledChannel &compiled, const ConnectorMessage &source, ChainRun &run,
               const ProcessingContext &processing, PendingCommits &pending)
 try {
     for (size_t i = 0; i < run.destinations.size(); ++i) {
@@ -37,7 +37,7 @@ try {
             run.complete = false; // Halted; recovery continues from the last commit.
             return;
         }
-        auto processed = DestinationProcessor(parts, *run.destinations[i], run.messages[i],
+        auto processed = DestinationProcessor(compiled, *run.destinations[i], run.messages[i],
                                               processing, pending)
                              .process();
         if (processed.outcome == DestinationProcessor::Outcome::Lost) {

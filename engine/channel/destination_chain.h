@@ -26,7 +26,7 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
 /// On entry `pending` holds the commits that the first send depends on; on return, those not yet
 /// awaited. Send and script failures are recorded in the messages; interruptions clear
 /// `run.complete`.
-void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run,
+void runChain(const CompiledChannel &compiled, const ConnectorMessage &source, ChainRun &run,
               const ProcessingContext &processing, PendingCommits &pending);
 
 } // namespace millrace

@@ -77,10 +77,10 @@ qint64 inputBytesOf(const ConnectorMessage &message)
     return bytes;
 }
 
-WorkList::Scope trackWork(const CompiledChannel &parts, ChannelWork::Kind kind,
+WorkList::Scope trackWork(const CompiledChannel &compiled, ChannelWork::Kind kind,
                           const ConnectorMessage &message)
 {
-    return {*parts.work, {kind, message.messageId, message.metaDataId}};
+    return {*compiled.work, {kind, message.messageId, message.metaDataId}};
 }
 
 QString missingContentError(const QString &content)
@@ -91,15 +91,15 @@ QString missingContentError(const QString &content)
 
 // The status alone keeps a message from being sent again. If the database rejects that too, the
 // queue waits: going on would send the whole backlog unrecorded, and again at each start.
-DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &parts,
+DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &compiled,
                                           const ConnectorMessage &message,
                                           const ProcessingContext &processing)
 {
-    WriteBatch status(parts.config.id, parts.storage, Transaction::Queued);
+    WriteBatch status(compiled.config.id, compiled.storage, Transaction::Queued);
     status.updateStatus(message, MessageStatus::Queued);
-    for (StoreOutage::Waiter waiter(*parts.storeOutage);;) {
-        const Result<void> stored =
-            PendingCommits(parts, processing.stop).commitSeparately(status, processing.durability);
+    for (StoreOutage::Waiter waiter(*compiled.storeOutage);;) {
+        const Result<void> stored = PendingCommits(compiled, processing.stop)
+                                        .commitSeparately(status, processing.durability);
         if (stored || stored.error().code == ErrorCode::NotFound) {
             waiter.setSucceeded();
             return DestinationQueue::Outcome::Ended;
@@ -112,11 +112,11 @@ DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &parts,
 
 } // namespace
 
-DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destination &destination,
-                                           ConnectorMessage &message,
+DestinationProcessor::DestinationProcessor(const CompiledChannel &compiled,
+                                           Destination &destination, ConnectorMessage &message,
                                            const ProcessingContext &processing,
                                            PendingCommits &pending)
-    : m_parts(parts), m_destination(destination), m_settings(destination.settings()),
+    : m_compiled(compiled), m_destination(destination), m_settings(destination.settings()),
       m_message(message), m_processing(processing), m_pending(pending), m_stored(message.status),
       m_storedWarnings(message.warnings)
 {}
@@ -136,9 +136,9 @@ DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
 {
     m_stage = stage;
     std::optional<Processed> processed;
-    const auto done = withinBudget(m_parts.budget, inputBytesOf(m_message), m_processing.stop, [&] {
-        processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue());
-    });
+    const auto done = withinBudget(
+        m_compiled.budget, inputBytesOf(m_message), m_processing.stop,
+        [&] { processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue()); });
     if (done) {
         if (processed->last)
             storeWarnings(*processed->last);
@@ -177,7 +177,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     const Result<Properties> properties = build();
     if (!properties)
         return endRefused(properties.error().message);
-    if (const auto allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy); !allowed)
+    if (const auto allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy); !allowed)
         return endRefused(allowed.error().message);
     if (!m_destination.sendsDirectly())
         return queueUnsent();
@@ -237,14 +237,16 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return endRefused(properties.error().message);
     // Restored content was checked before it was queued. A doubtful response must not end retries.
     if (m_settings.regenerateTemplate) {
-        if (const auto allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy); !allowed)
+        if (const auto allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy);
+            !allowed)
             return endRefused(allowed.error().message);
     }
 
     const ThreadName name(m_destination.threadName());
     Response response;
     {
-        const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
+        const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Sending,
+                                                  m_message);
         response = attempt(**properties);
     }
     if (mayRepeat(response) && halted())
@@ -254,10 +256,12 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
 
 FilterTransformer::Verdict DestinationProcessor::transform()
 {
-    const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Transformer, m_message);
-    ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
-    const auto verdict = m_destination.filterTransformer().run(m_message, context, m_parts.storage);
-    fillMetaDataColumns(m_message, m_parts.config.metaDataColumns, sharedMaps(m_parts));
+    const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Transformer,
+                                              m_message);
+    ScriptContext context = scriptContext(m_compiled, m_message, m_processing, m_pending);
+    const auto verdict = m_destination.filterTransformer().run(m_message, context,
+                                                               m_compiled.storage);
+    fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     m_isTransformed = true;
     return verdict;
 }
@@ -267,7 +271,7 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
     const OutgoingProperties &outgoing = m_destination.properties();
     QStringList warnings;
-    const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_parts)},
+    const Result<Properties> properties = outgoing.render({&m_message, sharedMaps(m_compiled)},
                                                           warnings, m_unsetCredentials);
     if (!properties)
         return properties;
@@ -277,7 +281,7 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
         return Content{outgoing.toSent(*rendered), {}};
     };
     // Only a queued message can outlive its destination.
-    m_isBuilt = m_parts.storage.storeSent || m_settings.queueEnabled;
+    m_isBuilt = m_compiled.storage.storeSent || m_settings.queueEnabled;
     if (m_isBuilt)
         m_message.sent = toSent();
     else
@@ -289,7 +293,7 @@ Result<DestinationProcessor::Properties> DestinationProcessor::restore(const QBy
 {
     QStringList unsetCredentials;
     ASSIGN_OR_RETURN(PropertyTree properties,
-                     m_destination.properties().fromSent(sent, {&m_message, sharedMaps(m_parts)},
+                     m_destination.properties().fromSent(sent, {&m_message, sharedMaps(m_compiled)},
                                                          unsetCredentials));
     m_unsetCredentials = unsetCredentials;
     return std::make_shared<const PropertyTree>(std::move(properties));
@@ -303,7 +307,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
     outgoing.scriptScope = [this] {
-        return scriptContext(m_parts, m_message, m_processing, m_pending);
+        return scriptContext(m_compiled, m_message, m_processing, m_pending);
     };
     return outgoing;
 }
@@ -311,13 +315,13 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 // Sends from a chain, retrying up to the destination's Retry Count.
 Response DestinationProcessor::send(Properties properties)
 {
-    const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::Sending, m_message);
+    const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Sending, m_message);
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(*properties);
         if (!mayRepeat(response) || left <= 0)
             return response;
-        if (m_parts.execution == Execution::Preview
+        if (m_compiled.execution == Execution::Preview
                 ? halted()
                 : !m_destination.waitForRetry(m_processing.stop))
             return response;
@@ -333,9 +337,9 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
     // Without a queue nothing would try again, so the message waits for the database here.
     const auto readStore = [this](const auto &read) {
         return m_settings.queueEnabled ? read()
-                                       : m_parts.storeOutage->outlast(m_processing.stop, read);
+                                       : m_compiled.storeOutage->outlast(m_processing.stop, read);
     };
-    Reattacher reattacher(m_parts, m_message);
+    Reattacher reattacher(m_compiled, m_message);
     const auto whole = readStore(
         [&] { return m_destination.withAttachments(reattacher, properties); });
     Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
@@ -361,7 +365,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
         Result<void> allowed;
         message.warn = [this, &allowed](const QString &warning) {
             m_message.addWarning(warning);
-            allowed = checkWarnings(m_message.warnings, m_parts.warningPolicy);
+            allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy);
             return allowed;
         };
         allowed = warnOfTokens();
@@ -399,9 +403,9 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
     if (!m_unsetCredentials.isEmpty()) {
         warning = u"%1 (setting \"%2\")."_s.arg(unsetCredentialWarning, m_unsetCredentials.first());
         m_message.addWarning(warning);
-        if (const auto allowed = checkWarnings({warning}, m_parts.warningPolicy); !allowed) {
+        if (const auto allowed = checkWarnings({warning}, m_compiled.warningPolicy); !allowed) {
             const QString &reason = allowed.error().message;
-            publishError(m_parts, m_message, ErrorEventType::DestinationConnector, reason);
+            publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, reason);
             return {failed, {}, reason, reason};
         }
     }
@@ -427,12 +431,12 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     m_wasDelivered = response.status == MessageStatus::Sent;
     Budget::addInput(response.message.size());
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())
-        publishError(m_parts, m_message, ErrorEventType::DestinationConnector, response.error);
+        publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, response.error);
     if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent) {
         // This takes linear time. Interrupting it would make recovery send the message again.
         const Budget::Suspension suspension;
         const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
-        TemplateSeries templates({&m_message, sharedMaps(m_parts)});
+        TemplateSeries templates({&m_message, sharedMaps(m_compiled)});
         response = m_destination.responseTransformer().inbound().validateResponse(
             std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
             [this](const QString &key) {
@@ -448,7 +452,7 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
             response.retry = SendRetry::Never;
         }
         if (response.status != MessageStatus::Sent)
-            publishError(m_parts, m_message, ErrorEventType::ResponseValidation,
+            publishError(m_compiled, m_message, ErrorEventType::ResponseValidation,
                          response.error.isEmpty() ? response.statusMessage : response.error);
     }
     normalizeStatus(response, m_settings.queueEnabled);
@@ -486,7 +490,7 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
     m_message.responseMap.insert(responseKey(m_message.metaDataId),
                                  Response{m_message.status, {}, reason, {}, ResponseCheck::None});
     if (!rejected)
-        logFailure(m_parts, m_message, m_message.processingError);
+        logFailure(m_compiled, m_message, m_message.processingError);
 
     WriteBatch batch = newBatch();
     storeBuilt(batch);
@@ -501,8 +505,8 @@ DestinationProcessor::Processed DestinationProcessor::endUnsendable(const QStrin
 {
     m_message.status = MessageStatus::Error;
     m_message.setError(ErrorKind::Processing, reason);
-    logFailure(m_parts, m_message, reason);
-    publishError(m_parts, m_message, ErrorEventType::DestinationConnector, reason);
+    logFailure(m_compiled, m_message, reason);
+    publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, reason);
     WriteBatch batch = newBatch();
     batch.storeErrors(m_message);
     batch.updateStatus(m_message, m_stored);
@@ -524,9 +528,9 @@ DestinationProcessor::Processed DestinationProcessor::endRefused(const QString &
 DestinationProcessor::Processed DestinationProcessor::keepQueued(const QString &reason)
 {
     m_message.setError(ErrorKind::Processing, reason);
-    m_parts.host->connectionChanged(m_parts.config.id, m_message.metaDataId,
-                                    ConnectionState::Failure, reason);
-    publishError(m_parts, m_message, ErrorEventType::DestinationConnector, reason);
+    m_compiled.host->connectionChanged(m_compiled.config.id, m_message.metaDataId,
+                                       ConnectionState::Failure, reason);
+    publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, reason);
     WriteBatch batch = newBatch();
     batch.storeErrors(m_message);
     batch.updateStatus(m_message, m_stored);
@@ -543,7 +547,7 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     storeBuilt(batch);
     storeWarnings(batch);
     batch.updateSend(m_message);
-    if (m_parts.storage.storeResponse)
+    if (m_compiled.storage.storeResponse)
         batch.storeContent(m_message, ContentType::Response, response.toStored(),
                            m_message.responseDataType);
     if (m_destination.responseTransformer().isActiveFor(response)) {
@@ -567,7 +571,7 @@ DestinationProcessor::Processed DestinationProcessor::finishPending()
         m_message.setError(
             ErrorKind::Response,
             u"The message was sent, but its response was not stored and cannot be processed."_s);
-        logFailure(m_parts, m_message, m_message.responseError);
+        logFailure(m_compiled, m_message, m_message.responseError);
         WriteBatch batch = newBatch();
         batch.storeErrors(m_message);
         batch.updateStatus(m_message, m_stored);
@@ -611,7 +615,7 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         m_message.setError(ErrorKind::Processing, response.error,
                            response.error == sendError ? response.errorLocation : SourceLocation());
         m_message.responseMap.insert(responseKey(m_message.metaDataId), response);
-        fillMetaDataColumns(m_message, m_parts.config.metaDataColumns, sharedMaps(m_parts));
+        fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
         batch.storeMetaData(m_message);
         batch.storeMaps(m_message);
     }
@@ -633,18 +637,18 @@ void DestinationProcessor::logOutcome(const Response &response) const
             error = text;
     }
     if (m_message.status == MessageStatus::Error)
-        logFailure(m_parts, m_message, error);
+        logFailure(m_compiled, m_message, error);
     else if (m_message.status == MessageStatus::Queued
              && (m_stage == Stage::Chain || m_message.sendAttempts == 1))
-        logQueued(m_parts, m_message, error);
+        logQueued(m_compiled, m_message, error);
 }
 
 FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &response)
 {
-    const WorkList::Scope running = trackWork(m_parts, ChannelWork::Kind::ResponseTransformer,
+    const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::ResponseTransformer,
                                               m_message);
     const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
-    ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
+    ScriptContext context = scriptContext(m_compiled, m_message, m_processing, m_pending);
     if (m_destination.responseTransformer().runOnResponse(m_message, response, context)
         == FilterTransformer::Verdict::Failed) {
         m_message.connectorMap = before.connectorMap;
@@ -662,7 +666,7 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
 
 WriteBatch DestinationProcessor::newBatch() const
 {
-    return WriteBatch(m_parts.config.id, m_parts.storage,
+    return WriteBatch(m_compiled.config.id, m_compiled.storage,
                       m_stage == Stage::Queue ? Transaction::Queued : Transaction::Destination);
 }
 
@@ -686,7 +690,7 @@ void DestinationProcessor::storeWarnings(WriteBatch &batch)
     if (m_message.warnings == m_storedWarnings)
         return;
     batch.storeWarnings(m_message);
-    reportWarnings(m_parts, m_message, std::exchange(m_storedWarnings, m_message.warnings));
+    reportWarnings(m_compiled, m_message, std::exchange(m_storedWarnings, m_message.warnings));
 }
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,
@@ -697,22 +701,23 @@ void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,
     });
 }
 
-DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination,
+DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destination &destination,
                                         ConnectorMessage &message, std::stop_token halted,
                                         std::shared_ptr<Attempt> attempt)
 {
     ProcessingContext processing;
     processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{parts.config.id, 0, halted, std::move(attempt)});
+        MessageTrail{compiled.config.id, 0, halted, std::move(attempt)});
     processing.messageId = message.messageId;
     processing.stop = std::move(halted);
-    processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
-    PendingCommits pending(parts, processing.stop);
-    auto processed = DestinationProcessor(parts, destination, message, processing, pending).retry();
+    processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
+    PendingCommits pending(compiled, processing.stop);
+    auto processed =
+        DestinationProcessor(compiled, destination, message, processing, pending).retry();
     if (processed.last)
         pending.submit(std::move(*processed.last), processing.durability);
     if (isCompleted(message.status))
-        submitRemoval(parts, processing, pending);
+        submitRemoval(compiled, processing, pending);
     const auto settled = pending.waitForAll();
     if (processed.outcome == DestinationProcessor::Outcome::Lost
         || (!settled && processing.stop.stop_requested()))
@@ -724,7 +729,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
     Log::write(isGone ? LogLevel::Info : LogLevel::Error, "channel",
                isGone ? u"A queued message was deleted while it was being sent"_s
                       : u"The result of a queued message could not be stored"_s,
-               {{"channel", parts.config.name},
+               {{"channel", compiled.config.name},
                 {"message", QString::number(processing.messageId)},
                 {"connector", QString::number(message.metaDataId)},
                 Log::reason(settled.error())});
@@ -732,7 +737,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
         return DestinationQueue::Outcome::Gone;
     if (message.status == MessageStatus::Queued)
         return DestinationQueue::Outcome::Queued;
-    return storeStatusOnly(parts, message, processing);
+    return storeStatusOnly(compiled, message, processing);
 }
 
 } // namespace millrace

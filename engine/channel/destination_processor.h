@@ -18,7 +18,7 @@ class DestinationProcessor
 {
 public:
     /// The commits in `pending` are awaited before anything is sent.
-    DestinationProcessor(const CompiledChannel &parts, Destination &destination,
+    DestinationProcessor(const CompiledChannel &compiled, Destination &destination,
                          ConnectorMessage &message, const ProcessingContext &processing,
                          PendingCommits &pending);
 
@@ -77,7 +77,7 @@ private:
     }
     bool halted() const { return m_processing.stop.stop_requested(); }
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     Destination &m_destination;
     const DestinationSettings &m_settings;
     ConnectorMessage &m_message;
@@ -94,7 +94,7 @@ private:
 
 /// Makes one attempt to send a queued message and commits the result, removing the content if that
 /// completes the message. Called by queue threads. For `attempt`, see runCountedAttempt().
-DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination,
+DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destination &destination,
                                         ConnectorMessage &message, std::stop_token halted,
                                         std::shared_ptr<Attempt> attempt);
 

@@ -13,22 +13,22 @@ namespace millrace {
 
 namespace {
 
-ErrorEvent errorEvent(const CompiledChannel &parts, ErrorEventType type, const QString &error)
+ErrorEvent errorEvent(const CompiledChannel &compiled, ErrorEventType type, const QString &error)
 {
     ErrorEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
     event.type = type;
-    event.channelId = parts.config.id;
-    event.channelName = parts.config.name;
+    event.channelId = compiled.config.id;
+    event.channelName = compiled.config.name;
     event.error = error;
     return event;
 }
 
-void logLine(LogLevel level, const QString &text, const CompiledChannel &parts,
+void logLine(LogLevel level, const QString &text, const CompiledChannel &compiled,
              const ConnectorMessage &message, const QString &error)
 {
     Log::write(level, "channel", text,
-               {{"channel", parts.config.name},
+               {{"channel", compiled.config.name},
                 {"message", QString::number(message.messageId)},
                 {"connector", message.connectorName},
                 {"category", errorCategory(errorSummary(error))},
@@ -37,66 +37,68 @@ void logLine(LogLevel level, const QString &text, const CompiledChannel &parts,
 
 } // namespace
 
-void publishError(const CompiledChannel &parts, const ConnectorMessage &message,
+void publishError(const CompiledChannel &compiled, const ConnectorMessage &message,
                   ErrorEventType type, const QString &error)
 {
-    if (!parts.events)
+    if (!compiled.events)
         return;
-    ErrorEvent event = errorEvent(parts, type, error);
+    ErrorEvent event = errorEvent(compiled, type, error);
     event.messageId = message.messageId;
     if (type != ErrorEventType::PostprocessorScript) { // The postprocessor has no connector.
         event.metaDataId = message.metaDataId;
         event.connectorName = message.connectorName;
-        if (const ConnectorConfig *connector = parts.config.connector(message.metaDataId))
+        if (const ConnectorConfig *connector = compiled.config.connector(message.metaDataId))
             event.connectorType = connector->transportName;
     }
     event.isFromAlert = message.sourceMap.contains(MapKey::alertId);
-    parts.events->publish(std::move(event));
+    compiled.events->publish(std::move(event));
 }
 
-void publishError(const CompiledChannel &parts, ErrorEventType type, const QString &error)
+void publishError(const CompiledChannel &compiled, ErrorEventType type, const QString &error)
 {
-    if (parts.events)
-        parts.events->publish(errorEvent(parts, type, error));
+    if (compiled.events)
+        compiled.events->publish(errorEvent(compiled, type, error));
 }
 
-void publishSourceError(const CompiledChannel &parts, const QString &error)
+void publishSourceError(const CompiledChannel &compiled, const QString &error)
 {
-    if (!parts.events)
+    if (!compiled.events)
         return;
-    ErrorEvent event = errorEvent(parts, ErrorEventType::SourceConnector, error);
+    ErrorEvent event = errorEvent(compiled, ErrorEventType::SourceConnector, error);
     event.metaDataId = sourceMetaDataId;
     event.connectorName = u"Source"_s;
-    event.connectorType = parts.config.source.transportName;
-    parts.events->publish(std::move(event));
+    event.connectorType = compiled.config.source.transportName;
+    compiled.events->publish(std::move(event));
 }
 
-void reportWarnings(const CompiledChannel &parts, const ConnectorMessage &message,
+void reportWarnings(const CompiledChannel &compiled, const ConnectorMessage &message,
                     const QStringList &known)
 {
     for (const QString &warning : message.warnings) {
         if (known.contains(warning))
             continue;
-        publishError(parts, message, ErrorEventType::Warning, warning);
-        if (!parts.loggedWarnings->admit(message.metaDataId, warning))
+        publishError(compiled, message, ErrorEventType::Warning, warning);
+        if (!compiled.loggedWarnings->admit(message.metaDataId, warning))
             continue;
         Log::warning("channel", u"A message has a warning"_s,
-                     {{"channel", parts.config.name},
+                     {{"channel", compiled.config.name},
                       {"message", QString::number(message.messageId)},
                       {"connector", message.connectorName},
                       {"warning", withoutFileName(warning)}});
     }
 }
 
-void logFailure(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
+void logFailure(const CompiledChannel &compiled, const ConnectorMessage &message,
+                const QString &error)
 {
-    logLine(LogLevel::Error, u"A message failed"_s, parts, message, error);
+    logLine(LogLevel::Error, u"A message failed"_s, compiled, message, error);
 }
 
-void logQueued(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
+void logQueued(const CompiledChannel &compiled, const ConnectorMessage &message,
+               const QString &error)
 {
-    logLine(LogLevel::Warning, u"A message could not be sent and remains queued"_s, parts, message,
-            error);
+    logLine(LogLevel::Warning, u"A message could not be sent and remains queued"_s, compiled,
+            message, error);
 }
 
 } // namespace millrace

@@ -11,22 +11,23 @@
 namespace millrace {
 
 /// Publishes an error in processing `message`.
-void publishError(const CompiledChannel &parts, const ConnectorMessage &message,
+void publishError(const CompiledChannel &compiled, const ConnectorMessage &message,
                   ErrorEventType type, const QString &error);
 /// Publishes an error of the channel itself, such as a failed deploy script.
-void publishError(const CompiledChannel &parts, ErrorEventType type, const QString &error);
+void publishError(const CompiledChannel &compiled, ErrorEventType type, const QString &error);
 /// Publishes a source connector error that belongs to no stored message.
-void publishSourceError(const CompiledChannel &parts, const QString &error);
+void publishSourceError(const CompiledChannel &compiled, const QString &error);
 
 /// Publishes and logs the warnings of `message`, except for those that are already `known`.
-void reportWarnings(const CompiledChannel &parts, const ConnectorMessage &message,
+void reportWarnings(const CompiledChannel &compiled, const ConnectorMessage &message,
                     const QStringList &known = {});
 
 /// Logs that a message ended in ERROR or that its postprocessor failed. Call once per message, not
 /// per attempt.
-void logFailure(const CompiledChannel &parts, const ConnectorMessage &message,
+void logFailure(const CompiledChannel &compiled, const ConnectorMessage &message,
                 const QString &error);
 /// Logs that a message could not be sent and will be retried from the queue.
-void logQueued(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error);
+void logQueued(const CompiledChannel &compiled, const ConnectorMessage &message,
+               const QString &error);
 
 } // namespace millrace

@@ -57,14 +57,14 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
 
 } // namespace
 
-MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool,
+MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool,
                                    std::stop_token stop, std::shared_ptr<Attempt> attempt)
-    : m_parts(parts), m_pool(pool), m_pending(parts, stop)
+    : m_compiled(compiled), m_pool(pool), m_pending(compiled, stop)
 {
     m_processing.stop = std::move(stop);
     m_processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{parts.config.id, 0, m_processing.stop, std::move(attempt)});
-    m_processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
+        MessageTrail{compiled.config.id, 0, m_processing.stop, std::move(attempt)});
+    m_processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
 
 Result<void> MessageProcessor::run(RawMessage raw)
@@ -90,7 +90,7 @@ Result<void> MessageProcessor::runReceived()
             "channel", u"A message was not finished and remains in its last committed state"_s,
             {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
     // Nothing would finish the message later, so its sender must not discard it.
-    if (!m_parts.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
+    if (!m_compiled.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
         return waitForFinalCommits();
     return m_pending.waitForAll(); // Everything must be stored before replying.
 }
@@ -136,7 +136,7 @@ Result<void> MessageProcessor::finishPending(const Message &processed)
     runChains();
     m_finished = std::all_of(m_runs.begin(), m_runs.end(),
                              [](const ChainRun &run) { return run.complete; });
-    submitRemoval(m_parts, m_processing, m_pending); // This may have completed the message.
+    submitRemoval(m_compiled, m_processing, m_pending); // This may have completed the message.
     return waitForFinalCommits();
 }
 
@@ -145,9 +145,9 @@ Result<void> MessageProcessor::create(RawMessage raw)
     // Disabled mode stores nothing, so it allocates no message IDs.
     const bool overwrites = raw.reprocessing
         && raw.reprocessing->target == Reprocessing::Target::Overwrite;
-    auto id = overwrites          ? Result<MessageId>(raw.reprocessing->messageId)
-        : m_parts.storage.enabled ? m_parts.store->nextMessageId(m_parts.config.id)
-                                  : Result<MessageId>(1);
+    auto id = overwrites             ? Result<MessageId>(raw.reprocessing->messageId)
+        : m_compiled.storage.enabled ? m_compiled.store->nextMessageId(m_compiled.config.id)
+                                     : Result<MessageId>(1);
     if (!id)
         return id.error();
     m_reprocessing = raw.reprocessing;
@@ -156,17 +156,17 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_chosenDestinations = raw.destinationIds;
 
     m_processing.messageId = *id;
-    const bool removesStoredCopy = m_parts.storage.storeRaw
-        && m_parts.config.removeContentOnCompletion;
-    if (!m_parts.storage.durable && !removesStoredCopy)
+    const bool removesStoredCopy = m_compiled.storage.storeRaw
+        && m_compiled.config.removeContentOnCompletion;
+    if (!m_compiled.storage.durable && !removesStoredCopy)
         m_processing.outputDurability = raw.outputDurability;
     m_processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{m_parts.config.id, m_parts.sourceSettings.processingThreads, m_processing.stop,
-                     raw.trail ? raw.trail->attempt : nullptr, raw.trail});
+        MessageTrail{m_compiled.config.id, m_compiled.sourceSettings.processingThreads,
+                     m_processing.stop, raw.trail ? raw.trail->attempt : nullptr, raw.trail});
 
     m_source.messageId = *id;
-    m_source.channelId = m_parts.config.id;
-    m_source.channelName = m_parts.config.name;
+    m_source.channelId = m_compiled.config.id;
+    m_source.channelName = m_compiled.config.name;
     m_source.connectorName = u"Source"_s;
     m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
     m_source.warnings = inputWarnings(raw);
@@ -186,7 +186,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
 
     // Stored with the message, so that a destination added later never receives it.
     std::vector<MetaDataId> destinations;
-    for (const auto &destination : m_parts.destinations) {
+    for (const auto &destination : m_compiled.destinations) {
         const MetaDataId md = destination->position().metaDataId;
         if (!raw.destinationIds
             || std::find(raw.destinationIds->begin(), raw.destinationIds->end(), md)
@@ -196,30 +196,30 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(destinations));
     if (raw.reprocessing) {
         ASSIGN_OR_RETURN(auto others,
-                         restoreAttachments(m_parts, raw.reprocessing->messageId,
+                         restoreAttachments(m_compiled, raw.reprocessing->messageId,
                                             m_source.sourceMap, raw.content));
         m_attachments = std::move(others);
     }
     m_attachments.insert(m_attachments.end(), raw.attachments.begin(), raw.attachments.end());
     // Busy, because the sender must keep the message until the channel has been changed.
-    if (!m_parts.storage.storeAttachments
+    if (!m_compiled.storage.storeAttachments
         && (!raw.attachments.empty() || std::ranges::any_of(m_attachments, isStreamed))) {
         return Error{
             ErrorCode::Busy,
             u"Channel \"%1\" does not store attachments, so the content of the message "
-            "would be lost. Change its message storage settings."_s.arg(m_parts.config.name)};
+            "would be lost. Change its message storage settings."_s.arg(m_compiled.config.name)};
     }
-    reportWarnings(m_parts, m_source);
+    reportWarnings(m_compiled, m_source);
     m_inputError = raw.error;
     if (!m_inputError.isEmpty())
-        publishError(m_parts, m_source, ErrorEventType::SourceConnector, m_inputError);
+        publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);
     return extractAttachments(raw);
 }
 
 // T1: message row, source connector message, source map, raw.
 void MessageProcessor::storeReceived(const WhenStored &whenStored)
 {
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Receive);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Receive);
     if (m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite)
         batch.reopenMessage(m_source.messageId, m_chosenDestinations);
     else
@@ -238,12 +238,12 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
         addSourceFailure(batch, m_inputError, {});
     // If neither recovery nor the source queue would finish the message, it counts only after T4.
-    if (m_batchPosition && (m_parts.storage.messageRecovery || whenStored))
+    if (m_batchPosition && (m_compiled.storage.messageRecovery || whenStored))
         batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
     if (whenStored)
         batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
     m_pending.submit(std::move(batch),
-                     m_parts.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
+                     m_compiled.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
                      m_duringOutage);
 }
 
@@ -269,37 +269,37 @@ Result<void> MessageProcessor::processToTheEnd()
 // The remainder becomes the Raw content. On failure nothing is stored.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
-    const WorkList::Scope running(*m_parts.work, {ChannelWork::Kind::AttachmentHandler});
-    ScriptContext context = scriptContext(m_parts, m_processing.trail);
+    const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::AttachmentHandler});
+    ScriptContext context = scriptContext(m_compiled, m_processing.trail);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
-    auto done = withinBudget(m_parts.budget, raw.content.size(), m_processing.stop, [&] {
-        extracted = m_parts.attachmentHandler->extract(raw, m_source, context);
+    auto done = withinBudget(m_compiled.budget, raw.content.size(), m_processing.stop, [&] {
+        extracted = m_compiled.attachmentHandler->extract(raw, m_source, context);
     });
     if (!extracted && extracted.error().code == ErrorCode::Exhausted) {
         done = extracted.error();
         extracted = AttachmentHandler::Extracted{};
     }
-    if (!done && (halted() || !m_parts.sourceSettings.respondAfterProcessing)) {
+    if (!done && (halted() || !m_compiled.sourceSettings.respondAfterProcessing)) {
         extracted = done.error(); // The source queue would process the message as it is.
     } else if (!done) { // The whole message is stored, as an error.
         m_inputError = u"Attachment handler: "_s + done.error().message;
-        publishError(m_parts, m_source, ErrorEventType::AttachmentHandler, m_inputError);
+        publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);
         extracted->content = raw.form == ContentForm::Binary ? raw.content.toBase64() : raw.content;
     }
     if (!extracted) {
         if (!halted()) {
-            publishError(m_parts, m_source, ErrorEventType::AttachmentHandler,
+            publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler,
                          extracted.error().message);
             Log::error("channel",
                        u"A message was rejected because its attachments could not be extracted"_s,
-                       {{"channel", m_parts.config.name}, Log::reason(extracted.error())});
+                       {{"channel", m_compiled.config.name}, Log::reason(extracted.error())});
         }
         return extracted.error();
     }
     if (hidesTokens(extracted->attachments, m_attachments))
         extracted = AttachmentHandler::Extracted{raw.content, {}};
-    m_source.raw = Content{std::move(extracted->content), m_parts.sourceInbound->name()};
+    m_source.raw = Content{std::move(extracted->content), m_compiled.sourceInbound->name()};
     std::move(extracted->attachments.begin(), extracted->attachments.end(),
               std::back_inserter(m_attachments));
     return {};
@@ -307,7 +307,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 
 void MessageProcessor::runSourceStage()
 {
-    const auto done = withinBudget(m_parts.budget, m_source.raw->data.size(), m_processing.stop,
+    const auto done = withinBudget(m_compiled.budget, m_source.raw->data.size(), m_processing.stop,
                                    [this] {
                                        const QStringList knownWarnings = m_source.warnings;
                                        if (!runPreprocessor())
@@ -326,21 +326,21 @@ void MessageProcessor::runSourceStage()
     m_source.connectorMap = m_source.channelMap = m_source.responseMap = ValueMap();
     if (halted())
         return;
-    publishError(m_parts, m_source, ErrorEventType::Serializer, done.error().message);
+    publishError(m_compiled, m_source, ErrorEventType::Serializer, done.error().message);
     failSource(done.error().message);
 }
 
 // Returns false if it failed (the error is stored) or was halted (nothing is stored).
 bool MessageProcessor::runPreprocessor()
 {
-    if (!m_parts.preprocessor.valid() && !m_parts.globalPreprocessor.valid())
+    if (!m_compiled.preprocessor.valid() && !m_compiled.globalPreprocessor.valid())
         return true;
-    const WorkList::Scope running(*m_parts.work,
+    const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Preprocessor, m_processing.messageId});
     const ConnectorMessage before = m_source;
-    ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
+    ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
-    auto outcome = runPreprocessors(m_parts, context, m_source.raw->data);
+    auto outcome = runPreprocessors(m_compiled, context, m_source.raw->data);
     if (!outcome.failure) {
         if (*outcome.value)
             m_source.processedRaw = Content{std::move(**outcome.value), m_source.raw->dataType};
@@ -356,7 +356,7 @@ bool MessageProcessor::runPreprocessor()
 // Ends the message with an error before its transformer runs.
 void MessageProcessor::failSource(const QString &error, const SourceLocation &location)
 {
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::PreprocessorFailed);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::PreprocessorFailed);
     addSourceFailure(batch, error, location);
     m_pending.submit(std::move(batch), m_processing.durability);
 }
@@ -366,7 +366,7 @@ void MessageProcessor::addSourceFailure(WriteBatch &batch, const QString &error,
 {
     const MessageStatus previous = std::exchange(m_source.status, MessageStatus::Error);
     m_source.setError(ErrorKind::Processing, error, location);
-    logFailure(m_parts, m_source, error);
+    logFailure(m_compiled, m_source, error);
     batch.storeErrors(m_source, ErrorKind::Processing);
     batch.updateStatus(m_source, previous);
 }
@@ -375,18 +375,18 @@ void MessageProcessor::storeNewWarnings(WriteBatch &batch, const QStringList &kn
 {
     if (m_source.warnings == known)
         return;
-    reportWarnings(m_parts, m_source, known);
+    reportWarnings(m_compiled, m_source, known);
     batch.storeWarnings(m_source);
 }
 
 // T2: filter and transformer, and the first connector message of each chain.
 void MessageProcessor::processSource(const QStringList &knownWarnings)
 {
-    const WorkList::Scope running(*m_parts.work,
+    const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
-    ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
+    ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
-    switch (m_parts.sourceFilterTransformer->run(m_source, context, m_parts.storage)) {
+    switch (m_compiled.sourceFilterTransformer->run(m_source, context, m_compiled.storage)) {
     case FilterTransformer::Verdict::Accepted: m_source.status = MessageStatus::Transformed; break;
     case FilterTransformer::Verdict::Rejected: m_source.status = MessageStatus::Filtered; break;
     case FilterTransformer::Verdict::Failed: m_source.status = MessageStatus::Error; break;
@@ -394,23 +394,24 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     if (halted())
         return; // Discard the result; the row stays RECEIVED for recovery.
     if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
-        if (const auto allowed = checkWarnings(m_source.warnings, m_parts.warningPolicy);
+        if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
             !allowed) {
             m_source.status = MessageStatus::Error;
             m_source.setError(ErrorKind::Processing, allowed.error().message);
-            publishError(m_parts, m_source, ErrorEventType::Transformer, allowed.error().message);
+            publishError(m_compiled, m_source, ErrorEventType::Transformer,
+                         allowed.error().message);
         }
     }
     if (m_source.status == MessageStatus::Error)
-        logFailure(m_parts, m_source, m_source.processingError);
-    fillMetaDataColumns(m_source, m_parts.config.metaDataColumns, sharedMaps(m_parts));
+        logFailure(m_compiled, m_source, m_source.processingError);
+    fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
 
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Source);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
     storeNewWarnings(batch, knownWarnings);
     batch.storeMetaData(m_source);
     batch.storeMaps(m_source);
-    if (m_parts.storage.storeMaps)
+    if (m_compiled.storage.storeMaps)
         batch.storeSourceMap(m_source); // the destination set may have changed
     if (m_source.processedRaw)
         batch.storeContent(m_source, ContentType::ProcessedRaw, m_source.processedRaw->data,
@@ -425,7 +426,7 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
 
     if (m_source.status == MessageStatus::Transformed) {
         const std::vector<MetaDataId> set = destinationSet();
-        for (const Chain &chain : m_parts.chains) {
+        for (const Chain &chain : m_compiled.chains) {
             ChainRun run;
             for (Destination *destination : chain.destinations) {
                 if (std::find(set.begin(), set.end(), destination->position().metaDataId)
@@ -471,7 +472,7 @@ void MessageProcessor::resumeChains(const std::vector<MetaDataId> &set)
         }
         ChainRun run;
         const auto addIfEnabled = [&](MetaDataId id) {
-            for (const auto &destination : m_parts.destinations) {
+            for (const auto &destination : m_compiled.destinations) {
                 if (destination->position().metaDataId == id)
                     run.destinations.push_back(destination.get());
             }
@@ -503,7 +504,7 @@ void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &r
     message.setError(ErrorKind::Processing, reason);
     message.responseMap.insert(u"d%1"_s.arg(message.metaDataId),
                                Response{MessageStatus::Error, {}, reason, reason});
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Destination);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Destination);
     batch.storeErrors(message, ErrorKind::Processing);
     batch.updateStatus(message, previous);
     if (!rest.destinations.empty()) {
@@ -514,8 +515,8 @@ void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &r
         batch.storeMaps(next);
     }
     m_pending.submit(std::move(batch), m_processing.durability);
-    logFailure(m_parts, message, reason);
-    publishError(m_parts, message, ErrorEventType::DestinationConnector, reason);
+    logFailure(m_compiled, message, reason);
+    publishError(m_compiled, message, ErrorEventType::DestinationConnector, reason);
     m_ended.push_back(std::move(message));
 }
 
@@ -527,21 +528,21 @@ void MessageProcessor::runChains()
     std::vector<PendingCommits> pending(m_runs.size(), m_pending.forChain());
     std::vector<std::future<void>> running;
     for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
-        if (m_parts.execution == Execution::Preview) {
-            runChain(m_parts, m_source, m_runs[i], m_processing, pending[i]);
+        if (m_compiled.execution == Execution::Preview) {
+            runChain(m_compiled, m_source, m_runs[i], m_processing, pending[i]);
             continue;
         }
         auto started = m_pool.run([this, &run = m_runs[i], &mine = pending[i], number = i + 1] {
             const ThreadName name(
-                u"Destination Chain Thread %1 on %2"_s.arg(number).arg(m_parts.threadSuffix));
-            runChain(m_parts, m_source, run, m_processing, mine);
+                u"Destination Chain Thread %1 on %2"_s.arg(number).arg(m_compiled.threadSuffix));
+            runChain(m_compiled, m_source, run, m_processing, mine);
         });
         if (started.valid())
             running.push_back(std::move(started));
         else
             m_runs[i].complete = false; // The pool is shutting down; treat it as a halt.
     }
-    runChain(m_parts, m_source, m_runs.back(), m_processing, pending.back());
+    runChain(m_compiled, m_source, m_runs.back(), m_processing, pending.back());
     for (std::future<void> &chain : running)
         chain.wait();
     for (const PendingCommits &chain : pending)
@@ -558,28 +559,28 @@ void MessageProcessor::finish()
         return;
     ConnectorMessage merged = mergedMessage();
     const bool isIntact = m_source.damage.isEmpty();
-    if (isIntact && (m_parts.postprocessor.valid() || m_parts.globalPostprocessor.valid())) {
-        const WorkList::Scope running(*m_parts.work,
+    if (isIntact && (m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid())) {
+        const WorkList::Scope running(*m_compiled.work,
                                       {ChannelWork::Kind::Postprocessor, m_processing.messageId});
         const Message whole = wholeMessage();
-        ScriptContext context = scriptContext(m_parts, merged, m_processing, m_pending);
+        ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending);
         context.maps.connector = nullptr;
         context.maps.channelIsReadOnly = true;
         context.message = &whole;
-        auto outcome = runPostprocessors(m_parts, context);
+        auto outcome = runPostprocessors(m_compiled, context);
         if (halted())
             return;
         if (outcome.failure) {
             m_source.setError(ErrorKind::Postprocessor, outcome.failure->text(u"Postprocessor"_s),
                               outcome.failure->location);
-            logFailure(m_parts, m_source, m_source.postprocessorError);
+            logFailure(m_compiled, m_source, m_source.postprocessorError);
         } else if (*outcome.value) {
             merged.responseMap.insert(MapKey::postprocessor, **outcome.value);
         }
     }
     merge(m_source.responseMap, merged.responseMap);
 
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Finish);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Finish);
     storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
     if (!m_source.postprocessorError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
@@ -587,13 +588,13 @@ void MessageProcessor::finish()
         batch.storeMaps(m_source);
     batch.markProcessed(m_source.messageId);
 
-    const ChannelConfig &config = m_parts.config;
+    const ChannelConfig &config = m_compiled.config;
     const auto destinations = destinationMessages();
     const bool completed = isCompleted(m_source.status)
         && std::all_of(destinations.begin(), destinations.end(),
                        [](const ConnectorMessage *m) { return isCompleted(m->status); });
     // The Metadata and Disabled modes have no content to remove.
-    if (completed && m_parts.storage.storeRaw && !defersContentRemoval(m_parts)) {
+    if (completed && m_compiled.storage.storeRaw && !defersContentRemoval(m_compiled)) {
         if (config.removeContentOnCompletion) {
             batch.removeContent(m_source.messageId,
                                 config.removeOnlyFilteredOnCompletion
@@ -606,8 +607,8 @@ void MessageProcessor::finish()
             batch.removeAttachments(m_source.messageId);
     }
     m_pending.submit(std::move(batch), m_processing.durability);
-    if (defersContentRemoval(m_parts))
-        submitRemoval(m_parts, m_processing, m_pending);
+    if (defersContentRemoval(m_compiled))
+        submitRemoval(m_compiled, m_processing, m_pending);
     if (m_batchPosition) {
         WriteBatch position(config.id, StorageSettings{}); // Stored in Disabled mode too.
         position.storeBatchPosition(*m_batchPosition);
@@ -624,8 +625,8 @@ void MessageProcessor::reply()
     Result<std::optional<Response>> selected = std::optional<Response>();
     // A halt does not interrupt this, because the sender of an accepted message should be told so.
     const auto done = withinBudget(
-        m_parts.budget, m_source.raw ? m_source.raw->data.size() : 0, {}, [&] {
-            selected = selectResponse(m_parts, m_source, destinationMessages(), mergedMessage());
+        m_compiled.budget, m_source.raw ? m_source.raw->data.size() : 0, {}, [&] {
+            selected = selectResponse(m_compiled, m_source, destinationMessages(), mergedMessage());
         });
     if (!done)
         selected = done.error();
@@ -638,19 +639,19 @@ void MessageProcessor::reply()
     m_response.emplace();
     m_response->status = MessageStatus::Error;
     m_response->error = selected.error().message;
-    m_response->message = m_parts.sourceInbound->fallbackAcknowledgement(
+    m_response->message = m_compiled.sourceInbound->fallbackAcknowledgement(
         m_source.raw ? m_source.raw->data : QByteArray());
     m_source.setError(ErrorKind::Response, selected.error().message);
     if (!m_finished)
         return;
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Delivery);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Delivery);
     batch.storeErrors(m_source, ErrorKind::Response);
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
 PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 {
-    WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Delivery);
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Delivery);
     if (delivery.attempted) {
         m_source.sendAttempts = 1;
         m_source.responseDate = QDateTime::currentMSecsSinceEpoch();
@@ -666,13 +667,13 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
             m_source.addWarning(warning);
         storeNewWarnings(batch, known);
     }
-    if (m_response && !m_contentRemoved && m_parts.storage.storeSourceResponse)
+    if (m_response && !m_contentRemoved && m_compiled.storage.storeSourceResponse)
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());
     m_pending.submit(std::move(batch), m_processing.durability);
     // A queue thread may already have completed the message, so the response just stored must be
     // removed too.
-    if (defersContentRemoval(m_parts) || !m_parts.sourceSettings.respondAfterProcessing)
-        submitRemoval(m_parts, m_processing, m_pending);
+    if (defersContentRemoval(m_compiled) || !m_compiled.sourceSettings.respondAfterProcessing)
+        submitRemoval(m_compiled, m_processing, m_pending);
     return m_pending;
 }
 

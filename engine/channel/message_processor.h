@@ -31,8 +31,8 @@ namespace millrace {
 class MessageProcessor
 {
 public:
-    /// `parts` and `pool` must outlive this object. For `attempt`, see runCountedAttempt().
-    MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop,
+    /// `compiled` and `pool` must outlive this object. For `attempt`, see runCountedAttempt().
+    MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool, std::stop_token stop,
                      std::shared_ptr<Attempt> attempt = {});
 
     /// Processes a new message completely. After an error it must not be acknowledged. A halt
@@ -90,7 +90,7 @@ private:
     std::vector<MetaDataId> destinationSet() const;
     bool halted() const { return m_processing.stop.stop_requested(); }
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     WorkerPool &m_pool;
     ProcessingContext m_processing;
     PendingCommits m_pending;

@@ -120,8 +120,9 @@ private:
     std::vector<std::weak_ptr<Commit>> m_commits; // A commit expires once it has been awaited.
 };
 
-PendingCommits::PendingCommits(const CompiledChannel &parts, std::stop_token halted)
-    : m_journal(std::make_shared<Journal>(*parts.store, *parts.storeOutage, std::move(halted)))
+PendingCommits::PendingCommits(const CompiledChannel &compiled, std::stop_token halted)
+    : m_journal(
+          std::make_shared<Journal>(*compiled.store, *compiled.storeOutage, std::move(halted)))
 {}
 
 PendingCommits PendingCommits::forChain() const

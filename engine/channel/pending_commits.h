@@ -22,8 +22,8 @@ struct CompiledChannel;
 class PendingCommits
 {
 public:
-    /// `parts` must outlive this object. `halted` ends the retries.
-    PendingCommits(const CompiledChannel &parts, std::stop_token halted);
+    /// `compiled` must outlive this object. `halted` ends the retries.
+    PendingCommits(const CompiledChannel &compiled, std::stop_token halted);
     /// Returns an empty instance for the same message. The commits of both keep their order.
     PendingCommits forChain() const;
 

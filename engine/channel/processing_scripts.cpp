@@ -16,15 +16,15 @@ void report(const ScriptContext &context, const ScriptFailure &failure, ErrorEve
 
 } // namespace
 
-ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts,
+ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &compiled,
                                                           ScriptContext &context,
                                                           const QByteArray &message)
 {
     std::optional<QByteArray> result;
-    for (const ScriptId script : {parts.globalPreprocessor, parts.preprocessor}) {
+    for (const ScriptId script : {compiled.globalPreprocessor, compiled.preprocessor}) {
         if (!script.valid())
             continue;
-        auto outcome = parts.scripts->runPreprocessor(script, context, result.value_or(message));
+        auto outcome = compiled.scripts->runPreprocessor(script, context, result.value_or(message));
         if (outcome.failure) {
             report(context, *outcome.failure, ErrorEventType::PreprocessorScript,
                    u"Preprocessor"_s);
@@ -36,16 +36,16 @@ ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel 
     return {std::move(result), std::nullopt};
 }
 
-ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts,
+ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &compiled,
                                                          ScriptContext &context)
 {
     std::optional<Response> result;
-    for (const ScriptId script : {parts.postprocessor, parts.globalPostprocessor}) {
+    for (const ScriptId script : {compiled.postprocessor, compiled.globalPostprocessor}) {
         if (!script.valid())
             continue;
-        const bool isGlobal = script.number == parts.globalPostprocessor.number;
+        const bool isGlobal = script.number == compiled.globalPostprocessor.number;
         context.postprocessorResponse = isGlobal ? &result : nullptr;
-        auto outcome = parts.scripts->runPostprocessor(script, context);
+        auto outcome = compiled.scripts->runPostprocessor(script, context);
         context.postprocessorResponse = nullptr;
         if (outcome.failure) {
             report(context, *outcome.failure, ErrorEventType::PostprocessorScript,

@@ -11,13 +11,13 @@ namespace millrace {
 
 /// Runs the global preprocessor, then the channel's on its result. The value is the new message, or
 /// nothing if neither returned one.
-ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts,
+ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &compiled,
                                                           ScriptContext &context,
                                                           const QByteArray &message);
 
 /// Runs the channel's postprocessor, then the global one, which receives the first result as
 /// `response` and may replace it.
-ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts,
+ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &compiled,
                                                          ScriptContext &context);
 
 } // namespace millrace

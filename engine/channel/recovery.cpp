@@ -70,20 +70,20 @@ class Recovery
 public:
     // Recovers messages with IDs up to `upTo`. m_received starts with a page of one row, because
     // with a source queue usually only the first row is needed.
-    Recovery(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
+    Recovery(const CompiledChannel &compiled, WorkerPool &pool, std::stop_token halted,
              std::unique_ptr<MessageReader> reader, MessageId upTo)
-        : m_parts(parts), m_pool(pool), m_halted(std::move(halted)), m_reader(std::move(reader)),
-          m_upTo(upTo),
+        : m_compiled(compiled), m_pool(pool), m_halted(std::move(halted)),
+          m_reader(std::move(reader)), m_upTo(upTo),
           m_received([this](MessageId after, int limit) { return receivedAfter(after, limit); }, 1,
                      receivedPage),
           m_unfinished(
               [this](MessageId after, int limit) {
-                  return m_reader->unfinishedIds(m_parts.config.id, after, m_upTo, limit);
+                  return m_reader->unfinishedIds(m_compiled.config.id, after, m_upTo, limit);
               },
               unfinishedPage, unfinishedPage),
           m_pending(
               [this](MessageId after, int limit) {
-                  return m_reader->pendingIds(m_parts.config.id, after, m_upTo, limit);
+                  return m_reader->pendingIds(m_compiled.config.id, after, m_upTo, limit);
               },
               pendingPage, pendingPage)
     {}
@@ -95,27 +95,27 @@ public:
             if (m_halted.stop_requested())
                 return Error{ErrorCode::Stopped,
                              u"Channel \"%1\" was halted during message recovery"_s.arg(
-                                 m_parts.config.name)};
-            if (auto advanced = m_parts.storeOutage->outlast(m_halted,
-                                                             [&] { return advance(last); });
+                                 m_compiled.config.name)};
+            if (auto advanced = m_compiled.storeOutage->outlast(m_halted,
+                                                                [&] { return advance(last); });
                 !advanced)
                 return advanced;
             const bool olderOnesAreDone = m_unfinished.isExhausted() && m_pending.isExhausted();
-            const bool queueContinues = !m_parts.sourceSettings.respondAfterProcessing
+            const bool queueContinues = !m_compiled.sourceSettings.respondAfterProcessing
                 && olderOnesAreDone;
             const MessageId received = queueContinues ? nothing : m_received.id();
             last = std::min({received, m_unfinished.id(), m_pending.id()});
             if (last == nothing)
                 break;
             beforeEach();
-            if (m_parts.storage.messageRecovery)
+            if (m_compiled.storage.messageRecovery)
                 recover(last);
-            else if (last != received || m_parts.sourceSettings.respondAfterProcessing)
+            else if (last != received || m_compiled.sourceSettings.respondAfterProcessing)
                 markInterrupted(last); // The source queue takes those that it has not begun.
         }
         if (m_attempted > 0) {
             Log::info("channel", u"Messages were recovered"_s,
-                      {{"channel", m_parts.config.name},
+                      {{"channel", m_compiled.config.name},
                        {"attempted", QString::number(m_attempted)},
                        {"recovered", QString::number(m_recovered)}});
         }
@@ -126,7 +126,7 @@ private:
     Result<std::vector<ConnectorMessage>> receivedAfter(MessageId after, int limit)
     {
         ConnectorMessageQuery query;
-        query.channelId = m_parts.config.id;
+        query.channelId = m_compiled.config.id;
         query.metaDataId = sourceMetaDataId;
         query.status = MessageStatus::Received;
         query.after = after;
@@ -137,8 +137,8 @@ private:
 
     Result<Message> load(MessageId id)
     {
-        return m_parts.storeOutage->outlast(m_halted,
-                                            [&] { return m_reader->load(m_parts.config.id, id); });
+        return m_compiled.storeOutage->outlast(
+            m_halted, [&] { return m_reader->load(m_compiled.config.id, id); });
     }
 
     Result<void> advance(MessageId last)
@@ -178,11 +178,11 @@ private:
         const QString reason =
             u"The message was interrupted by a crash or a halt, and the storage mode %1 keeps too "
             "little to finish it. Check which destinations have it before you send it again."_s.arg(
-                storageModeName(m_parts.storage.mode));
+                storageModeName(m_compiled.storage.mode));
         ConnectorMessage source;
         source.messageId = id;
-        const Result<void> marked = m_parts.storeOutage->outlast(
-            m_halted, [&] { return failUnfinished(m_parts, source, reason); });
+        const Result<void> marked = m_compiled.storeOutage->outlast(
+            m_halted, [&] { return failUnfinished(m_compiled, source, reason); });
         if (!marked)
             logUnrecovered(id, marked.error());
     }
@@ -191,7 +191,7 @@ private:
     {
         if (!m_halted.stop_requested())
             Log::error("channel", u"A message could not be recovered"_s,
-                       {{"channel", m_parts.config.name},
+                       {{"channel", m_compiled.config.name},
                         {"message", QString::number(id)},
                         Log::reason(error)});
     }
@@ -199,21 +199,22 @@ private:
     Result<void> attempt(const ConnectorMessage &source,
                          const std::function<Result<void>(MessageProcessor &)> &process)
     {
-        return runCountedAttempt(m_parts, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
-            MessageProcessor path(m_parts, m_pool, m_halted, std::move(counted));
-            const Result<void> done = process(path);
-            return done && path.response() ? respond(path) : done;
-        });
+        return runCountedAttempt(
+            m_compiled, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
+                MessageProcessor path(m_compiled, m_pool, m_halted, std::move(counted));
+                const Result<void> done = process(path);
+                return done && path.response() ? respond(path) : done;
+            });
     }
 
     Result<void> respond(MessageProcessor &path)
     {
-        const Delivery delivery = m_parts.source->respondToRecovered(*path.response(),
-                                                                     path.source(), m_halted);
+        const Delivery delivery = m_compiled.source->respondToRecovered(*path.response(),
+                                                                        path.source(), m_halted);
         return path.storeDelivery(delivery).waitForAll();
     }
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     WorkerPool &m_pool;
     const std::stop_token m_halted;
     const std::unique_ptr<MessageReader> m_reader;
@@ -227,17 +228,17 @@ private:
 
 } // namespace
 
-Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
-                             const std::function<void()> &beforeEach)
+Result<void> recoverMessages(const CompiledChannel &compiled, WorkerPool &pool,
+                             std::stop_token halted, const std::function<void()> &beforeEach)
 {
-    if (!parts.storage.enabled || !parts.store->mayNeedRecovery(parts.config.id))
+    if (!compiled.storage.enabled || !compiled.store->mayNeedRecovery(compiled.config.id))
         return {};
-    auto reader = parts.store->openReader();
-    const auto highest = parts.storeOutage->outlast(
-        halted, [&] { return reader->highestId(parts.config.id); });
+    auto reader = compiled.store->openReader();
+    const auto highest = compiled.storeOutage->outlast(
+        halted, [&] { return reader->highestId(compiled.config.id); });
     if (!highest)
         return highest.error();
-    return Recovery(parts, pool, std::move(halted), std::move(reader), *highest).run(beforeEach);
+    return Recovery(compiled, pool, std::move(halted), std::move(reader), *highest).run(beforeEach);
 }
 
 } // namespace millrace

@@ -16,7 +16,7 @@ namespace millrace {
 ///
 /// A message that cannot be recovered is logged and skipped. Waits out a database outage. Fails if
 /// halted or if the store cannot be read; the remaining messages wait for the next start.
-Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
-                             const std::function<void()> &beforeEach);
+Result<void> recoverMessages(const CompiledChannel &compiled, WorkerPool &pool,
+                             std::stop_token halted, const std::function<void()> &beforeEach);
 
 } // namespace millrace

@@ -16,10 +16,10 @@ const QLatin1String none("None"), beforeProcessing("Auto-generate (Before proces
 
 // Every selected chain gets a connector message in the source's commit, so a chain can be missing
 // only if no destination ran at all.
-MessageStatus destinationsStatus(const CompiledChannel &parts, const ConnectorMessage &source,
+MessageStatus destinationsStatus(const CompiledChannel &compiled, const ConnectorMessage &source,
                                  const std::vector<const ConnectorMessage *> &destinations)
 {
-    if (parts.destinations.empty())
+    if (compiled.destinations.empty())
         return source.status == MessageStatus::Transformed ? MessageStatus::Sent
                                                            : MessageStatus::Error;
     constexpr std::array precedence{MessageStatus::Error, MessageStatus::Queued,
@@ -44,17 +44,17 @@ QString responseSetting(const SourceSettings &settings)
 }
 
 Result<std::optional<Response>> selectResponse(
-    const CompiledChannel &parts, const ConnectorMessage &source,
+    const CompiledChannel &compiled, const ConnectorMessage &source,
     const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
 {
-    const QString setting = responseSetting(parts.sourceSettings);
+    const QString setting = responseSetting(compiled.sourceSettings);
     if (setting.isEmpty() || setting == none)
         return std::optional<Response>();
 
     const auto acknowledge = [&](MessageStatus status, const ConnectorMessage &scopeMessage) {
-        TemplateSeries templates({&scopeMessage, sharedMaps(parts)});
+        TemplateSeries templates({&scopeMessage, sharedMaps(compiled)});
         const QByteArray content = source.raw ? source.raw->data : QByteArray();
-        Result<std::optional<Response>> response = parts.sourceInbound->acknowledge(
+        Result<std::optional<Response>> response = compiled.sourceInbound->acknowledge(
             content, status, std::bind_front(&TemplateSeries::expand, &templates));
         if (templates.error())
             response = *templates.error();
@@ -65,7 +65,7 @@ Result<std::optional<Response>> selectResponse(
     if (setting == afterSourceTransformer)
         return acknowledge(source.status, source);
     if (setting == destinationsCompleted)
-        return acknowledge(destinationsStatus(parts, source, destinations), merged);
+        return acknowledge(destinationsStatus(compiled, source, destinations), merged);
 
     const auto found = source.responseMap.find(setting);
     if (found == source.responseMap.end() || found->isNull())

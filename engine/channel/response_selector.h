@@ -17,7 +17,7 @@ QString responseSetting(const SourceSettings &settings);
 /// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the
 /// acknowledgment.
 Result<std::optional<Response>> selectResponse(
-    const CompiledChannel &parts, const ConnectorMessage &source,
+    const CompiledChannel &compiled, const ConnectorMessage &source,
     const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged);
 
 } // namespace millrace

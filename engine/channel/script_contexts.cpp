@@ -64,18 +64,18 @@ Result<QByteArray> replaceValuesAndWarn(ConnectorMessage &current, const QByteAr
     return std::move(replaced.text);
 }
 
-ScriptContext channelScriptContext(const CompiledChannel &parts)
+ScriptContext channelScriptContext(const CompiledChannel &compiled)
 {
     ScriptContext context;
-    context.channelId = parts.config.id;
-    context.channelName = parts.config.name;
-    context.maps = sharedMaps(parts);
-    context.destinations = parts.destinationNames;
-    context.services = parts.scriptServices;
+    context.channelId = compiled.config.id;
+    context.channelName = compiled.config.name;
+    context.maps = sharedMaps(compiled);
+    context.destinations = compiled.destinationNames;
+    context.services = compiled.scriptServices;
     context.replacer = replaceValues;
-    context.attachments = std::make_shared<ChannelAttachments>(parts, nullptr, nullptr);
-    context.report = [&parts](ErrorEventType type, const QString &error) {
-        publishError(parts, type, error);
+    context.attachments = std::make_shared<ChannelAttachments>(compiled, nullptr, nullptr);
+    context.report = [&compiled](ErrorEventType type, const QString &error) {
+        publishError(compiled, type, error);
     };
     return context;
 }
@@ -95,71 +95,72 @@ ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
     };
 }
 
-ScriptMaps sharedMaps(const CompiledChannel &parts)
+ScriptMaps sharedMaps(const CompiledChannel &compiled)
 {
     ScriptMaps maps;
-    maps.globalChannel = parts.globalChannelMap;
-    maps.global = parts.globalMap;
-    maps.configuration = parts.configurationMap->current();
-    maps.serverId = parts.scriptServices.serverId;
+    maps.globalChannel = compiled.globalChannelMap;
+    maps.global = compiled.globalMap;
+    maps.configuration = compiled.configurationMap->current();
+    maps.serverId = compiled.scriptServices.serverId;
     return maps;
 }
 
-ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message,
+ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending)
 {
-    ScriptContext context = channelScriptContext(parts);
+    ScriptContext context = channelScriptContext(compiled);
     context.maps.source = &message.sourceMap;
     context.maps.connector = &message.connectorMap;
     context.maps.channel = &message.channelMap;
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
     context.fileDurability = processing.outputDurability;
-    context.attachments = std::make_shared<ChannelAttachments>(parts, &message, &pending,
+    context.attachments = std::make_shared<ChannelAttachments>(compiled, &message, &pending,
                                                                processing.stop);
     context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
-    context.report = [&parts, &message](ErrorEventType type, const QString &error) {
-        publishError(parts, message, type, error);
+    context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
+        publishError(compiled, message, type, error);
     };
     // The message is being worked on for as long as this context exists, except while routing.
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
         work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
-    context.router = [&parts, &pending, &processing, &message,
+    context.router = [&compiled, &pending, &processing, &message,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
         if (const auto settled = pending.waitForAll(); !settled)
-            return routingFailed(*parts.scripts, processing.stop, settled.error());
+            return routingFailed(*compiled.scripts, processing.stop, settled.error());
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
-        raw.origin = MessageOrigin{
-            parts.config.id, parts.storage.enabled ? processing.messageId : 0, message.metaDataId};
-        return route(*parts.host, *parts.scripts, target, byId, std::move(raw));
+        raw.origin = MessageOrigin{compiled.config.id,
+                                   compiled.storage.enabled ? processing.messageId : 0,
+                                   message.metaDataId};
+        return route(*compiled.host, *compiled.scripts, target, byId, std::move(raw));
     };
     return context;
 }
 
-ScriptContext scriptContext(const CompiledChannel &parts,
+ScriptContext scriptContext(const CompiledChannel &compiled,
                             std::shared_ptr<const MessageTrail> sender)
 {
-    ScriptContext context = channelScriptContext(parts);
-    context.router = scriptRouter(parts.host, *parts.scripts, std::move(sender));
+    ScriptContext context = channelScriptContext(compiled);
+    context.router = scriptRouter(compiled.host, *compiled.scripts, std::move(sender));
     return context;
 }
 
-ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_token &halted)
+ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)
 {
-    return scriptContext(parts,
-                         std::make_shared<MessageTrail>(MessageTrail{parts.config.id, 0, halted}));
+    return scriptContext(
+        compiled, std::make_shared<MessageTrail>(MessageTrail{compiled.config.id, 0, halted}));
 }
 
-ScriptContext lifecycleScriptContext(const CompiledChannel &parts, const std::stop_token &halted)
+ScriptContext lifecycleScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)
 {
-    return scriptContext(parts,
-                         std::make_shared<MessageTrail>(MessageTrail{.channelId = parts.config.id,
-                                                                     .halted = halted,
-                                                                     .isLifecycleScript = true}));
+    return scriptContext(
+        compiled,
+        std::make_shared<MessageTrail>(MessageTrail{
+            .channelId = compiled.config.id, .halted = halted, .isLifecycleScript = true}));
 }
 
 } // namespace millrace

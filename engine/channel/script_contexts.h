@@ -13,14 +13,15 @@ namespace millrace {
 
 /// Returns the context for a script that works on `message`. Its `router` waits for `pending`
 /// first, because routing is an external effect.
-ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message,
+ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
                             const ProcessingContext &processing, PendingCommits &pending);
 /// Returns the context for a source connector's script, which has no message yet.
-ScriptContext readerScriptContext(const CompiledChannel &parts, const std::stop_token &halted);
+ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted);
 /// Returns the context for the deploy and undeploy scripts.
-ScriptContext lifecycleScriptContext(const CompiledChannel &parts, const std::stop_token &halted);
+ScriptContext lifecycleScriptContext(const CompiledChannel &compiled,
+                                     const std::stop_token &halted);
 /// Returns the context for a script that runs before a message is stored, such as a batch script.
-ScriptContext scriptContext(const CompiledChannel &parts,
+ScriptContext scriptContext(const CompiledChannel &compiled,
                             std::shared_ptr<const MessageTrail> sender);
 /// Returns the `router` of a script without a stored message. It stops `scripts` if `sender` is
 /// halted.
@@ -28,6 +29,6 @@ ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
                           std::shared_ptr<const MessageTrail> sender);
 
 /// Returns the global channel, global and configuration maps.
-ScriptMaps sharedMaps(const CompiledChannel &parts);
+ScriptMaps sharedMaps(const CompiledChannel &compiled);
 
 } // namespace millrace

@@ -8,11 +8,12 @@ namespace millrace {
 
 Result<std::optional<QByteArray>> ScriptSplitter::next()
 {
-    ScriptContext context = scriptContext(m_parts, m_trail);
+    ScriptContext context = scriptContext(m_compiled, m_trail);
     context.maps.source = &m_sourceMap;
-    if (m_parts.batching->format.scriptVariables)
-        context.variables = m_parts.batching->format.scriptVariables(m_runs++);
-    auto outcome = m_parts.scripts->runBatchScript(m_parts.batching->script, context, m_reader);
+    if (m_compiled.batching->format.scriptVariables)
+        context.variables = m_compiled.batching->format.scriptVariables(m_runs++);
+    auto outcome = m_compiled.scripts->runBatchScript(m_compiled.batching->script, context,
+                                                      m_reader);
     if (m_reader.failure()) // Even if the script caught the exception.
         return *m_reader.failure();
     if (outcome.failure)

@@ -13,19 +13,19 @@ namespace millrace {
 class ScriptSplitter final : public BatchSplitter
 {
 public:
-    /// `parts.batching` must be set and hold a batch script; this is not checked. `parts` and
+    /// `compiled.batching` must be set and hold a batch script; this is not checked. `compiled` and
     /// `input.payload` must outlive the splitter.
-    ScriptSplitter(const CompiledChannel &parts, const RawMessage &envelope,
+    ScriptSplitter(const CompiledChannel &compiled, const RawMessage &envelope,
                    const SplitterInput &input, const std::stop_token &halted)
-        : m_parts(parts), m_trail(std::make_shared<MessageTrail>(
-                              MessageTrail{parts.config.id, 0, halted, {}, envelope.trail})),
+        : m_compiled(compiled), m_trail(std::make_shared<MessageTrail>(MessageTrail{
+                                    compiled.config.id, 0, halted, {}, envelope.trail})),
           m_sourceMap(envelope.sourceMap), m_reader(input.payload)
     {}
 
     Result<std::optional<QByteArray>> next() override;
 
 private:
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     const std::shared_ptr<const MessageTrail> m_trail;
     ValueMap m_sourceMap;
     TextReader m_reader;

@@ -18,24 +18,24 @@ namespace {
 constexpr std::chrono::milliseconds shortestCommitPause{10}, longestCommitPause{500};
 constexpr std::chrono::seconds lastingOutage{3};
 
-void reportDatabaseState(const CompiledChannel &parts, const Result<void> &state)
+void reportDatabaseState(const CompiledChannel &compiled, const Result<void> &state)
 {
     ServerEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
     event.name = state ? u"Database available"_s : u"Database unavailable"_s;
-    event.attributes = {{u"channel"_s, parts.config.name}, {u"channelId"_s, parts.config.id}};
+    event.attributes = {{u"channel"_s, compiled.config.name}, {u"channelId"_s, compiled.config.id}};
     if (state) {
         Log::info("channel", u"The database is available again"_s,
-                  {{"channel", parts.config.name}});
+                  {{"channel", compiled.config.name}});
     } else {
         event.level = EventLevel::Error;
         event.outcome = EventOutcome::Failure;
         event.attributes.insert(u"error"_s, state.error().message);
         Log::error("channel", u"Messages are waiting for the database"_s,
-                   {{"channel", parts.config.name}, Log::reason(state.error())});
+                   {{"channel", compiled.config.name}, Log::reason(state.error())});
     }
-    if (parts.events)
-        parts.events->publish(std::move(event));
+    if (compiled.events)
+        compiled.events->publish(std::move(event));
 }
 
 } // namespace
@@ -43,7 +43,7 @@ void reportDatabaseState(const CompiledChannel &parts, const Result<void> &state
 StoreOutage::Waiter::~Waiter()
 {
     if (m_since && m_outage.leave() && m_hasSucceeded)
-        reportDatabaseState(m_outage.m_parts, {});
+        reportDatabaseState(m_outage.m_compiled, {});
 }
 
 bool StoreOutage::Waiter::pause(const Error &error, const std::stop_token &halted)
@@ -76,8 +76,8 @@ void StoreOutage::enter(const Error &error)
             return;
         m_problem = text;
     }
-    reportDatabaseState(m_parts, error);
-    publishSourceError(m_parts, text);
+    reportDatabaseState(m_compiled, error);
+    publishSourceError(m_compiled, text);
 }
 
 bool StoreOutage::leave()

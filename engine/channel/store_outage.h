@@ -24,9 +24,9 @@ class StoreOutage
 {
 public:
     /// Once a message has waited for three seconds, its thread calls `whenLasting` before each
-    /// further attempt. `parts` must outlive this object.
-    StoreOutage(const CompiledChannel &parts, std::function<void()> whenLasting)
-        : m_parts(parts), m_whenLasting(std::move(whenLasting))
+    /// further attempt. `compiled` must outlive this object.
+    StoreOutage(const CompiledChannel &compiled, std::function<void()> whenLasting)
+        : m_compiled(compiled), m_whenLasting(std::move(whenLasting))
     {}
 
     /// Paces the attempts of one thread. It counts as waiting from the first pause() on.
@@ -70,7 +70,7 @@ private:
     void enter(const Error &error);
     bool leave(); ///< Returns whether the caller was the last to wait.
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     const std::function<void()> m_whenLasting;
 
     mutable std::mutex m_mutex; ///< Guards the members below.

@@ -21,14 +21,14 @@ std::vector<ConnectorMessage> unfinishedParts(const Message &stored)
 
 } // namespace
 
-Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage &message,
+Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMessage &message,
                             const QString &reason)
 {
-    WriteBatch batch(parts.config.id, parts.storage, Transaction::Finish);
+    WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Finish);
     std::vector<ConnectorMessage> failing{message};
     if (message.isSource()) {
         ASSIGN_OR_RETURN(const auto stored,
-                         parts.store->openReader()->load(parts.config.id, message.messageId));
+                         compiled.store->openReader()->load(compiled.config.id, message.messageId));
         failing = unfinishedParts(stored);
     }
     // An earlier error explains more than `reason`, and has been counted already.
@@ -42,10 +42,10 @@ Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage
     }
     if (message.isSource())
         batch.markProcessed(message.messageId);
-    RETURN_IF_ERROR(parts.store->commit(std::move(batch), Durability::Durable));
+    RETURN_IF_ERROR(compiled.store->commit(std::move(batch), Durability::Durable));
     for (const ConnectorMessage &part : failing) {
-        logFailure(parts, part, reason);
-        publishError(parts, part,
+        logFailure(compiled, part, reason);
+        publishError(compiled, part,
                      part.isSource() ? ErrorEventType::SourceConnector
                                      : ErrorEventType::DestinationConnector,
                      reason);

@@ -10,7 +10,7 @@ namespace millrace {
 /// wherever its processing stopped.
 ///
 /// Runs no script and no parser. Fails with the store's error. Thread-safe.
-Result<void> failUnfinished(const CompiledChannel &parts, const ConnectorMessage &message,
+Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMessage &message,
                             const QString &reason);
 
 } // namespace millrace

@@ -69,7 +69,7 @@ Result<void> checkSourceRuns(const Channel &channel)
         return {};
     return Error{ErrorCode::Busy,
                  u"Channel \"%1\" will resume by itself when it can. %2"_s.arg(
-                     channel.parts().config.name, hold)};
+                     channel.compiled().config.name, hold)};
 }
 
 } // namespace
@@ -316,7 +316,7 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
     if (scope == Scope::Alone)
         m_globalScripts.runDeploy();
     publishState(config, ChannelState::Deploying);
-    const JavaChoice java = output.build.parts.java;
+    const JavaChoice java = output.build.compiled.java;
     auto opened = Channel::open(std::move(output.build));
     if (!opened)
         return fail(opened.error());

@@ -244,7 +244,7 @@ bool ChannelOperations::waitForStart(const ChannelId &id, std::future<Result<voi
     while (outcome.wait_for(recoveryPollInterval) != std::future_status::ready) {
         // The channel that it waits for may be one that this operation has yet to start.
         if (const auto channel = m_deployments.channel(id);
-            channel && channel->parts().waits->waitsForTransition(id)) {
+            channel && channel->compiled().waits->waitsForTransition(id)) {
             m_deferred.emplace_back(id, std::move(outcome));
             return false;
         }

@@ -162,7 +162,7 @@ ChannelId MessageRouter::channelIdByName(const QString &name) const
 void MessageRouter::sourceFailed(const ChannelId &channelId, const QString &error)
 {
     if (const auto channel = m_deployments.channel(channelId))
-        publishSourceError(channel->parts(), error);
+        publishSourceError(channel->compiled(), error);
 }
 
 void MessageRouter::connectionChanged(const ChannelId &channelId, MetaDataId metaDataId,

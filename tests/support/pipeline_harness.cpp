@@ -224,7 +224,7 @@ bool PipelineHarness::waitForQueues()
         queue && !queue->buffer().waitUntilEmpty(deadline))
         return false;
     flushStore();
-    for (const auto &destination : m_channel->parts().destinations) {
+    for (const auto &destination : m_channel->compiled().destinations) {
         if (destination->queue() && !destination->queue()->buffer().waitUntilEmpty(deadline))
             return false;
     }

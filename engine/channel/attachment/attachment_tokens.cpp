@@ -115,14 +115,14 @@ Result<QByteArray> Reattacher::wholeDicom()
                                                        : nullptr;
     if (!header)
         return m_message.raw ? m_message.raw->data : QByteArray();
-    if (!m_parts.storage.enabled)
+    if (!m_compiled.storage.enabled)
         return header->data;
-    ASSIGN_OR_RETURN(auto stored, reader().attachments(m_parts.config.id, m_message.messageId));
+    ASSIGN_OR_RETURN(auto stored, reader().attachments(m_compiled.config.id, m_message.messageId));
     std::erase_if(stored, [&dicom](const AttachmentInfo &info) {
         return info.type != dicom || info.isStreamed;
     });
-    const bool storesPixels = m_parts.storage.storeAttachments
-        && m_parts.config.attachmentHandler.type == dicom;
+    const bool storesPixels = m_compiled.storage.storeAttachments
+        && m_compiled.config.attachmentHandler.type == dicom;
     if (storesPixels && stored.empty() && lacksPixelData(header->data))
         return missingAttachment();
     if (stored.empty())
@@ -136,7 +136,7 @@ Result<QByteArray> Reattacher::wholeDicom()
             && info.id.section(u'-', 0, 0).mid(1).toULongLong() > pieces.size())
             return missingAttachment(); // Fragments are numbered from 0.
         ASSIGN_OR_RETURN(auto attachment,
-                         reader().attachment(m_parts.config.id, m_message.messageId, info.id));
+                         reader().attachment(m_compiled.config.id, m_message.messageId, info.id));
         Budget::addInput(attachment.content.size());
         pieces.push_back(std::move(attachment.content));
     }
@@ -148,13 +148,13 @@ Result<QByteArray> Reattacher::wholeDicom()
 MessageReader &Reattacher::reader()
 {
     if (!m_reader)
-        m_reader = m_parts.store->openReader();
+        m_reader = m_compiled.store->openReader();
     return *m_reader;
 }
 
 Reattacher::MessageKey Reattacher::ownKey() const
 {
-    return {m_parts.config.id, m_message.messageId};
+    return {m_compiled.config.id, m_message.messageId};
 }
 
 // Returns this message and those that it was routed from. Only the store knows of `router`, and
@@ -172,7 +172,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
         if (std::ranges::count(found, message) == 0)
             found.push_back(message);
     };
-    for (size_t i = m_parts.storage.enabled ? 0 : 1; i < found.size(); ++i) {
+    for (size_t i = m_compiled.storage.enabled ? 0 : 1; i < found.size(); ++i) {
         MessageQuery query;
         query.channelId = found[i].first;
         query.ids = {found[i].second};
@@ -194,7 +194,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
 Result<bool> Reattacher::isStored(const MessageKey &message, const QString &id)
 {
     // In Disabled mode every message has ID 1, which may belong to an older, stored message.
-    if (message == ownKey() && !m_parts.storage.enabled)
+    if (message == ownKey() && !m_compiled.storage.enabled)
         return false;
     if (!m_storedIds.contains(message)) {
         Budget::check();
@@ -246,9 +246,9 @@ Result<std::optional<QByteArray>> Reattacher::replacement(const AttachmentToken 
     if (owner)
         return asReplacement(contentOf(*owner, token.id, streamed));
 
-    const bool isNeverStored = !m_parts.storage.storeAttachments
-        && (token.isLocal() || token.channelId == m_parts.config.id);
-    const QString &handler = m_parts.config.attachmentHandler.type;
+    const bool isNeverStored = !m_compiled.storage.storeAttachments
+        && (token.isLocal() || token.channelId == m_compiled.config.id);
+    const QString &handler = m_compiled.config.attachmentHandler.type;
     // As in OIE, extracting attachments without storing them removes them from the message.
     if (token.hasGeneratedId() && isNeverStored && !handler.isEmpty() && handler != "None"_L1)
         return keepsTokens ? absoluteIn(ownKey()) : std::optional(QByteArray());
@@ -271,7 +271,7 @@ Result<QByteArray> Reattacher::contentOf(const MessageKey &owner, const QString 
         m_streamed[left] = std::move(*attachment);
         return left;
     }
-    attachment = loadIntoMemory(std::move(attachment), m_parts.budget);
+    attachment = loadIntoMemory(std::move(attachment), m_compiled.budget);
     Budget::check();
     if (!attachment)
         return attachment.error().code == ErrorCode::NotFound ? missingAttachment()
@@ -281,16 +281,16 @@ Result<QByteArray> Reattacher::contentOf(const MessageKey &owner, const QString 
         m_loaded.insert(absolute);
         Budget::addInput(attachment->content.size());
     }
-    return m_parts.attachmentHandler->outbound(std::move(attachment->content));
+    return m_compiled.attachmentHandler->outbound(std::move(attachment->content));
 }
 
-Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
+Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compiled,
                                                    MessageId messageId, const ValueMap &sourceMap,
                                                    QByteArray &raw)
 {
-    const std::unique_ptr<MessageReader> reader = parts.store->openReader();
+    const std::unique_ptr<MessageReader> reader = compiled.store->openReader();
     ASSIGN_OR_RETURN(const std::vector<AttachmentInfo> stored,
-                     reader->attachments(parts.config.id, messageId));
+                     reader->attachments(compiled.config.id, messageId));
     std::set<QString> named;
     for (auto token = findAttachmentToken(raw); token;
          token = findAttachmentToken(raw, token->start + token->size)) {
@@ -302,14 +302,14 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
         if (named.contains(info.id) && !info.isStreamed)
             continue;
         ASSIGN_OR_RETURN(Attachment attachment,
-                         reader->attachment(parts.config.id, messageId, info.id));
+                         reader->attachment(compiled.config.id, messageId, info.id));
         others.push_back(std::move(attachment));
     }
     ConnectorMessage original;
     original.messageId = messageId;
     original.sourceMap = sourceMap;
     ASSIGN_OR_RETURN(QByteArray whole,
-                     Reattacher(parts, original)
+                     Reattacher(compiled, original)
                          .replaceTokens(raw, Reattach::LocalContents, Reattacher::Streamed::Token));
     raw = std::move(whole);
     return others;

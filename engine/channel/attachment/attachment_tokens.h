@@ -26,8 +26,8 @@ struct CompiledChannel;
 class Reattacher
 {
 public:
-    Reattacher(const CompiledChannel &parts, const ConnectorMessage &message)
-        : m_parts(parts), m_message(message)
+    Reattacher(const CompiledChannel &compiled, const ConnectorMessage &message)
+        : m_compiled(compiled), m_message(message)
     {}
 
     /// What becomes of the token of a streamed attachment.
@@ -66,7 +66,7 @@ private:
     Result<QByteArray> wholeDicom();
     MessageReader &reader();
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     const ConnectorMessage &m_message;
     QString m_warning;
     std::optional<std::vector<MessageKey>> m_route; ///< Collected on first use.
@@ -79,7 +79,7 @@ private:
 /// Prepares a stored message for reprocessing by expanding the local tokens in `raw`, so that the
 /// attachment handler can extract them again. Returns the attachments that no token refers to and
 /// the streamed ones, whose tokens stay. Fails with the store's error.
-Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
+Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compiled,
                                                    MessageId messageId, const ValueMap &sourceMap,
                                                    QByteArray &raw);
 

@@ -12,7 +12,7 @@ namespace millrace {
 // In Disabled mode every message has ID 1, which may belong to an older, stored message.
 bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
 {
-    return channelId == m_parts.config.id && !m_parts.storage.enabled;
+    return channelId == m_compiled.config.id && !m_compiled.storage.enabled;
 }
 
 // A Mapper would catch the error of an outage, and the message would go on without its attachment.
@@ -22,12 +22,12 @@ auto ChannelAttachments::readStore(const Read &access) -> decltype(access())
     if (!m_pending)
         return access();
     const Result<void> settled = m_pending->waitForAll();
-    auto result = settled ? m_parts.storeOutage->outlast(m_halted, access)
+    auto result = settled ? m_compiled.storeOutage->outlast(m_halted, access)
                           : decltype(access())(settled.error());
     if (result || result.error().code == ErrorCode::NotFound)
         return result;
     if (m_halted.stop_requested()) { // The halt ends this wait before it reaches the script.
-        m_parts.scripts->requestStop();
+        m_compiled.scripts->requestStop();
         Budget::check();
     }
     warn(u"An attachment could not be read."_s);
@@ -43,7 +43,7 @@ void ChannelAttachments::warn(const QString &text)
 MessageReader &ChannelAttachments::reader()
 {
     if (!m_reader)
-        m_reader = m_parts.store->openReader();
+        m_reader = m_compiled.store->openReader();
     return *m_reader;
 }
 
@@ -65,22 +65,22 @@ Result<Attachment> ChannelAttachments::read(const ChannelId &channelId, MessageI
         return Error{ErrorCode::NotFound,
                      u"there are no attachments in the storage mode Disabled"_s};
     return readStore([&] {
-        return loadIntoMemory(reader().attachment(channelId, messageId, id), m_parts.budget);
+        return loadIntoMemory(reader().attachment(channelId, messageId, id), m_compiled.budget);
     });
 }
 
 Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId messageId,
                                        Attachment attachment)
 {
-    const bool isOwn = channelId == m_parts.config.id;
+    const bool isOwn = channelId == m_compiled.config.id;
     // Another channel's settings are not known here, and it may require encryption.
-    const StorageSettings settings = isOwn ? m_parts.storage
+    const StorageSettings settings = isOwn ? m_compiled.storage
                                            : StorageSettings{.encryption = {.attachments = true}};
     WriteBatch batch(channelId, settings);
     batch.storeAttachment(messageId, std::move(attachment));
     const Durability durability = settings.durable ? Durability::Durable : Durability::Relaxed;
     return m_pending ? m_pending->commitSeparately(std::move(batch), durability)
-                     : m_parts.store->commit(std::move(batch), durability);
+                     : m_compiled.store->commit(std::move(batch), durability);
 }
 
 Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QByteArray &text,
@@ -90,7 +90,7 @@ Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QBy
     message.messageId = messageId;
     const auto dicom = QByteArrayView(text) == dicomToken ? Reattacher::Dicom::Replace
                                                           : Reattacher::Dicom::Keep;
-    Reattacher reattacher(m_parts, message);
+    Reattacher reattacher(m_compiled, message);
     const Result<QByteArray> replaced = readStore(
         [&] { return reattacher.replaceTokens(text, what, Reattacher::Streamed::Base64, dicom); });
     warn(reattacher.warning());

@@ -18,9 +18,9 @@ public:
     /// `pending` holds the commits of `message`, which are awaited before reading. Reads outlast an
     /// outage of the database until `halted` is requested, and `message` gets the warnings. Both
     /// pointers are null for scripts without a message. The arguments must outlive this object.
-    ChannelAttachments(const CompiledChannel &parts, ConnectorMessage *message,
+    ChannelAttachments(const CompiledChannel &compiled, ConnectorMessage *message,
                        PendingCommits *pending, std::stop_token halted = {})
-        : m_parts(parts), m_message(message), m_pending(pending), m_halted(std::move(halted))
+        : m_compiled(compiled), m_message(message), m_pending(pending), m_halted(std::move(halted))
     {}
 
     Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId,
@@ -39,7 +39,7 @@ private:
     void warn(const QString &text);
     MessageReader &reader();
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     ConnectorMessage *const m_message;
     PendingCommits *const m_pending;
     const std::stop_token m_halted;

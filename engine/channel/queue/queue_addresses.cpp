@@ -9,36 +9,36 @@ namespace millrace {
 
 namespace {
 
-Result<std::vector<ConnectorMessage>> queuedAfter(const CompiledChannel &parts,
+Result<std::vector<ConnectorMessage>> queuedAfter(const CompiledChannel &compiled,
                                                   const Destination &destination, MessageId after)
 {
     ConnectorMessageQuery query;
-    query.channelId = parts.config.id;
+    query.channelId = compiled.config.id;
     query.metaDataId = destination.config().metaDataId;
     query.after = after;
-    return parts.store->openReader()->connectorMessages(query);
+    return compiled.store->openReader()->connectorMessages(query);
 }
 
-Result<std::optional<OutgoingProperties::Readdressed>> readdressed(const CompiledChannel &parts,
+Result<std::optional<OutgoingProperties::Readdressed>> readdressed(const CompiledChannel &compiled,
                                                                    const Destination &destination,
                                                                    const ConnectorMessage &message)
 {
     if (!message.sent || !message.damage.isEmpty())
         return std::optional<OutgoingProperties::Readdressed>();
-    return destination.properties().readdress(message.sent->data, {&message, sharedMaps(parts)});
+    return destination.properties().readdress(message.sent->data, {&message, sharedMaps(compiled)});
 }
 
-Result<JobOutcome> rewriteAddresses(const CompiledChannel &parts, const Destination &destination,
+Result<JobOutcome> rewriteAddresses(const CompiledChannel &compiled, const Destination &destination,
                                     const std::stop_token &stop)
 {
     JobOutcome outcome;
     for (MessageId last = 0; !stop.stop_requested();) {
-        ASSIGN_OR_RETURN(const auto page, queuedAfter(parts, destination, last));
+        ASSIGN_OR_RETURN(const auto page, queuedAfter(compiled, destination, last));
         if (page.empty())
             return outcome;
-        WriteBatch batch(parts.config.id, parts.storage, Transaction::Queued);
+        WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Queued);
         for (const ConnectorMessage &message : page) {
-            const auto change = readdressed(parts, destination, message);
+            const auto change = readdressed(compiled, destination, message);
             if (!change) {
                 outcome.addFailure(message.messageId, change.error().message);
             } else if (*change) {
@@ -46,7 +46,7 @@ Result<JobOutcome> rewriteAddresses(const CompiledChannel &parts, const Destinat
                 ++outcome.done;
             }
         }
-        RETURN_IF_ERROR(parts.store->commit(std::move(batch), Durability::Durable));
+        RETURN_IF_ERROR(compiled.store->commit(std::move(batch), Durability::Durable));
         last = page.back().messageId;
     }
     return Error{ErrorCode::Stopped, u"Readdressing was interrupted"_s};
@@ -56,16 +56,18 @@ Result<JobOutcome> rewriteAddresses(const CompiledChannel &parts, const Destinat
 
 Result<std::vector<OutdatedQueue>> findOutdatedQueues(const Channel &channel)
 {
-    const CompiledChannel &parts = channel.parts();
+    const CompiledChannel &compiled = channel.compiled();
     std::vector<OutdatedQueue> queues;
-    for (const auto &destination : parts.destinations) {
+    for (const auto &destination : compiled.destinations) {
         if (!destination->queue() || destination->settings().regenerateTemplate)
             continue;
-        ASSIGN_OR_RETURN(const auto page, queuedAfter(parts, *destination, 0));
+        ASSIGN_OR_RETURN(const auto page, queuedAfter(compiled, *destination, 0));
         for (const ConnectorMessage &message : page) {
-            if (const auto change = readdressed(parts, *destination, message); change && *change) {
-                queues.push_back({parts.config.id, message.metaDataId, destination->config().name,
-                                  (*change)->oldAddress, (*change)->newAddress});
+            if (const auto change = readdressed(compiled, *destination, message);
+                change && *change) {
+                queues.push_back({compiled.config.id, message.metaDataId,
+                                  destination->config().name, (*change)->oldAddress,
+                                  (*change)->newAddress});
                 break;
             }
         }
@@ -76,12 +78,12 @@ Result<std::vector<OutdatedQueue>> findOutdatedQueues(const Channel &channel)
 Result<JobOutcome> readdressQueuedMessages(Channel &channel, MetaDataId metaDataId,
                                            std::stop_token stop)
 {
-    for (const auto &destination : channel.parts().destinations) {
+    for (const auto &destination : channel.compiled().destinations) {
         if (destination->config().metaDataId != metaDataId || !destination->queue())
             continue;
         const bool wasStarted = destination->isStarted();
         RETURN_IF_ERROR(wasStarted ? channel.stopConnector(metaDataId) : Result<void>());
-        const Result<JobOutcome> outcome = rewriteAddresses(channel.parts(), *destination, stop);
+        const Result<JobOutcome> outcome = rewriteAddresses(channel.compiled(), *destination, stop);
         destination->queue()->buffer().invalidate();
         RETURN_IF_ERROR(wasStarted ? channel.startConnector(metaDataId) : Result<void>());
         return outcome;

@@ -18,34 +18,34 @@ namespace {
 
 constexpr std::chrono::milliseconds pollTime{1000}, pauseAfterError{1000};
 
-QueueBuffer::Options sourceBufferOptions(const CompiledChannel &parts)
+QueueBuffer::Options sourceBufferOptions(const CompiledChannel &compiled)
 {
     QueueBuffer::Options options;
-    options.channelId = parts.config.id;
+    options.channelId = compiled.config.id;
     options.metaDataId = sourceMetaDataId;
     options.status = MessageStatus::Received;
-    options.capacity = parts.sourceSettings.queueBufferSize;
+    options.capacity = compiled.sourceSettings.queueBufferSize;
     return options;
 }
 
 } // namespace
 
-SourceQueue::SourceQueue(const CompiledChannel &parts)
-    : m_parts(parts), m_buffer(sourceBufferOptions(parts))
+SourceQueue::SourceQueue(const CompiledChannel &compiled)
+    : m_compiled(compiled), m_buffer(sourceBufferOptions(compiled))
 {}
 
 Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
 {
-    const auto reader = m_parts.store->openReader();
+    const auto reader = m_compiled.store->openReader();
     ASSIGN_OR_RETURN(
         const auto extent,
-        reader->queueExtent(m_parts.config.id, sourceMetaDataId, MessageStatus::Received));
+        reader->queueExtent(m_compiled.config.id, sourceMetaDataId, MessageStatus::Received));
     RETURN_IF_ERROR(m_buffer.start(extent, QueueBuffer::pagesOf(*reader)));
-    for (int number = 1; number <= m_parts.sourceSettings.processingThreads; ++number) {
+    for (int number = 1; number <= m_compiled.sourceSettings.processingThreads; ++number) {
         try {
             m_threads.emplace_back([this, &chains, halted, number](std::stop_token stop) {
                 const ThreadName name(
-                    u"Source Queue Thread %1 on %2"_s.arg(number).arg(m_parts.threadSuffix));
+                    u"Source Queue Thread %1 on %2"_s.arg(number).arg(m_compiled.threadSuffix));
                 work(chains, halted, std::move(stop));
             });
         } catch (const std::system_error &error) { // Thread limit reached.
@@ -68,7 +68,7 @@ void SourceQueue::stop()
 
 void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_token stop)
 {
-    const auto reader = m_parts.store->openReader();
+    const auto reader = m_compiled.store->openReader();
     while (!stop.stop_requested() && !halted.stop_requested()) {
         auto taken = m_buffer.acquire(0, QueueBuffer::pagesOf(*reader), stop, pollTime);
         if (!taken) {
@@ -81,11 +81,11 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         const MessageId id = (*taken)->message.messageId;
         ConnectorMessage &received = (*taken)->message;
         const auto process = [&](std::shared_ptr<Attempt> attempt) {
-            return MessageProcessor(m_parts, chains, halted, std::move(attempt))
+            return MessageProcessor(m_compiled, chains, halted, std::move(attempt))
                 .process(std::move(received));
         };
         auto processed = unlessOutOfMemory(
-            [&] { return runCountedAttempt(m_parts, received, halted, process); });
+            [&] { return runCountedAttempt(m_compiled, received, halted, process); });
         if (processed) {
             m_buffer.finish(id);
         } else if (halted.stop_requested()) {
@@ -119,10 +119,11 @@ void SourceQueue::putBack(MessageId id, MessageReader &reader)
 
 void SourceQueue::logFailure(const QString &text, const Error &error, MessageId id) const
 {
-    Log::error(
-        "channel", text,
-        {{"channel", m_parts.config.name}, {"message", QString::number(id)}, Log::reason(error)});
-    publishSourceError(m_parts, text + u": "_s + error.message);
+    Log::error("channel", text,
+               {{"channel", m_compiled.config.name},
+                {"message", QString::number(id)},
+                Log::reason(error)});
+    publishSourceError(m_compiled, text + u": "_s + error.message);
 }
 
 } // namespace millrace

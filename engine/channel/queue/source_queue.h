@@ -20,8 +20,8 @@ namespace millrace {
 class SourceQueue
 {
 public:
-    /// `parts` must outlive this object.
-    explicit SourceQueue(const CompiledChannel &parts);
+    /// `compiled` must outlive this object.
+    explicit SourceQueue(const CompiledChannel &compiled);
     ~SourceQueue() { stop(); }
     SourceQueue(const SourceQueue &) = delete;
     SourceQueue &operator=(const SourceQueue &) = delete;
@@ -47,7 +47,7 @@ private:
     void putBack(MessageId id, MessageReader &reader);
     void logFailure(const QString &text, const Error &error, MessageId id) const;
 
-    const CompiledChannel &m_parts;
+    const CompiledChannel &m_compiled;
     QueueBuffer m_buffer;
     std::vector<std::jthread> m_threads;
 };

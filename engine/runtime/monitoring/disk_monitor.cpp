@@ -49,7 +49,7 @@ void DiskMonitor::check()
             continue;
         channel->holdSource(m_problem);
         if (!wasLow && !m_problem.isEmpty() && channel->state() == ChannelState::Started)
-            publishSourceError(channel->parts(), m_problem);
+            publishSourceError(channel->compiled(), m_problem);
     }
 }
 

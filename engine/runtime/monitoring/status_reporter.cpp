@@ -22,7 +22,7 @@ std::vector<ChannelWork> awaitedWork(const ChannelSnapshot &snapshot, const Chan
 {
     // Briefer work is not worth reporting, and would change each snapshot of a busy channel.
     constexpr std::chrono::seconds noticeable{1};
-    std::vector<ChannelWork> work = channel.parts().work->runningFor(noticeable);
+    std::vector<ChannelWork> work = channel.compiled().work->runningFor(noticeable);
     if (isRunning) {
         std::erase_if(work, [&snapshot](const ChannelWork &each) {
             const auto connector = std::ranges::find(snapshot.connectors, each.metaDataId,
@@ -36,7 +36,7 @@ std::vector<ChannelWork> awaitedWork(const ChannelSnapshot &snapshot, const Chan
             return each.kind == ChannelWork::Kind::SourceConnector;
         });
     }
-    if (!channel.parts().storage.enabled) {
+    if (!channel.compiled().storage.enabled) {
         for (ChannelWork &each : work)
             each.messageId = 0;
     }
@@ -50,8 +50,8 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
     snapshot.lastMessageDate = std::max(snapshot.lastMessageDate, channel.lastMessageDate());
 
     ConnectorSnapshot &source = snapshot.connectors.front();
-    source.endpoint = channel.parts().source->endpoint();
-    source.connectionCount = std::max(0, channel.parts().source->connectionCount());
+    source.endpoint = channel.compiled().source->endpoint();
+    source.connectionCount = std::max(0, channel.compiled().source->connectionCount());
     // The store cannot count these: a RECEIVED message is queued only if the source queue is on.
     const qint64 queued = channel.sourceQueueSize();
     source.statistics.current.queued += queued;
@@ -59,17 +59,17 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
 
     snapshot.storageProblem = channel.sourceHold();
     if (snapshot.storageProblem.isEmpty())
-        snapshot.storageProblem = channel.parts().storeOutage->problem();
+        snapshot.storageProblem = channel.compiled().storeOutage->problem();
     else if (snapshot.state == ChannelState::Started)
         snapshot.state = source.state = ChannelState::Paused;
 
     // The connection state cannot tell: a listener also reports the failures of single clients.
-    const auto *retrying = dynamic_cast<const RetryingSource *>(channel.parts().source.get());
+    const auto *retrying = dynamic_cast<const RetryingSource *>(channel.compiled().source.get());
     source.isRetrying = source.state == ChannelState::Started && retrying && retrying->isFailing();
 
     const bool isRunning = snapshot.state == ChannelState::Started
         || snapshot.state == ChannelState::Paused;
-    for (const auto &destination : channel.parts().destinations) {
+    for (const auto &destination : channel.compiled().destinations) {
         const auto connector = std::ranges::find(snapshot.connectors,
                                                  destination->position().metaDataId,
                                                  &ConnectorSnapshot::metaDataId);
@@ -144,7 +144,7 @@ QString StatusReporter::storageProblem() const
         if (!channel)
             continue;
         for (const QString &problem :
-             {channel->sourceHold(), channel->parts().storeOutage->problem()}) {
+             {channel->sourceHold(), channel->compiled().storeOutage->problem()}) {
             if (!problem.isEmpty())
                 return problem;
         }
@@ -155,7 +155,7 @@ QString StatusReporter::storageProblem() const
 Timestamp StatusReporter::nextAttempt(const ChannelId &id, MetaDataId destination) const
 {
     if (const auto channel = m_deployments.channel(id)) {
-        for (const auto &each : channel->parts().destinations) {
+        for (const auto &each : channel->compiled().destinations) {
             if (each->position().metaDataId == destination && each->queue())
                 return each->queue()->retries().next;
         }

@@ -110,8 +110,8 @@ void StoreMonitor::report(const QString &reason) const
         const std::shared_ptr<Channel> channel = m_deployments.channel(id);
         // A channel whose messages are waiting has told its alerts already.
         if (channel && channel->state() == ChannelState::Started
-            && channel->parts().storeOutage->problem().isEmpty())
-            publishSourceError(channel->parts(), reason);
+            && channel->compiled().storeOutage->problem().isEmpty())
+            publishSourceError(channel->compiled(), reason);
     }
 }
 

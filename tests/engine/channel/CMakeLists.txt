@@ -4,11 +4,11 @@ millrace_add_module_tests(channel_tests
         millrace_channel
         millrace_connectors
     SOURCES
-        crash_rig.cpp
+        crash_harness.cpp
 )
 set_tests_properties(
     tst_destination_queue
     PROPERTIES TIMEOUT 300)
 set_tests_properties(
-    tst_crash_rig
+    tst_crashes
     PROPERTIES TIMEOUT 900)

@@ -140,10 +140,10 @@ struct QueueHarness : PipelineHarness
     {
         return store().statistics(config.id).connectors[md].lifetime.queued;
     }
-    bool isEmpty() { return channel().parts().destinations[0]->queue()->isEmpty(); }
+    bool isEmpty() { return channel().compiled().destinations[0]->queue()->isEmpty(); }
     DestinationQueue::Retries retries()
     {
-        return channel().parts().destinations[0]->queue()->retries();
+        return channel().compiled().destinations[0]->queue()->retries();
     }
     WatchedStore &watch()
     {
@@ -836,7 +836,7 @@ void TestDestinationQueue::listsTheSendInProgress()
     QVERIFY(h.deploy());
     h.process("1");
     QVERIFY(peer.attemptCount.waitFor(1));
-    const WorkList &work = *h.channel().parts().work;
+    const WorkList &work = *h.channel().compiled().work;
     QVERIFY(work.runningFor({}) == (std::vector<ChannelWork>{{ChannelWork::Kind::Sending, 1, 1}}));
     QVERIFY(work.runningFor(std::chrono::hours(1)).empty());
     goOn = true;
@@ -921,7 +921,7 @@ void TestDestinationQueue::aDestinationStopsAndStartsAlone()
     h.addQueue(peer, {{"sendFirst", "true"}});
     QVERIFY(h.deploy());
     QVERIFY(h.channel().stopConnector(1));
-    QVERIFY(!h.channel().parts().destinations[0]->isStarted());
+    QVERIFY(!h.channel().compiled().destinations[0]->isStarted());
     QCOMPARE(h.connectorMessage(h.process("1"), 1)->status, MessageStatus::Queued);
     QVERIFY(peer.attempts().empty());
     QVERIFY(h.channel().startConnector(1));

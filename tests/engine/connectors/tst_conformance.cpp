@@ -222,9 +222,10 @@ public:
     // Returns what the dashboard and the connection log show, and what is stored of `message`.
     QByteArray exposed(const Message &message = {})
     {
-        const CompiledChannel &parts = pipeline.channel().parts();
+        const CompiledChannel &compiled = pipeline.channel().compiled();
         QStringList texts = pipeline.events();
-        texts << parts.source->endpoint() << parts.destinations.front()->connector().endpoint();
+        texts << compiled.source->endpoint()
+              << compiled.destinations.front()->connector().endpoint();
         if (type.summary)
             texts << type.summary(config().properties);
         return texts.join(u'\n').toUtf8() + QJsonDocument(messageToJson(message)).toJson();

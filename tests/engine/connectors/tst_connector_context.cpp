@@ -50,7 +50,7 @@ private Q_SLOTS:
         PipelineHarness harness;
         QVERIFY(harness.deploy().ok());
         harness.configurationMap().replace({{u"inbox"_s, u"/new"_s}});
-        const ConnectorContext &source = *harness.channel().parts().connectorContexts.front();
+        const ConnectorContext &source = *harness.channel().compiled().connectorContexts.front();
         QVERIFY(source.config().isSource());
         QCOMPARE(source.render(TemplateText("${inbox}"), TemplateTarget::Folder).value(),
                  QByteArray("/new"));

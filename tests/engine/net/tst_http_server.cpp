@@ -18,7 +18,7 @@ using namespace millrace::test;
 constexpr Socket::Timeout patience{60000};
 
 // A server on loopback, and the means to talk to it.
-struct Rig
+struct Harness
 {
     Result<void> start(std::function<void(HttpExchange &)> handle)
     {
@@ -83,42 +83,42 @@ private Q_SLOTS:
 
     void streamsABodyThatIsStillArriving()
     {
-        Rig rig;
+        Harness harness;
         const auto readSome = [](HttpExchange &exchange) {
             QByteArray start;
             if (readMore(exchange.body(), start) && start == "x")
                 (void)exchange.respond({.statusCode = 202});
         };
-        QVERIFY(rig.start(readSome).ok());
-        Socket client = rig.send("PUT / HTTP/1.0\r\nContent-Length: 5000000000\r\n\r\nx");
-        QCOMPARE(rig.status(client), 202);
+        QVERIFY(harness.start(readSome).ok());
+        Socket client = harness.send("PUT / HTTP/1.0\r\nContent-Length: 5000000000\r\n\r\nx");
+        QCOMPARE(harness.status(client), 202);
     }
 
     void stoppingRefusesAnUnfinishedUpload()
     {
         std::promise<void> entered;
-        Rig rig;
+        Harness harness;
         const auto readWhole = [&entered](HttpExchange &exchange) {
             entered.set_value();
             if (const auto body = exchange.readBody(10); !body)
                 exchange.refuse(body.error());
         };
-        QVERIFY(rig.start(readWhole).ok());
-        Socket client = rig.send("PUT / HTTP/1.0\r\nContent-Length: 2\r\n\r\nx");
+        QVERIFY(harness.start(readWhole).ok());
+        Socket client = harness.send("PUT / HTTP/1.0\r\nContent-Length: 2\r\n\r\nx");
         entered.get_future().wait();
-        QVERIFY(rig.server.stop());
-        QCOMPARE(rig.status(client), 503);
+        QVERIFY(harness.server.stop());
+        QCOMPARE(harness.status(client), 503);
     }
 
     void stalledClientMakesRoom()
     {
-        Rig rig;
-        rig.options.maxConnections = 1;
-        QVERIFY(rig.start([](HttpExchange &exchange) { (void)exchange.respond({}); }).ok());
-        Socket stalled = rig.send("GET / HT");
-        Socket client = rig.send("GET / HTTP/1.0\r\n\r\n");
-        QCOMPARE(rig.status(client), 200);
-        QVERIFY(rig.status(stalled) != 200);
+        Harness harness;
+        harness.options.maxConnections = 1;
+        QVERIFY(harness.start([](HttpExchange &exchange) { (void)exchange.respond({}); }).ok());
+        Socket stalled = harness.send("GET / HT");
+        Socket client = harness.send("GET / HTTP/1.0\r\n\r\n");
+        QCOMPARE(harness.status(client), 200);
+        QVERIFY(harness.status(stalled) != 200);
     }
 
     void headersSurviveStorageAndMasking()

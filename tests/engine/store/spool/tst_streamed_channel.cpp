@@ -218,7 +218,7 @@ private Q_SLOTS:
         QCOMPARE(f.start(), QString());
         QCOMPARE(f.send(raw).value(), 1);
         QVERIFY(f.output("out") == framed);
-        f.channel().parts().connectorContexts.front()->forgetInput(raw.inputId);
+        f.channel().compiled().connectorContexts.front()->forgetInput(raw.inputId);
         QCOMPARE(f.send(raw).value(), 2);
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/engine/channel/crash_rig.h"
+#include "tests/engine/channel/crash_harness.h"
 
 #include "engine/base/literals.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Deterministic crash simulation. At each commit and external effect, the rig saves the disk as a
-/// process kill or power loss would leave it, along with what the peers have seen. Tests then
+/// Deterministic crash simulation. At each commit and external effect, the harness saves the disk
+/// as a process kill or power loss would leave it, along with what the peers have seen. Tests then
 /// recover from each snapshot. tests/tools/kill_under_load.py kills the real program instead.
 
 #include "engine/store/message_store.h"

@@ -7,14 +7,14 @@
 // MILLRACE_RIG=full tests every occurrence of each crash point. The default is the first and
 // fourth.
 #include "engine/base/literals.h"
-#include "tests/engine/channel/crash_rig.h"
+#include "tests/engine/channel/crash_harness.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>
 
 #include <algorithm>
 
-namespace tst_crash_rig {
+namespace tst_crashes {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -208,7 +208,7 @@ void check(PipelineHarness &harness, const Shape &shape, const Moment &moment,
 
 } // namespace
 
-class TestCrashRig : public QObject
+class TestCrashes : public QObject
 {
     Q_OBJECT
 
@@ -221,7 +221,7 @@ private:
     std::map<QString, Account> m_byPoint;
 };
 
-void TestCrashRig::everyPoint_data()
+void TestCrashes::everyPoint_data()
 {
     QTest::addColumn<Shape>("shape");
     const std::pair<const char *, QueueMode> queues[] = {{"never", QueueMode::Never},
@@ -249,7 +249,7 @@ void TestCrashRig::everyPoint_data()
         << Shape{.queue = QueueMode::OnFailure, .isJournaled = true};
 }
 
-void TestCrashRig::everyPoint()
+void TestCrashes::everyPoint()
 {
     QFETCH(Shape, shape);
     PowerLossVfs disk; // before any database is opened
@@ -308,7 +308,7 @@ void TestCrashRig::everyPoint()
     QCOMPARE(total.duplicatesTooMany, 0);
 }
 
-void TestCrashRig::cleanupTestCase()
+void TestCrashes::cleanupTestCase()
 {
     qInfo("%-32s %8s %9s %9s %5s %12s %11s %11s", "point", "crashes", "messages", "promised",
           "lost", "out of order", "duplicates", "of allowed");
@@ -319,8 +319,8 @@ void TestCrashRig::cleanupTestCase()
     }
 }
 
-MILLRACE_TEST(TestCrashRig)
+MILLRACE_TEST(TestCrashes)
 
-} // namespace tst_crash_rig
+} // namespace tst_crashes
 
-#include "tst_crash_rig.moc"
+#include "tst_crashes.moc"
