@@ -13,7 +13,8 @@ namespace millrace {
 
 class Keyring;
 
-/// The exit codes of the program. Users' scripts depend on them; see docs/command_line.md.
+/// The exit codes of the program. Users' scripts depend on them; see
+/// docs/reference/command_line.md.
 enum class ExitCode { Done = 0, Failed = 1, Usage = 2, NotDeployed = 3, InUse = 4, NoEngine = 5 };
 
 /// A parsed command line. Option values are still text; each command validates its own.

@@ -3,7 +3,7 @@
 
 /// \file
 /// How commands and the UI find a running engine. Commands call its method `command`, whose
-/// parameters are `{"command": NAME, ...}`. See docs/attaching.md.
+/// parameters are `{"command": NAME, ...}`. See docs/reference/attaching.md.
 
 #include "engine/rpc/transport.h"
 

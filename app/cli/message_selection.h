@@ -2,9 +2,9 @@
 #pragma once
 
 /// \file
-/// Converts the options that select messages (see docs/command_line.md) to values, and those to and
-/// from the JSON of a control request. A malformed option fails with Invalid and a message that
-/// names it.
+/// Converts the options that select messages (see docs/reference/command_line.md) to values, and
+/// those to and from the JSON of a control request. A malformed option fails with Invalid and a
+/// message that names it.
 
 #include "app/cli/command_line.h"
 #include "engine/model/message_jobs.h"

@@ -11,7 +11,7 @@ namespace millrace {
 
 /// Keeps the workspace's channels, code and tests as plain files in a linked folder. While there is
 /// one, changes on either side reach the other within seconds, unless they become a FolderIssue.
-/// Nothing is deployed or run. See docs/history.md.
+/// Nothing is deployed or run. See docs/reference/history.md.
 ///
 /// Methods are thread-safe and do not block; see EngineServices.
 class FolderService : public QObject

@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-/// Reads and restores the revisions that each save adds. See docs/history.md.
+/// Reads and restores the revisions that each save adds. See docs/reference/history.md.
 ///
 /// Methods are thread-safe and do not block; see EngineServices. An unknown revision fails with
 /// NotFound. ChannelService and ConfigurationService announce the saves.

@@ -9,7 +9,7 @@
 namespace millrace {
 
 /// Runs and debugs channels on sample messages, with simulated connectors and without side effects.
-/// See docs/preview.md.
+/// See docs/reference/preview.md.
 ///
 /// Methods are thread-safe and do not block; see EngineServices. Previews run in parallel, and
 /// canceling a future interrupts its scripts.

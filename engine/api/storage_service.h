@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-/// Whether a channel has a search index. See docs/message_browser.md.
+/// Whether a channel has a search index. See docs/reference/message_browser.md.
 enum class Indexing { Disabled, Enabled };
 
 /// The state of a channel's search index.
@@ -22,7 +22,7 @@ struct SearchIndexStatus
 };
 
 /// Backs up, restores and checks a workspace, including its messages, and manages its search
-/// indexes. See docs/backup.md.
+/// indexes. See docs/reference/backup.md.
 ///
 /// Methods are thread-safe and do not block; see EngineServices. Channels keep running. Paths are
 /// on the engine's machine, and each call is recorded in the event log. Canceling the future of a

@@ -9,7 +9,7 @@
 namespace millrace {
 
 /// Keeps and runs the tests of channels, and checks channels against their stored messages. See
-/// docs/testing.md.
+/// docs/reference/testing.md.
 ///
 /// Methods are thread-safe and do not block; see EngineServices. Channels run as previews, so they
 /// need not be saved or deployed. ConfigurationService::workspaceChanged() announces changed tests.

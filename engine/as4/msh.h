@@ -6,7 +6,8 @@
 namespace millrace::as4 {
 
 /// The message service handler of a workspace: it sends, receives, splits and joins AS4 messages.
-/// Each change of state is one transaction, so it continues after a crash. See docs/as4.md.
+/// Each change of state is one transaction, so it continues after a crash. See
+/// docs/reference/as4.md.
 ///
 /// Thread-safe. Methods block, and can fail with the errors of the database and the spool.
 class Msh

@@ -20,7 +20,7 @@ std::optional<ScriptProblem> checkScript(const QString &script);
 /// Script cannot be read.
 Result<QByteArray> generatedScript(const ScriptElement &element);
 
-/// Returns the global variables and functions listed in docs/script_reference.md.
+/// Returns the global variables and functions listed in docs/reference/script_reference.md.
 const std::vector<ScriptName> &scriptNames();
 
 /// Returns the methods and properties of the types in ScriptName::type.

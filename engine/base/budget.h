@@ -21,7 +21,7 @@ struct BudgetLimits
 };
 
 /// Bounds the memory, processor time and nesting depth of the work on a message, and cancels it.
-/// See docs/resource_limits.md.
+/// See docs/reference/resource_limits.md.
 ///
 /// While it exists, a budget applies to everything that its thread does, in place of any earlier
 /// one. Parsers and serializers report their work through the static functions, which do nothing

@@ -8,7 +8,8 @@
 
 namespace millrace::Log {
 
-/// Both formats have one entry per line, and withhold the same data. See docs/operations.md.
+/// Both formats have one entry per line, and withhold the same data. See
+/// docs/reference/operations.md.
 enum class Format { Text, Json };
 
 /// Applies to future entries. The default is Text.

@@ -31,7 +31,7 @@ struct BrokerOptions
 };
 
 /// Queues, topics and subscriptions with their messages, independent of the wire protocol. Nothing
-/// is confirmed before it is on disk. See docs/broker.md.
+/// is confirmed before it is on disk. See docs/reference/broker.md.
 ///
 /// Create, use and destroy it on one thread. Errors are listed at Completion. IDs are never reused,
 /// and methods ignore those of closed clients unless they can report an error.

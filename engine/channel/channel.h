@@ -27,7 +27,7 @@ class MessageProcessor;
 /// starts and stops its connectors and queues. MessageProcessor does the processing.
 ///
 /// Lifecycle methods must be called one at a time (see ChannelTasks). The dispatch methods,
-/// interrupt() and the getters are thread-safe. See docs/threading.md.
+/// interrupt() and the getters are thread-safe. See docs/internals/threading.md.
 class Channel
 {
 public:

@@ -10,7 +10,7 @@ namespace millrace {
 
 /// Takes one connector message through its destination: filter, transformer, templates, send,
 /// response validation and response transformer. Implements retries, queueing and statuses for all
-/// connectors; see docs/message_processing.md.
+/// connectors; see docs/reference/message_processing.md.
 ///
 /// Failures are recorded in the message's status and error texts. An instance handles one run on
 /// one thread, and the constructor's arguments must outlive it.

@@ -15,7 +15,7 @@
 namespace millrace {
 
 /// Takes one message through its channel, from storing it to selecting the response. Progress is
-/// committed in these transactions (see docs/message_processing.md):
+/// committed in these transactions (see docs/reference/message_processing.md):
 ///
 /// - T1: the received message
 /// - T2: the result of the source filter and transformer

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Finds doubtful content and applies the WarningPolicy; see docs/message_processing.md. The
-/// functions are thread-safe.
+/// Finds doubtful content and applies the WarningPolicy; see docs/reference/message_processing.md.
+/// The functions are thread-safe.
 
 #include "engine/model/message.h"
 

@@ -16,7 +16,7 @@ struct CompiledChannel;
 /// a reply.
 ///
 /// Each batch is kept until it is committed. If the disk is full or the database is down, the
-/// commit is repeated, and the work that it records is not. See docs/durability.md.
+/// commit is repeated, and the work that it records is not. See docs/reference/durability.md.
 ///
 /// Not thread-safe; each chain has its own instance.
 class PendingCommits

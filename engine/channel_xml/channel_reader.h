@@ -4,7 +4,7 @@
 /// \file
 /// Reads the files that OIE, Mirth Connect and their forks export: channels, channel groups, server
 /// configurations, alerts, global scripts, tags, code template libraries and the configuration map.
-/// See docs/channel_files.md.
+/// See docs/reference/channel_files.md.
 ///
 /// Files of version 2.0 and later are supported. A newer version than we know, or a missing
 /// element, gives a warning, and missing values take their defaults. Connector and step types are

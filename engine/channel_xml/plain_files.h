@@ -3,7 +3,8 @@
 
 /// \file
 /// Converts a document to files that suit version control, and back without loss: one XML file, and
-/// one file for each script and message template. See docs/history.md. The functions are reentrant.
+/// one file for each script and message template. See docs/reference/history.md. The functions are
+/// reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/property_tree.h"

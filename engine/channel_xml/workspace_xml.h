@@ -3,8 +3,8 @@
 
 /// \file
 /// Converts channel groups, tags, code template libraries, resources and the configuration map to
-/// and from OIE's XML (see docs/channel_files.md). The write functions cannot fail. All functions
-/// are reentrant.
+/// and from OIE's XML (see docs/reference/channel_files.md). The write functions cannot fail. All
+/// functions are reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"

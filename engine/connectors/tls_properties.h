@@ -3,7 +3,7 @@
 
 /// \file
 /// The TLS settings that all network connectors share. OIE has none of its own, so they are kept in
-/// `<pluginProperties>`, in the formats of the SSL plugins; see docs/tls.md. Thread-safe.
+/// `<pluginProperties>`, in the formats of the SSL plugins; see docs/reference/tls.md. Thread-safe.
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/net/tls.h"

@@ -41,7 +41,8 @@ struct MessageMetaData
 using TemplateReplacer = std::function<QString(const QString &)>;
 
 /// A message format such as HL7 v2 or DICOM. It converts messages to the form that scripts see and
-/// back, extracts metadata, and generates and validates acknowledgments. See docs/data_types.md.
+/// back, extracts metadata, and generates and validates acknowledgments. See
+/// docs/reference/data_types.md.
 ///
 /// Implementations charge their work to the calling thread's Budget, which may abandon it.
 ///

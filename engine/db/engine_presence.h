@@ -3,7 +3,7 @@
 
 /// \file
 /// The advisory locks by which engines and standbys on one PostgreSQL database see each other.
-/// Locks need no disk, and vanish with their session. See docs/high_availability.md.
+/// Locks need no disk, and vanish with their session. See docs/reference/high_availability.md.
 ///
 /// Call these functions on the connection's thread. They fail with the errors of SqlConnection.
 

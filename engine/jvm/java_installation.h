@@ -3,7 +3,7 @@
 
 /// \file
 /// Finds Java and its libraries on this computer, without starting a JVM. Thread-safe. See
-/// docs/java.md.
+/// docs/reference/java.md.
 
 #include "engine/base/result.h"
 

@@ -14,7 +14,7 @@ namespace millrace {
 using JavaClassFile = std::span<const unsigned char>;
 
 /// The Java virtual machine, which is loaded on first use. JNI allows one per process and cannot
-/// unload it, hence the static methods. Thread-safe. See docs/java.md.
+/// unload it, hence the static methods. Thread-safe. See docs/reference/java.md.
 class Jvm
 {
 public:

@@ -25,8 +25,8 @@ struct MetricsAddress
     static Result<MetricsAddress> parse(const QString &text);
 };
 
-/// Serves /metrics and /healthz over HTTP, without authentication; see docs/operations.md. It has
-/// its own threads. The services must outlive it.
+/// Serves /metrics and /healthz over HTTP, without authentication; see
+/// docs/reference/operations.md. It has its own threads. The services must outlive it.
 class MetricsServer
 {
 public:

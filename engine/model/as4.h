@@ -3,7 +3,7 @@
 
 /// \file
 /// The configuration and the records of AS4 (OASIS ebMS 3.0 and its AS4 profile). All types are
-/// plain values. See docs/as4.md.
+/// plain values. See docs/reference/as4.md.
 
 #include "engine/base/ids.h"
 
@@ -232,7 +232,7 @@ struct Event
 {
     qint64 id = 0;
     Timestamp time = 0;
-    QString name = {}; ///< Such as FRAGMENT_SENT. docs/as4.md lists them.
+    QString name = {}; ///< Such as FRAGMENT_SENT. docs/reference/as4.md lists them.
     qint64 fragment = 0; ///< Its number, or 0.
     QString detail = {};
     bool isError = false;

@@ -3,7 +3,7 @@
 
 /// \file
 /// The settings and state of the embedded broker, as plain values. Setting names follow Open MQ.
-/// See docs/broker.md.
+/// See docs/reference/broker.md.
 
 #include "engine/base/ids.h"
 #include "engine/model/amqp_message.h"

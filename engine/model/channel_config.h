@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// The parsed configuration of a channel. See docs/channel_files.md. All types are plain values;
-/// invalid files are rejected by the reader in channel_xml, not here.
+/// The parsed configuration of a channel. See docs/reference/channel_files.md. All types are plain
+/// values; invalid files are rejected by the reader in channel_xml, not here.
 
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
@@ -120,7 +120,7 @@ struct SourceSettings
 };
 
 /// The settings common to all destinations (`<destinationConnectorProperties>`). See
-/// docs/queues.md.
+/// docs/reference/queues.md.
 struct DestinationSettings
 {
     bool queueEnabled = false;
@@ -167,7 +167,7 @@ struct PruningSettings
     bool pruneErrored = false;
 };
 
-/// Which implementation of Java a channel's scripts and connectors use. See docs/java.md.
+/// Which implementation of Java a channel's scripts and connectors use. See docs/reference/java.md.
 enum class JavaMode {
     Automatic, ///< The JVM if the channel needs it, otherwise BuiltIn.
     BuiltIn,

@@ -2,7 +2,8 @@
 #pragma once
 
 /// \file
-/// Saved tests and the check against history. All types are plain values. See docs/testing.md.
+/// Saved tests and the check against history. All types are plain values. See
+/// docs/reference/testing.md.
 
 #include "engine/model/preview.h"
 

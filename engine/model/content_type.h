@@ -4,7 +4,7 @@
 namespace millrace {
 
 /// The kind of a stored content row. The numbers are written to the database and must not change.
-/// See docs/storage.md.
+/// See docs/reference/storage.md.
 enum class ContentType {
     Raw = 1,
     ProcessedRaw = 2,

@@ -3,7 +3,7 @@
 
 /// \file
 /// The state of the folder in which a workspace is kept as plain files, as plain values. See
-/// docs/history.md.
+/// docs/reference/history.md.
 
 #include "engine/model/property_tree.h"
 

@@ -3,7 +3,7 @@
 
 /// \file
 /// The revisions of channels, code template libraries and the global scripts, as plain values. See
-/// docs/history.md.
+/// docs/reference/history.md.
 
 #include "engine/base/ids.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// What the user is asked to review about a file from elsewhere. See docs/channel_files.md. The
-/// types are plain values and the functions are reentrant.
+/// What the user is asked to review about a file from elsewhere. See
+/// docs/reference/channel_files.md. The types are plain values and the functions are reentrant.
 
 #include "engine/base/result.h"
 

@@ -3,7 +3,7 @@
 
 /// \file
 /// A channel's Java setting and library resources, and the workspace's list of resources. See
-/// docs/java.md. The types are plain values and the functions are reentrant.
+/// docs/reference/java.md. The types are plain values and the functions are reentrant.
 
 #include "engine/model/workspace.h"
 

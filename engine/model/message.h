@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Messages as they pass through a channel; see docs/message_processing.md. All types are plain
-/// values that are cheap to copy, because content and maps are implicitly shared.
+/// Messages as they pass through a channel; see docs/reference/message_processing.md. All types are
+/// plain values that are cheap to copy, because content and maps are implicitly shared.
 
 #include "engine/base/blob.h"
 #include "engine/base/durability.h"

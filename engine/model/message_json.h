@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// The JSON that `millrace messages` prints; see docs/command_line.md. It is meant for reading and
-/// cannot be imported. The functions are reentrant and cannot fail.
+/// The JSON that `millrace messages` prints; see docs/reference/command_line.md. It is meant for
+/// reading and cannot be imported. The functions are reentrant and cannot fail.
 
 #include "engine/model/message.h"
 

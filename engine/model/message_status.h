@@ -8,8 +8,8 @@
 
 namespace millrace {
 
-/// The status of a connector message; see docs/message_processing.md. The letters are written to
-/// the database and must not change.
+/// The status of a connector message; see docs/reference/message_processing.md. The letters are
+/// written to the database and must not change.
 enum class MessageStatus : char {
     Received = 'R',
     Filtered = 'F',

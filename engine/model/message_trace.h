@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// The path of a message through several channels, as plain values. See docs/tracing.md.
+/// The path of a message through several channels, as plain values. See docs/reference/tracing.md.
 
 #include "engine/model/message_query.h"
 

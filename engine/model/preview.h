@@ -3,7 +3,7 @@
 
 /// \file
 /// The input and output of a preview, which runs a channel on sample messages without deploying it.
-/// All types are plain values. See docs/preview.md.
+/// All types are plain values. See docs/reference/preview.md.
 
 #include "engine/base/log.h"
 #include "engine/model/channel_config.h"

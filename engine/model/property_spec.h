@@ -61,7 +61,7 @@ enum class PropertySyntax { Plain, Sql, Xml };
 enum class PropertyUse { Literal, Template };
 
 /// What a rendered template is used as. This determines which message data it accepts; see
-/// docs/templates.md.
+/// docs/reference/templates.md.
 enum class TemplateTarget {
     Undeclared, ///< Follows from the kind; see targetOf().
     Content, ///< Any bytes. The connector must frame or encode them safely.

@@ -2,7 +2,8 @@
 #pragma once
 
 /// \file
-/// The documents, settings and state of the publisher, as plain values. See docs/publisher.md.
+/// The documents, settings and state of the publisher, as plain values. See
+/// docs/reference/publisher.md.
 
 #include "engine/base/ids.h"
 

@@ -2,7 +2,8 @@
 #pragma once
 
 /// \file
-/// The results of backing up and checking a workspace, as plain values. See docs/backup.md.
+/// The results of backing up and checking a workspace, as plain values. See
+/// docs/reference/backup.md.
 
 #include <QStringList>
 

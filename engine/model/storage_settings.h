@@ -35,7 +35,7 @@ struct EncryptionSettings
 };
 
 /// The data that a storage mode keeps and the commits that are synced to disk. A plain value,
-/// shared by the store, validation and the UI. See docs/storage.md.
+/// shared by the store, validation and the UI. See docs/reference/storage.md.
 struct StorageSettings
 {
     StorageMode mode = StorageMode::Development;

@@ -3,7 +3,7 @@
 
 /// \file
 /// The messages that the engine has accepted and not yet passed on, as plain values. See
-/// docs/operations.md.
+/// docs/reference/operations.md.
 
 #include "engine/base/ids.h"
 

@@ -56,7 +56,7 @@ private:
 };
 
 /// A value in a map, independent of the script engine. Cheap to copy; copies may be used from
-/// different threads. See docs/scripting.md.
+/// different threads. See docs/reference/scripting.md.
 ///
 /// get(), response() and list() return null if the value has another type.
 class Value

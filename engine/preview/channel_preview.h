@@ -9,7 +9,7 @@
 namespace millrace {
 
 /// A channel that runs the real pipeline with its own store, its own global maps, simulated
-/// connectors and restricted scripts. See docs/preview.md.
+/// connectors and restricted scripts. See docs/reference/preview.md.
 ///
 /// What goes wrong is part of the results. Use it on one thread at a time; that thread does all the
 /// work.

@@ -33,7 +33,7 @@ struct PublisherOptions
 };
 
 /// Sends the documents of one connection to its broker in the order of publication, through the
-/// outbound store when necessary. docs/publisher.md describes the states.
+/// outbound store when necessary. docs/reference/publisher.md describes the states.
 ///
 /// One thread, started on first use, talks to the broker. Publishers write to the store themselves,
 /// so that they share commits and do not wait for a broker that is slow to fail. Thread-safe.

@@ -11,7 +11,7 @@ class SqlMessageStore;
 namespace millrace::publisher {
 
 /// Validates documents and passes them to the dispatchers of their connections. See
-/// docs/publisher.md.
+/// docs/reference/publisher.md.
 ///
 /// Thread-safe. The methods block; PublisherService documents them and their errors.
 class Publisher

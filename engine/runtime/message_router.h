@@ -14,9 +14,9 @@ class DeploymentRegistry;
 /// Delivers messages to deployed channels by ID, and is the ConnectorHost of all connectors.
 ///
 /// Calls block until the message is processed. routeMessage() also waits for a channel that is
-/// about to start, and returns as soon as the sender is halted; see docs/threading.md. Delivery
-/// fails with NotFound for an unknown channel, Stopped if it is not deployed, or the channel's own
-/// error. Thread-safe.
+/// about to start, and returns as soon as the sender is halted; see docs/internals/threading.md.
+/// Delivery fails with NotFound for an unknown channel, Stopped if it is not deployed, or the
+/// channel's own error. Thread-safe.
 class MessageRouter final : public ConnectorHost
 {
 public:

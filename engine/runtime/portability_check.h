@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Warns about what works here but not in OIE 4.5.2; see docs/portability.md. The functions run no
-/// script, read the files of External Scripts, and can be called from any thread.
+/// Warns about what works here but not in OIE 4.5.2; see docs/reference/portability.md. The
+/// functions run no script, read the files of External Scripts, and can be called from any thread.
 
 #include "engine/channel/compiled_channel.h"
 #include "engine/model/channel_problem.h"

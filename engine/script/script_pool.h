@@ -122,7 +122,7 @@ struct ScriptOutcome
     std::optional<ScriptFailure> failure;
 };
 
-/// Compiles the scripts of one channel and runs them. See docs/scripting.md.
+/// Compiles the scripts of one channel and runs them. See docs/reference/scripting.md.
 ///
 /// Compile on the deploying thread. After that, any number of threads may run scripts at once. A
 /// run blocks, and returns a ScriptFailure if the script throws, exceeds a limit or is stopped.

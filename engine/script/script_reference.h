@@ -3,7 +3,8 @@
 
 /// \file
 /// Describes the API available to scripts, for code completion and for generating
-/// docs/script_reference.md. The data is constant; these functions are thread-safe and cannot fail.
+/// docs/reference/script_reference.md. The data is constant; these functions are thread-safe and
+/// cannot fail.
 
 #include "engine/model/script_reference.h"
 

@@ -320,7 +320,7 @@ Result<ScriptDatabases::Address> withLocalPaths(ScriptDatabases::Address address
     return address;
 }
 
-// Chooses between the built-in and the JDBC drivers. See docs/connectors/database.md.
+// Chooses between the built-in and the JDBC drivers. See docs/reference/connectors/database.md.
 OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
                             const std::stop_token &abandoned)
 {

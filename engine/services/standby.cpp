@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Implements Engine::awaitTakeover(). See docs/high_availability.md.
+// Implements Engine::awaitTakeover(). See docs/reference/high_availability.md.
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"

@@ -56,7 +56,7 @@ struct CompressedValue
 enum class Protection { Checksum, Encryption };
 
 /// Converts values to and from their stored form, which is compressed if that helps, optionally
-/// encrypted, and checksummed. docs/storage.md has the layout. Immutable and thread-safe.
+/// encrypted, and checksummed. docs/reference/storage.md has the layout. Immutable and thread-safe.
 class ContentCodec
 {
 public:

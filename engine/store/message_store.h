@@ -148,7 +148,7 @@ public:
                                           const QString &id) = 0;
 };
 
-/// Stores the messages and statistics of all channels. See docs/storage.md.
+/// Stores the messages and statistics of all channels. See docs/reference/storage.md.
 ///
 /// Thread-safe. Methods that access the database block and can fail with Io, Busy or Corrupt.
 /// Changes to a read-only workspace fail with Io.

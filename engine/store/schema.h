@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Creates and alters the tables of a workspace database. See docs/storage.md.
+/// Creates and alters the tables of a workspace database. See docs/reference/storage.md.
 ///
 /// Each channel has a local number N and these tables:
 /// - d_mN: messages

@@ -37,8 +37,8 @@ private:
     CompressedValue m_last;
 };
 
-/// The processing step that a batch commits; see docs/message_processing.md. Used in error messages
-/// and by the crash tests.
+/// The processing step that a batch commits; see docs/reference/message_processing.md. Used in
+/// error messages and by the crash tests.
 enum class Transaction {
     Other,
     Receive, ///< Stores the raw message.

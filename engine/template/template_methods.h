@@ -3,9 +3,9 @@
 
 /// \file
 /// The Java methods that templates can call on strings, numbers, lists, maps and dates; see
-/// docs/templates.md. As in Velocity, numeric text converts to a number argument, and any non-null
-/// value to a string argument. Unknown and failing methods are reported in TemplateCall::outcome.
-/// Reentrant.
+/// docs/reference/templates.md. As in Velocity, numeric text converts to a number argument, and any
+/// non-null value to a string argument. Unknown and failing methods are reported in
+/// TemplateCall::outcome. Reentrant.
 
 #include "engine/template/template_value.h"
 

@@ -3,7 +3,7 @@
 
 /// \file
 /// The tools that OIE provides to every template: `date`, `JsonUtil` and `XmlUtil`. See
-/// docs/templates.md. Reentrant.
+/// docs/reference/templates.md. Reentrant.
 
 #include "engine/template/template_value.h"
 

@@ -37,8 +37,8 @@ struct TemplateLimits
     qint64 bytes = 512 << 20; ///< Text produced, including intermediate results.
 };
 
-/// A parsed Velocity 2.3 template; docs/templates.md describes the supported language. Text is
-/// UTF-8. Immutable, so several threads may render it at once.
+/// A parsed Velocity 2.3 template; docs/reference/templates.md describes the supported language.
+/// Text is UTF-8. Immutable, so several threads may render it at once.
 class VelocityTemplate
 {
 public:

@@ -7,8 +7,8 @@
 
 namespace millrace {
 
-/// Decides which differences do not count; docs/testing.md describes the rules. Every text is a
-/// valid rule. Immutable, and usable from any thread.
+/// Decides which differences do not count; docs/reference/testing.md describes the rules. Every
+/// text is a valid rule. Immutable, and usable from any thread.
 class IgnoreRules
 {
 public:

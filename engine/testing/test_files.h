@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Converts tests to and from the files that docs/testing.md describes. The functions are
+/// Converts tests to and from the files that docs/reference/testing.md describes. The functions are
 /// thread-safe.
 
 #include "engine/model/channel_test.h"

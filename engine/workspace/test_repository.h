@@ -13,7 +13,7 @@
 namespace millrace {
 
 /// Keeps the saved tests of each channel in the workspace database, as the files that
-/// docs/testing.md describes. It does not interpret them.
+/// docs/reference/testing.md describes. It does not interpret them.
 ///
 /// Methods block, and fail like the ConfigurationStore. Thread-safe.
 class TestRepository

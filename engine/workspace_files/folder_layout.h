@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Where the items of a workspace are in its folder of plain files; see docs/history.md. The
-/// functions are thread-safe, and block if they take a FolderTree.
+/// Where the items of a workspace are in its folder of plain files; see docs/reference/history.md.
+/// The functions are thread-safe, and block if they take a FolderTree.
 
 #include "engine/base/ids.h"
 #include "engine/channel_xml/plain_files.h"

@@ -6,7 +6,8 @@
 namespace millrace {
 
 /// The attribute that holds the ER7 form of a value if the text of its element does not convey all
-/// of it. Scripts never see it, and changing the element discards it; see docs/data_types.md.
+/// of it. Scripts never see it, and changing the element discards it; see
+/// docs/reference/data_types.md.
 inline constexpr QByteArrayView originalValueAttribute = "millrace-er7";
 
 /// Returns `xml` without these attributes. Thread-safe.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The components Desktop and Server of `cmake --install`. They have no file in common, so each
-# becomes a package. See docs/installing.md.
+# becomes a package. See docs/reference/installing.md.
 include(GNUInstallDirs)
 
 set(linux_files "${PROJECT_SOURCE_DIR}/packaging/linux")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Measures what the search index gains and costs; see docs/performance.md.
+// Measures what the search index gains and costs; see docs/reference/performance.md.
 //
 // bench_search_index FOLDER COUNT MODE [POSTGRESQL_URI]
 //

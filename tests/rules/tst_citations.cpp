@@ -40,7 +40,8 @@ private Q_SLOTS:
 
 void CitationsTest::reportsMissingFiles()
 {
-    QCOMPARE(brokenCitations("docs/a", "See ../README.md, templates.md and engine/base/result.h."),
+    QCOMPARE(brokenCitations("docs/a",
+                             "See ../README.md, reference/templates.md and engine/base/result.h."),
              QStringList());
     QCOMPARE(brokenCitations("a", "See spec/gui.md (seed 001) and ui/missing.h."),
              QStringList({"a: spec/gui.md", "a: seed 001", "a: ui/missing.h"}));

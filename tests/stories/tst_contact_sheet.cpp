@@ -353,7 +353,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
     const QString channelPage = u"channel"_s;
     const QString stepsPage = u"steps"_s;
     const std::pair<const char *, NavigationTarget> places[] = {
-        {"help", {u"help"_s, {}, {u"connectors.md"_s}}},
+        {"help", {u"help"_s, {}, {u"reference/connectors.md"_s}}},
         {"dashboard", {u"dashboard"_s, {}, {channel}}},
         {"summary", {channelPage, channel, {u"summary"_s}}},
         {"source", {channelPage, channel, {u"source"_s}}},

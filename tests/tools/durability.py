@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Power loss, a full disk, database outages and interrupted batch files; see docs/durability.md.
+"""Power loss, a full disk, database outages and interrupted batch files; see docs/reference/durability.md.
 
     durability.py --millrace BIN --shim libdisk_shim.so [--only NAME]
     durability.py --millrace BIN --suite ext4            (as root: mounts real images)

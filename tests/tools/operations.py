@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests what docs/operations.md describes.
+"""Tests what docs/reference/operations.md describes.
 
     operations.py --millrace BIN [--only NAME]
 

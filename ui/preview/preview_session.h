@@ -14,7 +14,7 @@ class ChannelDocument;
 class Previews;
 
 /// The live preview of one channel: its sample, what it may do, and its latest result. All editors
-/// of the channel share it. See docs/preview.md.
+/// of the channel share it. See docs/reference/preview.md.
 ///
 /// While a view is shown, the channel runs shortly after each change. A change cancels the run or
 /// debugger session in progress, and late results are dropped. An imported channel does not run

@@ -2,9 +2,9 @@
 #pragma once
 
 /// \file
-/// One function for each command in docs/command_line.md. Each prints its results to stdout and its
-/// errors to stderr, and returns the exit code. They block, run on the main thread and need a
-/// QCoreApplication.
+/// One function for each command in docs/reference/command_line.md. Each prints its results to
+/// stdout and its errors to stderr, and returns the exit code. They block, run on the main thread
+/// and need a QCoreApplication.
 
 #include "app/cli/command_line.h"
 

@@ -3,7 +3,7 @@
 
 /// \file
 /// The parts of `serve` that concern other engines on the same PostgreSQL database. See
-/// docs/high_availability.md.
+/// docs/reference/high_availability.md.
 
 #include "engine/services/engine.h"
 

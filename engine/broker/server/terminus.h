@@ -3,7 +3,7 @@
 
 /// \file
 /// Interprets the source and target of a link (AMQP 1.0, section 3.5), with the conventions of
-/// Apache Qpid JMS. See docs/broker_protocol.md.
+/// Apache Qpid JMS. See docs/reference/broker_protocol.md.
 
 #include "engine/broker/links.h"
 

@@ -2,9 +2,9 @@
 #pragma once
 
 /// \file
-/// Chooses between the built-in Java classes and the JVM; see docs/java.md. The functions list the
-/// directories of resources, but start no JVM and run no code of the user. They report everything
-/// as problems. Thread-safe.
+/// Chooses between the built-in Java classes and the JVM; see docs/reference/java.md. The functions
+/// list the directories of resources, but start no JVM and run no code of the user. They report
+/// everything as problems. Thread-safe.
 
 #include "engine/channel/java/java_needs.h"
 #include "engine/jvm/class_path.h"

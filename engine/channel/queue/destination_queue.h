@@ -16,7 +16,7 @@
 namespace millrace {
 
 /// A destination's queue and the threads that drain it. Decides which message is attempted when and
-/// on which thread; the attempt itself is a callback. See docs/queues.md.
+/// on which thread; the attempt itself is a callback. See docs/reference/queues.md.
 ///
 /// Call load(), start() and stop() from the channel's lifecycle thread. The other methods are
 /// thread-safe.

@@ -20,7 +20,7 @@ namespace millrace {
 
 /// The in-memory part of a message queue. The queue itself is the set of stored rows of one
 /// connector with one status: RECEIVED for the source, QUEUED for a destination. The buffer holds
-/// those with the lowest IDs and counts the rest. See docs/queues.md.
+/// those with the lowest IDs and counts the rest. See docs/reference/queues.md.
 ///
 /// A message is never lost, handed out twice at once, or overtaken within its bucket. A queue with
 /// thread assignment has one bucket per thread, so a blocked bucket does not delay the others.

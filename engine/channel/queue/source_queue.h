@@ -14,7 +14,7 @@ namespace millrace {
 /// The queue of acknowledged but unprocessed (RECEIVED) messages, and the threads that drain it, as
 /// many as Max Processing Threads. One thread processes messages in commit order; several only
 /// start them in that order. A message that the database rejects is logged and skipped. See
-/// docs/queues.md.
+/// docs/reference/queues.md.
 ///
 /// Call start() and stop() from the channel's lifecycle thread. The other methods are thread-safe.
 class SourceQueue

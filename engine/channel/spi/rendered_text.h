@@ -32,7 +32,8 @@ struct RenderedText
     QByteArrayList missingValues() const;
 
     /// Fails with Invalid if message data acts as syntax of `target`, alone or together with the
-    /// text around it. The error does not quote the data. See docs/templates.md for the rules.
+    /// text around it. The error does not quote the data. See docs/reference/templates.md for the
+    /// rules.
     Result<void> check(TemplateTarget target) const;
     /// Returns whether different message data could have produced `other`.
     bool matches(const QByteArray &other) const;

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// What connectors need to pass attachments to a channel; see docs/message_processing.md.
+/// What connectors need to pass attachments to a channel; see docs/reference/message_processing.md.
 
 #include <QByteArray>
 #include <QString>

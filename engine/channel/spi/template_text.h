@@ -21,7 +21,7 @@ struct TemplateScope
 };
 
 /// A compiled connector property with `${references}` and Velocity directives. See
-/// docs/templates.md.
+/// docs/reference/templates.md.
 ///
 /// Names resolve in the response, connector, channel, source, global channel, global and
 /// configuration maps, in that order, and to built-ins such as `message`, `date` and `UUID`. A text

@@ -7,7 +7,7 @@
 namespace millrace {
 
 /// The AS4 Listener source: the HTTP endpoint of the profiles that name its channel, and the
-/// recipient of their messages. See docs/connectors/as4.md.
+/// recipient of their messages. See docs/reference/connectors/as4.md.
 class As4Listener final : public HttpSource
 {
 public:

@@ -6,8 +6,8 @@
 
 namespace millrace {
 
-/// The AS4 Sender destination; see docs/connectors/as4.md. A message is SENT once it is stored for
-/// transfer. send() is thread-safe.
+/// The AS4 Sender destination; see docs/reference/connectors/as4.md. A message is SENT once it is
+/// stored for transfer. send() is thread-safe.
 class As4Sender final : public DestinationConnector
 {
 public:

@@ -9,7 +9,7 @@ namespace millrace {
 
 /// The Database Reader source. Each poll runs a query and dispatches its rows as XML, in order. The
 /// post-process step runs only for rows that the channel has accepted, so a crash can repeat a row
-/// but not lose one. See docs/connectors/database.md.
+/// but not lose one. See docs/reference/connectors/database.md.
 class DatabaseReader : public PollingSource
 {
 public:

@@ -9,8 +9,8 @@
 namespace millrace {
 
 /// The Database Writer destination. Runs an SQL statement or a script for each message; see
-/// docs/connectors/database.md. As in OIE, every failure is QUEUED. send() is thread-safe, and
-/// each concurrent call has a connection of its own.
+/// docs/reference/connectors/database.md. As in OIE, every failure is QUEUED. send() is
+/// thread-safe, and each concurrent call has a connection of its own.
 class DatabaseWriter : public DestinationConnector
 {
 public:

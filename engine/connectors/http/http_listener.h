@@ -10,7 +10,7 @@ namespace millrace {
 
 /// The HTTP Listener source. Each request below the context path becomes a message, unless it is
 /// for a static resource. A request whose content is not stored gets an error status. See
-/// docs/connectors/http.md.
+/// docs/reference/connectors/http.md.
 class HttpListener final : public HttpSource
 {
 public:

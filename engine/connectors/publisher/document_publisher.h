@@ -10,8 +10,8 @@ namespace millrace {
 using PublishDocument = std::function<Result<publisher::Receipt>(const publisher::PublishRequest &,
                                                                  const std::stop_token &)>;
 
-/// The Document Publisher destination; see docs/publisher.md. A message is SENT once the broker or
-/// the outbound store has its document. send() is thread-safe.
+/// The Document Publisher destination; see docs/reference/publisher.md. A message is SENT once the
+/// broker or the outbound store has its document. send() is thread-safe.
 class DocumentPublisher : public DestinationConnector
 {
 public:

@@ -3,7 +3,8 @@
 
 /// \file
 /// Converts ER7 to and from v2.xml, the XML encoding of the HL7 standard, like OIE's strict parser.
-/// See docs/data_types.md. All text is UTF-8. The functions are thread-safe and charge the Budget.
+/// See docs/reference/data_types.md. All text is UTF-8. The functions are thread-safe and charge
+/// the Budget.
 
 #include "engine/datatype/data_type.h"
 

@@ -13,7 +13,8 @@ class EventBus;
 class SqlMessageStore;
 
 /// Watches the disk of a SQLite workspace on its own thread, from construction to destruction.
-/// Maintains the DiskReserve and holds all sources while space is low. See docs/durability.md.
+/// Maintains the DiskReserve and holds all sources while space is low. See
+/// docs/reference/durability.md.
 class DiskMonitor
 {
 public:

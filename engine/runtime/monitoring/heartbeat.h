@@ -17,7 +17,7 @@ class SqlConnection;
 class SqlMessageStore;
 
 /// Shows standbys that the engine on a PostgreSQL database is alive, and notices when the engine
-/// has lost the database to another one. See docs/high_availability.md.
+/// has lost the database to another one. See docs/reference/high_availability.md.
 ///
 /// No commit depends on this class or on a clock; see database_claim.h. It is there so that a
 /// replaced engine also stops listening, polling and sending.

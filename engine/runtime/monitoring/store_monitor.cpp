@@ -16,7 +16,7 @@ namespace millrace {
 
 namespace {
 
-// The sum of these three is below the ten seconds that docs/operations.md promises.
+// The sum of these three is below the ten seconds that docs/reference/operations.md promises.
 constexpr std::chrono::milliseconds storeProbeInterval{2000};
 constexpr std::chrono::milliseconds storeProbeTimeout{6000};
 constexpr std::chrono::milliseconds storeRecheckInterval{250};

@@ -16,7 +16,7 @@ class EventBus;
 class WriterPool;
 
 /// Finds out whether the engine can store, by committing a trial write every two seconds, and
-/// reports the beginning and the end of each outage. See docs/operations.md.
+/// reports the beginning and the end of each outage. See docs/reference/operations.md.
 ///
 /// Call start() and stop() from one thread.
 class StoreMonitor

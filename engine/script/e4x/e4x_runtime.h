@@ -3,7 +3,7 @@
 
 /// \file
 /// Adds ECMAScript for XML (ECMA-357) to QuickJS. Where OIE differs from the standard, we follow
-/// OIE; see docs/scripting.md.
+/// OIE; see docs/reference/scripting.md.
 ///
 /// Call these functions only on the thread that has leased the runtime. Only the result of
 /// xmlToScriptObject() may be shared between threads. A returned JSValue is a new reference, or

@@ -5,7 +5,7 @@
 /// Lets the pools of several runtimes hold the same XML. A shared node belongs to no pool, and each
 /// pool that uses it has a node that is linked to it. Reading first brings the pool's tree up to
 /// date, and a change is published before the lock of the shared tree is released. XML that has
-/// never been shared costs one comparison. See docs/threading.md.
+/// never been shared costs one comparison. See docs/internals/threading.md.
 ///
 /// Use an XmlTarget only on the thread that owns its pool.
 

@@ -118,7 +118,7 @@ struct HostEnvironment
 
 /// Provides the OIE script API (the message, the maps, `logger`, `router` and so on) in one QuickJS
 /// context. The API objects are created once and read the current run through run(), which makes
-/// starting a run cheap. See docs/scripting.md.
+/// starting a run cheap. See docs/reference/scripting.md.
 ///
 /// Use only on the thread that holds the runtime. The caller owns a returned JSValue; a
 /// JSValueConst is borrowed.

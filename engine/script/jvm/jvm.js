@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Presents the objects of the JVM to scripts as proxies, and script values to Java. Transfer.java
-// describes the form in which values cross. Loaded on first use; see docs/java.md.
+// describes the form in which values cross. Loaded on first use; see docs/reference/java.md.
 (function(kit) {
 'use strict';
 

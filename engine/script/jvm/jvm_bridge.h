@@ -16,7 +16,7 @@ class ScriptRealm;
 struct JvmObject;
 
 /// Connects one realm to the JVM: it passes the requests of jvm.js to ScriptBridge.java and the
-/// other way round. See docs/java.md.
+/// other way round. See docs/reference/java.md.
 ///
 /// Use it only on the thread that holds the realm. A returned JSValue is owned by the caller, and
 /// is JS_EXCEPTION on failure.

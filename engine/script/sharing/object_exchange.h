@@ -82,8 +82,8 @@ private:
 };
 
 /// Passes values between one realm and the others, where its objects appear as proxies. See
-/// docs/threading.md. Unless noted, use it only on the thread that holds the realm. On failure, an
-/// exception is pending.
+/// docs/internals/threading.md. Unless noted, use it only on the thread that holds the realm. On
+/// failure, an exception is pending.
 class ObjectExchange
 {
 public:

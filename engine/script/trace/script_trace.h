@@ -11,7 +11,7 @@
 namespace millrace {
 
 /// Records what the scripts of a preview do. Each list has a limit, beyond which entries are
-/// dropped. See docs/preview.md.
+/// dropped. See docs/reference/preview.md.
 ///
 /// Cannot fail. Thread-safe, except for sites().
 class ScriptTrace

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Writes and restores backups; see docs/backup.md. Stored values are copied without being decoded,
-/// so no key is needed.
+/// Writes and restores backups; see docs/reference/backup.md. Stored values are copied without
+/// being decoded, so no key is needed.
 ///
 /// The functions block, use their own connections and can run on any thread. The target folder must
 /// be new or empty, or they fail with Invalid. After any other error (Io, Busy, Corrupt or Newer)

@@ -18,7 +18,7 @@ struct OpenChannel;
 
 /// Commits the batches of busy channels to a small file, and moves them to the SQLite database in
 /// bulk a moment later. A commit then costs one short write instead of a dozen pages, and each row
-/// is written once. See docs/storage.md.
+/// is written once. See docs/reference/storage.md.
 ///
 /// It takes only what cannot fail later: the progress of a new message, for as long as nothing has
 /// been deleted since that message began. All else goes to the database, after what the journal

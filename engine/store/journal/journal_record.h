@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// The format of the journal's file; see docs/storage.md. The functions are thread-safe.
+/// The format of the journal's file; see docs/reference/storage.md. The functions are thread-safe.
 ///
 /// The file is a ring. A position counts bytes since the workspace was created, so its remainder is
 /// an offset in the file. A record that would not fit at the end begins the next lap.

@@ -3,7 +3,7 @@
 
 /// \file
 /// Detects damage to the logs that a crash leaves beside a SQLite database, and keeps the evidence.
-/// See docs/backup.md. The functions block and are thread-safe.
+/// See docs/reference/backup.md. The functions block and are thread-safe.
 ///
 /// Recovery reads a log up to its first invalid record. If that is the last one, the crash has torn
 /// it and nobody was told that it was stored. If intact commits follow, they may have been

@@ -3,7 +3,7 @@
 
 /// \file
 /// The tables of a channel's optional search index: FTS5 on SQLite, and GIN on PostgreSQL. See
-/// docs/storage.md.
+/// docs/reference/storage.md.
 ///
 /// The index knows which blocks of consecutive messages have which terms. It only narrows a search,
 /// which still checks each message. Whoever changes content or custom metadata marks the block as

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Turns content and searches into the terms of the SearchIndex. See docs/storage.md.
+/// Turns content and searches into the terms of the SearchIndex. See docs/reference/storage.md.
 
 #include "engine/base/secret_key.h"
 #include "engine/model/channel_config.h"

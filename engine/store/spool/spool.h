@@ -12,7 +12,7 @@
 namespace millrace {
 
 /// Holds content that is too large for the database, in encrypted and authenticated files. See
-/// docs/storage.md.
+/// docs/reference/storage.md.
 ///
 /// Content is first written as a temporary blob. keep() then gives any blob a name, and shares the
 /// spool's own files by hard links where it can, so slices and concatenations cost no copy.

@@ -30,7 +30,7 @@ struct SpoolReference
 };
 
 /// Keeps the content of streamed attachments in the spool, and removes it once no row refers to it.
-/// See docs/storage.md. Internal to the store.
+/// See docs/reference/storage.md. Internal to the store.
 ///
 /// A background thread compares a message's names with its rows after each change to them, and all
 /// names at the start and once an hour. Thread-safe. The destructor completes the pending checks.

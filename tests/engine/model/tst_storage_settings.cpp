@@ -10,7 +10,7 @@ namespace tst_storage_settings {
 
 using namespace millrace;
 
-// The expected settings of each storage mode. See docs/storage.md.
+// The expected settings of each storage mode. See docs/reference/storage.md.
 class TestStorageSettings : public QObject
 {
     Q_OBJECT

@@ -79,7 +79,7 @@ class tst_ScriptReference : public QObject
 private Q_SLOTS:
     void pageIsInStep()
     {
-        QFile page(QStringLiteral(MILLRACE_TEST_DATA "/../docs/script_reference.md"));
+        QFile page(QStringLiteral(MILLRACE_TEST_DATA "/../docs/reference/script_reference.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         if (page.readAll() == scriptReferencePage())
             return;
@@ -87,8 +87,8 @@ private Q_SLOTS:
         QVERIFY(made.open(QIODevice::WriteOnly));
         made.write(scriptReferencePage());
         QFAIL(qPrintable(
-            u"docs/script_reference.md is not what the table says; the new page is %1"_s.arg(
-                QFileInfo(made).absoluteFilePath())));
+            u"docs/reference/script_reference.md is not what the table says; the new page is %1"_s
+                .arg(QFileInfo(made).absoluteFilePath())));
     }
 
     void namesExist_data()

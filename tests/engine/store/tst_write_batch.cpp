@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests which rows each storage mode writes. See docs/storage.md.
+// Tests which rows each storage mode writes. See docs/reference/storage.md.
 
 #include "engine/base/literals.h"
 #include "tests/engine/store/store_samples.h"

@@ -82,13 +82,13 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         const std::tuple<QString, QStringList, QString> expectations[] = {
-            {u"dashboard"_s, {}, u"workspace.md#dashboard"_s},
-            {u"channel"_s, {u"summary"_s}, u"channel_editor.md#summary"_s},
-            {u"channel"_s, {u"source"_s}, u"connectors/tcp.md#tcp-listener"_s},
-            {u"channel"_s, {u"scripts"_s}, u"scripting.md#"_s},
-            {u"certificates"_s, {}, u"tls.md#the-certificate-store"_s},
-            {u"resources"_s, {}, u"java.md#resources"_s},
-            {u"settings"_s, {}, u"workspace.md#workspace-settings"_s}};
+            {u"dashboard"_s, {}, u"reference/workspace.md#dashboard"_s},
+            {u"channel"_s, {u"summary"_s}, u"reference/channel_editor.md#summary"_s},
+            {u"channel"_s, {u"source"_s}, u"reference/connectors/tcp.md#tcp-listener"_s},
+            {u"channel"_s, {u"scripts"_s}, u"reference/scripting.md#"_s},
+            {u"certificates"_s, {}, u"reference/tls.md#the-certificate-store"_s},
+            {u"resources"_s, {}, u"reference/java.md#resources"_s},
+            {u"settings"_s, {}, u"reference/workspace.md#workspace-settings"_s}};
         for (const auto &[page, subpath, expected] : expectations) {
             QVERIFY(window.open(page, subpath) && window.press(Qt::Key_F1));
             QCOMPARE(window.page()->location().subpath.join(u'#'), expected);
@@ -105,7 +105,8 @@ private Q_SLOTS:
     void followsLinksAndGoesBack()
     {
         ExampleWindow window({1280, 720});
-        QVERIFY(window.open(u"help"_s, {u"connectors/database.md"_s, u"database-writer"_s}));
+        QVERIFY(
+            window.open(u"help"_s, {u"reference/connectors/database.md"_s, u"database-writer"_s}));
         auto *view = window.find<HelpView>("helpText");
         QCOMPARE(view->cursorForPosition({40, 16}).block().text(), u"Database Writer"_s);
         QCOMPARE(window.find<QTreeWidget>("helpTopics")->currentItem()->parent()->text(0),
@@ -116,7 +117,7 @@ private Q_SLOTS:
         QTextCursor link = view->document()->find(u"Command line"_s);
         link.setPosition(link.selectionStart() + 3);
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, view->cursorRect(link).center());
-        QCOMPARE(view->position().file, u"command_line.md"_s);
+        QCOMPARE(view->position().file, u"reference/command_line.md"_s);
         QVERIFY(window.run(u"go.back"_s));
         QCOMPARE(view->position().file, u"README.md"_s);
     }
@@ -170,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(window.press(Qt::Key_Return));
         QVERIFY(window.find<QListWidget>("helpResults")->count() > 1);
         auto *view = window.find<HelpView>("helpText");
-        QVERIFY(view->position() == (HelpLink{u"tls.md"_s, u"the-certificate-store"_s}));
+        QVERIFY(view->position() == (HelpLink{u"reference/tls.md"_s, u"the-certificate-store"_s}));
         QVERIFY(!view->extraSelections().isEmpty());
         keepScreen(*window, u"help"_s);
 
