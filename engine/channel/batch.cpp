@@ -108,10 +108,12 @@ qint64 heldBytesOf(const RawMessage &message)
 }
 
 // A source queue answers early by itself. Without Raw content, a halt would lose what was answered.
+// An attachment script must not run ahead, since it may pass values on through a shared map.
 bool repliesEarly(const CompiledChannel &compiled, const StreamOptions &options)
 {
     return options.earlyReply.send && compiled.sourceSettings.firstResponse
-        && compiled.sourceSettings.respondAfterProcessing && compiled.storage.rawDurable;
+        && compiled.sourceSettings.respondAfterProcessing && compiled.storage.rawDurable
+        && compiled.config.attachmentHandler.type != "JavaScript"_L1;
 }
 
 } // namespace

@@ -698,7 +698,7 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
 
 // What a halt or a crash leaves of the messages is RECEIVED, so recovery finds it.
 Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
-                                   std::chrono::milliseconds precedence,
+                                   std::optional<std::chrono::milliseconds> precedence,
                                    const std::function<void()> &whenStored)
 {
     using Clock = std::chrono::steady_clock;
@@ -714,17 +714,11 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
     // The sender may already be sending more on a new connection, so the permit is kept.
     for (auto uncontended = Clock::now(); !rest.empty() && !halted.stop_requested();
          rest.pop_front()) {
-        if (permits.waiterCount() == 0) {
+        if (permits.waiterCount() == 0)
             uncontended = Clock::now();
-        } else if (Clock::now() - uncontended >= precedence) {
-            Log::warning("channel",
-                         u"Newer messages overtake a batch, so that their senders do not time out. "
-                         "Turn on the source queue to keep their order"_s,
-                         {{"channel", m_compiled.config.name},
-                          {"message", QString::number(rest.front().source().messageId)}});
+        else if (precedence && Clock::now() - uncontended >= *precedence)
             break;
-        }
-        processStored(rest.front());
+        processStored(rest.front(), {});
     }
     permit.release();
     for (; !rest.empty(); rest.pop_front()) {
@@ -735,7 +729,9 @@ Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
         const auto current = m_compiled.store->openReader()->load(m_compiled.config.id,
                                                                   rest.front().source().messageId);
         if (!current || !current->processed)
-            processStored(rest.front());
+            processStored(
+                rest.front(),
+                {u"A newer message from another connection has overtaken this one. Turn on the source queue to keep their order."_s});
     }
     return stored;
 }
@@ -768,7 +764,7 @@ Result<void> Channel::storeAll(std::deque<RawMessage> messages, std::list<Messag
     return outcome;
 }
 
-void Channel::processStored(MessageProcessor &processor)
+void Channel::processStored(MessageProcessor &processor, const QStringList &warnings)
 {
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     if (const auto done = unlessOutOfMemory([&] { return processor.runReceived(); }); !done) {
@@ -776,9 +772,11 @@ void Channel::processStored(MessageProcessor &processor)
         return;
     }
     waitForDeliveryCommits();
-    if (!processor.response())
+    if (!processor.response() && warnings.isEmpty())
         return;
-    PendingCommits commits = processor.storeDelivery({});
+    Delivery delivery;
+    delivery.warnings = warnings;
+    PendingCommits commits = processor.storeDelivery(delivery);
     const std::lock_guard lock(m_mutex);
     m_deliveryCommits.emplace_back(processor.source().messageId, std::move(commits));
 }

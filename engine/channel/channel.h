@@ -141,10 +141,11 @@ private:
     Error notOpen() const;
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
                                          const StreamOptions &options, Admission admission);
-    Result<void> dispatchRest(std::deque<RawMessage> messages, std::chrono::milliseconds precedence,
+    Result<void> dispatchRest(std::deque<RawMessage> messages,
+                              std::optional<std::chrono::milliseconds> precedence,
                               const std::function<void()> &whenStored);
     Result<void> storeAll(std::deque<RawMessage> messages, std::list<MessageProcessor> &stored);
-    void processStored(MessageProcessor &processor);
+    void processStored(MessageProcessor &processor, const QStringList &warnings);
     Result<void> runWithoutQueueThreads(MessageProcessor &processor, RawMessage raw);
     void waitUntilEmpty();
     void waitForDeliveryCommits();

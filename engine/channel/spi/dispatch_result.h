@@ -47,9 +47,9 @@ struct EarlyReply
     /// Called at most once, on the dispatching thread, in place of any other reply. If it is set,
     /// messages are held back until the payload ends.
     std::function<void(const DispatchResult &)> send = {};
-    /// How long the answered batch may keep a newer message waiting, to preserve their order. It
-    /// should be shorter than the usual timeout of a sender, which would otherwise send again.
-    std::chrono::milliseconds precedence = std::chrono::seconds(20);
+    /// If set, newer messages overtake the answered batch after waiting this long, so that their
+    /// senders do not time out and send again. Otherwise they wait for all of it.
+    std::optional<std::chrono::milliseconds> precedence = {};
 };
 
 /// Options for a payload that is read while it is being processed.

@@ -241,6 +241,8 @@ private Q_SLOTS:
             other.join();
             QCOMPARE(b.got().join().replace("MSH|^~\\&|", ""),
                      QByteArray(hours ? "1\r2\r3\rx\r" : "1\rx\r2\r3\r"));
+            b.h.channel().stop();
+            QCOMPARE(b.h.load(2).connectorMessages.front().warnings.size(), hours ? 0 : 1);
         }
     }
 
