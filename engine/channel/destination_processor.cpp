@@ -208,6 +208,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         m_message.warnings.clear();
     else if (m_settings.regenerateTemplate)
         m_message.warnings.removeIf(std::not_fn(isScriptWarning));
+    const qsizetype earlierWarnings = m_message.warnings.size();
 
     if (transformsInQueue()) {
         if (!m_message.raw)
@@ -237,8 +238,8 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         return endRefused(properties.error().message);
     // Restored content was checked before it was queued. A doubtful response must not end retries.
     if (m_settings.regenerateTemplate) {
-        if (const auto allowed = checkWarnings(m_message.warnings, m_compiled.warningPolicy);
-            !allowed)
+        const QStringList fresh = m_message.warnings.mid(earlierWarnings);
+        if (const auto allowed = checkWarnings(fresh, m_compiled.warningPolicy); !allowed)
             return endRefused(allowed.error().message);
     }
 
@@ -410,7 +411,9 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
         }
     }
     Response response = sendAndValidate(properties);
-    if (!warning.isEmpty() && response.status != MessageStatus::Sent) {
+    const bool wasAccepted = response.status == MessageStatus::Sent
+        || (m_wasDelivered && response.retry == SendRetry::Never);
+    if (!warning.isEmpty() && !wasAccepted) {
         explainFailure(response, warning);
         response.status = failed;
         if (m_settings.queueEnabled && response.retry == SendRetry::Never)

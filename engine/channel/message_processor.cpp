@@ -406,6 +406,17 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
         logFailure(m_compiled, m_source, m_source.processingError);
     fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
 
+    // Recovery takes the order of the chains from the set. The destinations may have been reordered
+    // while the message was in the source queue.
+    std::vector<MetaDataId> set = destinationSet();
+    const auto placeOf = [this](MetaDataId id) {
+        return std::ranges::find(m_compiled.config.destinations, id, &ConnectorConfig::metaDataId);
+    };
+    if (!std::ranges::is_sorted(set, {}, placeOf)) {
+        std::ranges::sort(set, {}, placeOf);
+        m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(set));
+    }
+
     WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
     storeNewWarnings(batch, knownWarnings);
@@ -425,7 +436,6 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     batch.storeErrors(m_source, ErrorKind::Processing);
 
     if (m_source.status == MessageStatus::Transformed) {
-        const std::vector<MetaDataId> set = destinationSet();
         for (const Chain &chain : m_compiled.chains) {
             ChainRun run;
             for (Destination *destination : chain.destinations) {

@@ -187,7 +187,7 @@ bool startsLikeHtml(const QByteArray &body)
 }
 
 // Does not look for the end of the tag, because attribute values can contain '>'. Missing a login
-// page loses a message, whereas a false match only reports an error.
+// page loses a message, whereas a false match only holds a queue, which shows why.
 bool hasPasswordField(const QByteArray &body)
 {
     static const QRegularExpression type(uR"([\s"'/]type\s*+=\s*+["']?password\b)"_s,

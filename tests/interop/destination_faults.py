@@ -4,6 +4,7 @@
 """Checks that a missing credential or a gateway's page holds a queue, and fails no message."""
 import base64, http.client, json, re, socketserver, sys
 import xml.etree.ElementTree as ET
+from datetime import datetime, timedelta
 
 from harness import QUEUED, check, expect, main, until
 from scripted_peers import (ENVELOPE, Http, Peer, cli, http_sender, make_strict, outcomes, reply,
@@ -123,6 +124,9 @@ def a_gateway_holds_the_queue(box):
         for content in b"m1", b"m2", b"m3":
             box.send(name, content)
     wait_for_queues(box, len(peers), "may have the message")
+    due = until(lambda: re.search(r'"nextAttempt": ?"(.+?)"', cli(box, "queues")), "the next attempt")[1]
+    first_attempt = min(box.engine.messages(name)[0]["connectorMessages"][1]["sendDate"] for name in peers)
+    assert datetime.fromisoformat(due) >= datetime.fromisoformat(first_attempt) + timedelta(minutes=10), "the interval was not doubled"
     for name, peer in peers.items():
         peer.answer = SUCCESS
         cli(box, "retry", "--channel", name, "--destination", 1)

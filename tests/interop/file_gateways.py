@@ -113,7 +113,7 @@ def a_page_is_no_listing_or_content(box, server):
 def a_plain_200_is_verified(box, server):
     server.start()
     box.serve(server.writer())
-    server.intercepted = dict.fromkeys(["PUT", "PROPFIND"], (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}'))
+    server.intercepted = {"PUT": (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}')}
     box.send("writer", b"a=1")
     files.stays_queued(box, "no visible effect")
     server.intercepted = {}

@@ -10,7 +10,7 @@
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/net/files/remote_file_system.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/settings/property_values.h"
 #include "engine/store/spool/spool.h"
 
 #include <QDateTime>
@@ -152,7 +152,7 @@ Result<RemoteLocation> renderLocation(const ConnectorContext &context, const QBy
         if (!element || spec.use != PropertyUse::Template)
             continue;
         const Result<void> done = renderTexts(context, *element, targetOf(spec));
-        if (!done && isShown(spec, specs, context.config().properties))
+        if (!done && isInUse(spec, FileReader::descriptor(), context.config().properties))
             return Error{done.error().code, spec.label + u": "_s + done.error().message};
     }
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context, TlsRole::Client));

@@ -76,17 +76,18 @@ private:
         if (confirmsChange(response) || namesVersion)
             return ValueMap();
         const Result<FileEntry> entry = entryAt(path);
-        if (entry && entry->state.size != file.content.size())
+        if (entry && entry->state.size == file.content.size())
+            return ValueMap();
+        // A gateway explains itself in a body, or keeps PROPFIND from reaching the server too.
+        const int status = m_client.initialResponse().statusCode;
+        const bool isIntercepted = !entry && ((status >= 200 && status < 400) || status == 401);
+        if (isIntercepted || (!response.body.isEmpty() && status != 404))
+            return unconfirmedChange(request);
+        if (entry)
             return Error{ErrorCode::Corrupt,
                          u"the server accepted the file, but shows another size for it"_s};
-        if (!entry) {
-            // Only a gateway answers PROPFIND with neither properties nor an error.
-            if (const int status = m_client.initialResponse().statusCode;
-                status >= 200 && status < 400)
-                return unconfirmedChange(request);
-            file.warn(
-                u"The server accepted the file, but it cannot be found there. It may have been collected already."_s);
-        }
+        file.warn(
+            u"The server accepted the file, but it cannot be found there. It may have been collected already."_s);
         return ValueMap();
     }
 
