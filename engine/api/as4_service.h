@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/as4.h"
+#include "engine/model/original.h"
 
 #include <QFuture>
 
@@ -21,9 +22,12 @@ public:
     /// Returns the policies and profiles, sorted by name, and the settings.
     virtual QFuture<Result<as4::Configuration>> configuration() = 0;
     /// Adds or replaces policies and profiles, all or none. Fails with Invalid, naming the setting.
+    /// Only the items with these names are compared with `original`.
     virtual QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
-                                       const std::vector<as4::Profile> &profiles) = 0;
-    virtual QFuture<Result<void>> saveSettings(const as4::Settings &settings) = 0;
+                                       const std::vector<as4::Profile> &profiles,
+                                       const Original<as4::Configuration> &original = {}) = 0;
+    virtual QFuture<Result<void>> saveSettings(const as4::Settings &settings,
+                                               const Original<as4::Settings> &original = {}) = 0;
     /// Fails with Busy while a profile uses the policy.
     virtual QFuture<Result<void>> removePolicy(const QString &name) = 0;
     /// Fails with Busy while the profile has unfinished transfers.

@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/broker.h"
+#include "engine/model/original.h"
 
 #include <QFuture>
 
@@ -27,15 +28,17 @@ public:
 
     virtual QFuture<Result<broker::Settings>> settings() = 0;
     /// Saves and applies everything but the users. Fails with Invalid, naming the setting.
-    virtual QFuture<Result<void>> setSettings(const broker::Settings &settings) = 0;
+    virtual QFuture<Result<void>> setSettings(const broker::Settings &settings,
+                                              const Original<broker::Settings> &original = {}) = 0;
     /// Adds a user or changes the password. Without a password, removes the user.
     virtual QFuture<Result<void>> setUser(const QString &name,
                                           const std::optional<QString> &password) = 0;
 
     /// Creates a destination, or changes its settings and keeps it from being removed when unused.
     /// Fails with Invalid, naming the setting.
-    virtual QFuture<Result<void>> saveDestination(const broker::DestinationName &name,
-                                                  const broker::DestinationSettings &settings) = 0;
+    virtual QFuture<Result<void>> saveDestination(
+        const broker::DestinationName &name, const broker::DestinationSettings &settings,
+        const Original<broker::DestinationSettings> &original = {}) = 0;
     virtual QFuture<Result<void>> pause(const broker::DestinationName &name,
                                         broker::Pause pause) = 0;
     /// Removes the messages that no consumer holds, and returns their number.

@@ -8,6 +8,7 @@
 #include "engine/model/connector_action.h"
 #include "engine/model/import_review.h"
 #include "engine/model/java_settings.h"
+#include "engine/model/original.h"
 
 #include <QFuture>
 #include <QObject>
@@ -50,7 +51,8 @@ public:
 
     /// Adds or replaces a channel, incrementing its revision if it changed. Fails with Invalid if
     /// the name is taken or the dependencies would form a cycle.
-    virtual QFuture<Result<void>> saveChannel(const ChannelConfig &channel) = 0;
+    virtual QFuture<Result<void>> saveChannel(const ChannelConfig &channel,
+                                              const Original<ChannelConfig> &original = {}) = 0;
     /// Sets whether Deploy All includes the channel.
     virtual QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) = 0;
     /// Undeploys a channel and deletes it with all of its messages.

@@ -7,6 +7,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
 #include "engine/model/java_settings.h"
+#include "engine/model/original.h"
 #include "engine/model/workspace.h"
 
 #include <QFuture>
@@ -19,32 +20,41 @@ namespace millrace {
 /// Methods are thread-safe and do not block; see EngineServices. A save replaces the whole list
 /// and fails with Invalid if a check in model/workspace.h or model/code_template.h rejects it. An
 /// unknown ID fails with NotFound. Running scripts see a new configuration map on their next run;
-/// code templates, global scripts and script limits apply from a channel's next deployment.
+/// code templates, global scripts and script limits apply from a channel's next deployment. For
+/// concurrent saves, see Original.
 class ConfigurationService : public QObject
 {
     Q_OBJECT
 
 public:
     virtual std::vector<ChannelGroup> channelGroups() const = 0;
-    virtual QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) = 0;
+    virtual QFuture<Result<void>> saveChannelGroups(
+        const std::vector<ChannelGroup> &groups,
+        const Original<std::vector<ChannelGroup>> &original = {}) = 0;
 
     virtual std::vector<ChannelTag> channelTags() const = 0;
-    virtual QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &tags) = 0;
+    virtual QFuture<Result<void>> saveChannelTags(
+        const std::vector<ChannelTag> &tags,
+        const Original<std::vector<ChannelTag>> &original = {}) = 0;
 
     virtual std::vector<CodeTemplateLibrary> codeTemplateLibraries() const = 0;
     virtual QFuture<Result<void>> saveCodeTemplateLibraries(
-        const std::vector<CodeTemplateLibrary> &libraries) = 0;
+        const std::vector<CodeTemplateLibrary> &libraries,
+        const Original<std::vector<CodeTemplateLibrary>> &original = {}) = 0;
     /// Returns a library and its templates as XML.
     virtual QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) = 0;
 
     virtual ConfigurationMap configurationMap() const = 0;
-    virtual QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) = 0;
+    virtual QFuture<Result<void>> saveConfigurationMap(
+        const ConfigurationMap &map, const Original<ConfigurationMap> &original = {}) = 0;
 
     /// Returns the library resources, which always include the default one. A channel loads their
     /// libraries when it is deployed.
     virtual std::vector<LibraryResource> resources() const = 0;
     /// Fails with Invalid if checkResources() rejects the list.
-    virtual QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &resources) = 0;
+    virtual QFuture<Result<void>> saveResources(
+        const std::vector<LibraryResource> &resources,
+        const Original<std::vector<LibraryResource>> &original = {}) = 0;
     /// Lists the JAR files that are in a resource's directory now. Fails with Io if it cannot be
     /// read, or with Invalid if it has too many files.
     virtual QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) = 0;
@@ -63,7 +73,8 @@ public:
     virtual std::vector<Alert> alerts() const = 0;
     /// Adds or replaces the alert that `alert.document` describes. Fails with Invalid if its name
     /// is empty or taken, its regular expression is invalid or an action has no recipient.
-    virtual QFuture<Result<void>> saveAlert(const Alert &alert) = 0;
+    virtual QFuture<Result<void>> saveAlert(const Alert &alert,
+                                            const Original<Alert> &original = {}) = 0;
     virtual QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) = 0;
     virtual QFuture<Result<void>> removeAlert(const QString &id) = 0;
     /// Returns an alert as XML.
@@ -71,10 +82,12 @@ public:
 
     virtual ChannelScripts globalScripts() const = 0;
     /// Saves the global scripts, even if they are invalid. Returns one message per problem.
-    virtual QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) = 0;
+    virtual QFuture<Result<QStringList>> saveGlobalScripts(
+        const ChannelScripts &scripts, const Original<ChannelScripts> &original = {}) = 0;
 
     virtual WorkspaceSettings workspaceSettings() const = 0;
-    virtual QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) = 0;
+    virtual QFuture<Result<void>> saveWorkspaceSettings(
+        const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original = {}) = 0;
     /// Sends an email to the From address of `settings`, which need not be saved, through their
     /// mail server. Fails with Invalid, Io or Timeout.
     virtual QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) = 0;

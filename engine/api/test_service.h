@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_test.h"
+#include "engine/model/original.h"
 
 #include <QFuture>
 
@@ -22,7 +23,8 @@ public:
     virtual QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) = 0;
     /// Adds a test, or replaces the one in its folder, and returns its new folder. Fails with
     /// NotFound for an unknown channel, and with Invalid if the name is empty or taken.
-    virtual QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test) = 0;
+    virtual QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
+                                              const Original<ChannelTest> &original = {}) = 0;
     /// Deletes a test. Succeeds if there is none.
     virtual QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) = 0;
 

@@ -160,9 +160,15 @@ QStringList PruneScheduler::changesTo(const PrunerSettings &wanted) const
                            prunerValues(wanted), ChangedValues::Quoted);
 }
 
-Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
+Result<void> PruneScheduler::setSettings(const PrunerSettings &settings,
+                                         const Original<PrunerSettings> &original)
 {
     RETURN_IF_ERROR(check(settings));
+    const std::lock_guard saving(m_saveMutex);
+    if (original.isRequired()) {
+        ASSIGN_OR_RETURN(const PrunerSettings stored, this->settings());
+        RETURN_IF_ERROR(original.check(stored));
+    }
 
     for (const auto &[name, value] : prunerValues(settings)) {
         RETURN_IF_ERROR(m_stores.configuration.saveSetting(prunerCategory, name, value));

@@ -4,6 +4,7 @@
 #include "engine/base/path_map.h"
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
+#include "engine/model/original.h"
 #include "engine/model/pruner_settings.h"
 
 #include <atomic>
@@ -48,7 +49,8 @@ public:
     /// Describes how `wanted` differs from the stored settings, for the event log.
     QStringList changesTo(const PrunerSettings &wanted) const;
     /// Saves the settings and reschedules. Fails with Invalid or Io.
-    Result<void> setSettings(const PrunerSettings &settings);
+    Result<void> setSettings(const PrunerSettings &settings,
+                             const Original<PrunerSettings> &original = {});
     /// Returns a counter that increases whenever the settings are saved.
     int version() const { return m_settingsVersion; }
 
@@ -72,6 +74,7 @@ private:
     const Stores m_stores;
     EventBus &m_bus;
 
+    std::mutex m_saveMutex; ///< Serializes saves. Locked before m_mutex.
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
     bool m_isRunning = false; ///< Guarded by m_mutex.

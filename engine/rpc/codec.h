@@ -7,6 +7,7 @@
 
 #include "engine/base/blob.h"
 #include "engine/base/literals.h"
+#include "engine/model/original.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -158,6 +159,30 @@ struct Codec<std::optional<T>>
     {
         value.reset();
         return json.isNull() || Codec<T>::decode(json, value.emplace(T{}), conversion);
+    }
+};
+
+/// Null for an unconditional save, or else an array with the item, if it has to exist.
+template<typename T>
+struct Codec<Original<T>>
+{
+    static QJsonValue encode(const Original<T> &value, Conversion &conversion)
+    {
+        if (!value.isRequired())
+            return {};
+        return value.item() ? encodeAll(conversion, *value.item()) : QJsonArray();
+    }
+
+    static bool decode(const QJsonValue &json, Original<T> &value, Conversion &conversion)
+    {
+        if (json.isNull() || (json.isArray() && json.toArray().isEmpty())) {
+            value = json.isNull() ? Original<T>() : Original<T>::absent();
+            return true;
+        }
+        T item{};
+        const bool isValid = decodeAll(json, conversion, item);
+        value = Original<T>(item);
+        return isValid;
     }
 };
 

@@ -25,21 +25,19 @@ Result<void> Mirror::apply(StateUpdate update)
         if (update.number == 1)
             update.announcements = {true, true, true, ids, ids};
     }
-    Announcements &all = m_news.announcements;
+    Announcements &all = m_announcements;
     all.workspace |= update.announcements.workspace;
     all.channelList |= update.announcements.channelList;
     all.folder |= update.announcements.folder;
     all.channels.merge(update.announcements.channels);
     all.messages.merge(update.announcements.messages);
-    if (!update.channels.empty() || !update.shared.isEmpty())
-        m_news.savesUpTo = update.number;
     return {};
 }
 
-Mirror::News Mirror::takeNews()
+Announcements Mirror::takeAnnouncements()
 {
     const std::lock_guard lock(m_mutex);
-    return std::exchange(m_news, {});
+    return std::exchange(m_announcements, {});
 }
 
 std::vector<ChannelSnapshot> Mirror::snapshots() const

@@ -13,17 +13,11 @@ namespace millrace::rpc {
 class Mirror
 {
 public:
-    struct News
-    {
-        Announcements announcements;
-        qint64 savesUpTo = 0; ///< The number of the last update that had a save, if any.
-    };
-
     /// Applies an update. Fails with Invalid if it is malformed.
     Result<void> apply(StateUpdate update);
     /// Returns and forgets the signals of the updates so far. The first update of a session
     /// announces everything, since anything may have changed.
-    News takeNews();
+    Announcements takeAnnouncements();
 
     /// See ChannelService.
     std::vector<ChannelSnapshot> snapshots() const;
@@ -43,7 +37,7 @@ private:
     std::map<ChannelId, ChannelSnapshot> m_snapshots;
     std::map<ChannelId, ChannelConfig> m_channels;
     SharedState m_shared;
-    News m_news;
+    Announcements m_announcements;
 };
 
 } // namespace millrace::rpc

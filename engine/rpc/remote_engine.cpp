@@ -166,7 +166,7 @@ void RemoteEngine::flushNotifications()
 void RemoteEngine::emitAnnouncements()
 {
     const EngineServices &to = services();
-    const auto [announced, savesUpTo] = d->mirror.takeNews();
+    const Announcements announced = d->mirror.takeAnnouncements();
     if (announced.workspace)
         Q_EMIT to.configuration.workspaceChanged();
     if (announced.channelList)
@@ -184,8 +184,6 @@ void RemoteEngine::emitAnnouncements()
             QStringList(announced.messages.begin(), announced.messages.end()));
     if (announced.folder)
         Q_EMIT to.folder.statusChanged();
-    if (savesUpTo > 0) // Only now have the editors had their chance to warn.
-        d->connection->notify(u"state.confirm"_s, {savesUpTo});
 }
 
 } // namespace millrace::rpc

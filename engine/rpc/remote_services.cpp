@@ -130,9 +130,10 @@ public:
     {
         return mirror().channelIdByName(name);
     }
-    QFuture<Result<void>> saveChannel(const ChannelConfig &channel) override
+    QFuture<Result<void>> saveChannel(const ChannelConfig &channel,
+                                      const Original<ChannelConfig> &original) override
     {
-        return call(__func__, channel);
+        return call(__func__, channel, original);
     }
     QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) override
     {
@@ -295,9 +296,10 @@ public:
         return call(__func__, request);
     }
     QFuture<Result<PrunerSettings>> prunerSettings() override { return call(__func__); }
-    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings) override
+    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings,
+                                            const Original<PrunerSettings> &original) override
     {
-        return call(__func__, settings);
+        return call(__func__, settings, original);
     }
     QFuture<Result<std::vector<PruneReport>>> prune() override { return call(__func__); }
     void haltPruner() override { notify(__func__); }
@@ -312,26 +314,31 @@ public:
     {
         return mirror().shared(&SharedState::channelGroups);
     }
-    QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override
+    QFuture<Result<void>> saveChannelGroups(
+        const std::vector<ChannelGroup> &groups,
+        const Original<std::vector<ChannelGroup>> &original) override
     {
-        return call(__func__, groups);
+        return call(__func__, groups, original);
     }
     std::vector<ChannelTag> channelTags() const override
     {
         return mirror().shared(&SharedState::channelTags);
     }
-    QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &tags) override
+    QFuture<Result<void>> saveChannelTags(
+        const std::vector<ChannelTag> &tags,
+        const Original<std::vector<ChannelTag>> &original) override
     {
-        return call(__func__, tags);
+        return call(__func__, tags, original);
     }
     std::vector<CodeTemplateLibrary> codeTemplateLibraries() const override
     {
         return mirror().shared(&SharedState::codeTemplateLibraries);
     }
     QFuture<Result<void>> saveCodeTemplateLibraries(
-        const std::vector<CodeTemplateLibrary> &libraries) override
+        const std::vector<CodeTemplateLibrary> &libraries,
+        const Original<std::vector<CodeTemplateLibrary>> &original) override
     {
-        return call(__func__, libraries);
+        return call(__func__, libraries, original);
     }
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override
     {
@@ -341,17 +348,20 @@ public:
     {
         return mirror().shared(&SharedState::configurationMap);
     }
-    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override
+    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map,
+                                               const Original<ConfigurationMap> &original) override
     {
-        return call(__func__, map);
+        return call(__func__, map, original);
     }
     std::vector<LibraryResource> resources() const override
     {
         return mirror().shared(&SharedState::resources);
     }
-    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &resources) override
+    QFuture<Result<void>> saveResources(
+        const std::vector<LibraryResource> &resources,
+        const Original<std::vector<LibraryResource>> &original) override
     {
-        return call(__func__, resources);
+        return call(__func__, resources, original);
     }
     QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) override
     {
@@ -374,7 +384,10 @@ public:
         return call(__func__, alias);
     }
     std::vector<Alert> alerts() const override { return mirror().shared(&SharedState::alerts); }
-    QFuture<Result<void>> saveAlert(const Alert &alert) override { return call(__func__, alert); }
+    QFuture<Result<void>> saveAlert(const Alert &alert, const Original<Alert> &original) override
+    {
+        return call(__func__, alert, original);
+    }
     QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override
     {
         return call(__func__, id, enabled);
@@ -388,17 +401,19 @@ public:
     {
         return mirror().shared(&SharedState::globalScripts);
     }
-    QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) override
+    QFuture<Result<QStringList>> saveGlobalScripts(
+        const ChannelScripts &scripts, const Original<ChannelScripts> &original) override
     {
-        return call(__func__, scripts);
+        return call(__func__, scripts, original);
     }
     WorkspaceSettings workspaceSettings() const override
     {
         return mirror().shared(&SharedState::workspaceSettings);
     }
-    QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) override
+    QFuture<Result<void>> saveWorkspaceSettings(
+        const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original) override
     {
-        return call(__func__, settings);
+        return call(__func__, settings, original);
     }
     QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) override
     {
@@ -560,9 +575,10 @@ public:
     {
         return call(__func__, id);
     }
-    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test) override
+    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
+                                      const Original<ChannelTest> &original) override
     {
-        return call(__func__, id, test);
+        return call(__func__, id, test, original);
     }
     QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override
     {
@@ -625,19 +641,21 @@ public:
     }
     QFuture<Result<void>> goOffline() override { return call(__func__); }
     QFuture<Result<broker::Settings>> settings() override { return call(__func__); }
-    QFuture<Result<void>> setSettings(const broker::Settings &settings) override
+    QFuture<Result<void>> setSettings(const broker::Settings &settings,
+                                      const Original<broker::Settings> &original) override
     {
-        return call(__func__, settings);
+        return call(__func__, settings, original);
     }
     QFuture<Result<void>> setUser(const QString &name,
                                   const std::optional<QString> &password) override
     {
         return call(__func__, name, password);
     }
-    QFuture<Result<void>> saveDestination(const broker::DestinationName &name,
-                                          const broker::DestinationSettings &settings) override
+    QFuture<Result<void>> saveDestination(
+        const broker::DestinationName &name, const broker::DestinationSettings &settings,
+        const Original<broker::DestinationSettings> &original) override
     {
-        return call(__func__, name, settings);
+        return call(__func__, name, settings, original);
     }
     QFuture<Result<void>> pause(const broker::DestinationName &name, broker::Pause pause) override
     {
@@ -713,9 +731,11 @@ public:
     {
         return call(__func__);
     }
-    QFuture<Result<void>> saveDocumentType(const publisher::DocumentType &type) override
+    QFuture<Result<void>> saveDocumentType(
+        const publisher::DocumentType &type,
+        const Original<publisher::DocumentType> &original) override
     {
-        return call(__func__, type);
+        return call(__func__, type, original);
     }
     QFuture<Result<void>> removeDocumentType(const QString &name) override
     {
@@ -725,9 +745,10 @@ public:
     {
         return call(__func__);
     }
-    QFuture<Result<void>> saveConnection(const publisher::Connection &connection) override
+    QFuture<Result<void>> saveConnection(const publisher::Connection &connection,
+                                         const Original<publisher::Connection> &original) override
     {
-        return call(__func__, connection);
+        return call(__func__, connection, original);
     }
     QFuture<Result<void>> removeConnection(const QString &name) override
     {
@@ -773,13 +794,15 @@ public:
 
     QFuture<Result<as4::Configuration>> configuration() override { return call(__func__); }
     QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
-                               const std::vector<as4::Profile> &profiles) override
+                               const std::vector<as4::Profile> &profiles,
+                               const Original<as4::Configuration> &original) override
     {
-        return call(__func__, policies, profiles);
+        return call(__func__, policies, profiles, original);
     }
-    QFuture<Result<void>> saveSettings(const as4::Settings &settings) override
+    QFuture<Result<void>> saveSettings(const as4::Settings &settings,
+                                       const Original<as4::Settings> &original) override
     {
-        return call(__func__, settings);
+        return call(__func__, settings, original);
     }
     QFuture<Result<void>> removePolicy(const QString &name) override
     {

@@ -44,11 +44,20 @@ void respond(const Call &call, const QFuture<T> &future)
     call.follow(QFuture<void>(future), [call, future] { respond(call, future.resultAt(0)); });
 }
 
+template<typename T>
+constexpr bool isOriginal = false;
+template<typename T>
+constexpr bool isOriginal<Original<T>> = true;
+
 // Returns a method that decodes its parameters and passes them to `run`, after the call.
 template<typename... Params, typename Run>
 Method methodWith(StateTracker::Scope changes, Run run)
 {
-    const auto decodeAndRun = [run](const QJsonValue &json, const Call &call) {
+    const auto decodeAndRun = [run](QJsonValue json, const Call &call) {
+        if constexpr ((isOriginal<Params> || ...)) { // It comes last and is optional.
+            if (json.toArray().size() + 1 == qsizetype(sizeof...(Params)))
+                json = json.toArray() + QJsonValue();
+        }
         [&](Params... params) {
             Conversion conversion{call.session()->references()};
             if (decodeAll(json, conversion, params...))
@@ -81,18 +90,6 @@ struct Table
                         methodWith<std::decay_t<Params>...>(changes, run));
     }
 
-    // Adds a method that replaces `item`, a member of SharedState.
-    template<typename Return, typename Saved>
-    void addSave(const char *name, Return (Service::*method)(const Saved &), const char *item) const
-    {
-        const auto run = [&target = service, method, item](const Call &call, const Saved &saved) {
-            if (const auto checked = call.session()->checkConflict(QLatin1String(item)); !checked)
-                return call.fail(checked.error());
-            respond(call, (target.*method)(saved));
-        };
-        methods.emplace(prefix + QLatin1String(name), methodWith<Saved>(Everything, run));
-    }
-
     Methods &methods;
     Service &service;
     QString prefix;
@@ -103,18 +100,16 @@ Table(Methods &, Service &, QString) -> Table<Service>;
 
 void addSaveChannel(Methods &methods, ChannelService &service)
 {
-    const auto run = [&service](const Call &call, const ChannelConfig &given) {
+    const auto run = [&service](const Call &call, const ChannelConfig &given,
+                                const Original<ChannelConfig> &original) {
         // Only the document is stored, so the other members must not be able to contradict it.
         const Result<ChannelConfig> channel = authoring::readChannel(given.document);
         if (!channel)
             return call.fail(channel.error());
-        const Result<void> checked = call.session()->checkConflict(
-            StateTracker::channelItem(channel->id));
-        if (!checked)
-            return call.fail(checked.error());
-        respond(call, service.saveChannel(*channel));
+        respond(call, service.saveChannel(*channel, original));
     };
-    methods.emplace(u"channels.saveChannel"_s, methodWith<ChannelConfig>(Everything, run));
+    methods.emplace(u"channels.saveChannel"_s,
+                    methodWith<ChannelConfig, Original<ChannelConfig>>(Everything, run));
 }
 
 // A paused debugger holds a thread, so it ends with the session that started it.
@@ -229,29 +224,26 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("haltPruner", &MessageService::haltPruner);
 
     const Table configuration{methods, services.configuration, u"configuration."_s};
-    configuration.addSave("saveChannelGroups", &ConfigurationService::saveChannelGroups,
-                          "channelGroups");
-    configuration.addSave("saveChannelTags", &ConfigurationService::saveChannelTags, "channelTags");
-    configuration.addSave("saveCodeTemplateLibraries",
-                          &ConfigurationService::saveCodeTemplateLibraries,
-                          "codeTemplateLibraries");
+    configuration.add("saveChannelGroups", &ConfigurationService::saveChannelGroups, Everything);
+    configuration.add("saveChannelTags", &ConfigurationService::saveChannelTags, Everything);
+    configuration.add("saveCodeTemplateLibraries", &ConfigurationService::saveCodeTemplateLibraries,
+                      Everything);
     configuration.add("exportCodeTemplateLibrary",
                       &ConfigurationService::exportCodeTemplateLibrary);
-    configuration.addSave("saveConfigurationMap", &ConfigurationService::saveConfigurationMap,
-                          "configurationMap");
-    configuration.addSave("saveResources", &ConfigurationService::saveResources, "resources");
+    configuration.add("saveConfigurationMap", &ConfigurationService::saveConfigurationMap,
+                      Everything);
+    configuration.add("saveResources", &ConfigurationService::saveResources, Everything);
     configuration.add("resourceLibraries", &ConfigurationService::resourceLibraries);
     configuration.add("importCertificate", &ConfigurationService::importCertificate, Everything);
     configuration.add("createCertificate", &ConfigurationService::createCertificate, Everything);
     configuration.add("removeCertificate", &ConfigurationService::removeCertificate, Everything);
-    configuration.addSave("saveAlert", &ConfigurationService::saveAlert, "alerts");
+    configuration.add("saveAlert", &ConfigurationService::saveAlert, Everything);
     configuration.add("setAlertEnabled", &ConfigurationService::setAlertEnabled, Everything);
     configuration.add("removeAlert", &ConfigurationService::removeAlert, Everything);
     configuration.add("exportAlert", &ConfigurationService::exportAlert);
-    configuration.addSave("saveGlobalScripts", &ConfigurationService::saveGlobalScripts,
-                          "globalScripts");
-    configuration.addSave("saveWorkspaceSettings", &ConfigurationService::saveWorkspaceSettings,
-                          "workspaceSettings");
+    configuration.add("saveGlobalScripts", &ConfigurationService::saveGlobalScripts, Everything);
+    configuration.add("saveWorkspaceSettings", &ConfigurationService::saveWorkspaceSettings,
+                      Everything);
     configuration.add("sendTestEmail", &ConfigurationService::sendTestEmail);
     configuration.add("exportWorkspace", &ConfigurationService::exportWorkspace);
     configuration.add("checkPortability", &ConfigurationService::checkPortability);

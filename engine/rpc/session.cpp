@@ -35,8 +35,6 @@ void Call::answer(const QByteArray &line) const
         return;
     if (m_changes != Scope::Nothing)
         m_session->sendUpdate(m_changes);
-    if (m_changes == Scope::Everything)
-        --m_session->m_runningSaves;
     if (!m_id.isUndefined())
         m_session->m_output.write(line);
 }
@@ -132,11 +130,6 @@ void Session::dispatch(const QString &name, const QJsonValue &params, Call call)
         return call.fail({ErrorCode::Invalid, u"Unknown method \"%1\""_s.arg(name)},
                          Fault::MethodNotFound);
     call.m_changes = found->second.changes;
-    if (call.m_changes == Scope::Everything) {
-        if (m_runningSaves == 0)
-            sendUpdate(Scope::Everything); // What has changed so far was changed by others.
-        ++m_runningSaves;
-    }
     found->second.run(params, call);
 }
 
@@ -163,12 +156,6 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
     } else if (name == u"state.refresh") {
         if (decodeAll(params, conversion)) {
             sendUpdate(Scope::Status);
-            call.succeed({});
-        }
-    } else if (name == u"state.confirm") {
-        if (decodeAll(params, conversion, number)) {
-            if (m_state)
-                m_state->confirm(number);
             call.succeed({});
         }
     } else if (name == u"call.cancel") {
@@ -245,15 +232,6 @@ void Session::readBlob(const QString &handle, qint64 offset, const Call &call)
     call.succeed(Codec<QByteArray>::encode(*bytes, conversion));
 }
 
-Result<void> Session::checkConflict(const QString &item)
-{
-    if (!m_state || !m_state->isOutdated(item))
-        return {};
-    return Error{
-        ErrorCode::Busy,
-        u"Someone else has just changed this. Check their change before you save again."_s};
-}
-
 void Session::announce(Scope scope)
 {
     m_heldBack = std::max(m_heldBack, scope);
@@ -272,8 +250,7 @@ void Session::sendUpdate(Scope scope)
         return;
     // A signal must not reach the client before the state that it announces.
     scope = std::max(scope, std::exchange(m_heldBack, Scope::Nothing));
-    using enum StateTracker::Author;
-    if (const auto update = m_state->update(scope, m_runningSaves > 0 ? ThisClient : Others)) {
+    if (const auto update = m_state->update(scope)) {
         Conversion conversion{m_references};
         notify(u"state.changed"_s, encodeAll(conversion, *update));
     }

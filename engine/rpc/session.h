@@ -67,9 +67,6 @@ public:
     void publish();
 
     const References &references() const { return m_references; }
-    /// Fails with Busy if saving this item of StateTracker would overwrite a change by someone else
-    /// that the client has not received.
-    Result<void> checkConflict(const QString &item);
     /// Sets what to do at the end of the session about the thing called `name`. An empty function
     /// removes it.
     void setCleanup(const QString &name, std::function<void()> cleanup);
@@ -92,7 +89,6 @@ private:
     bool m_isOpen = false;
     std::optional<StateTracker> m_state; ///< Set for a subscriber.
     StateTracker::Scope m_heldBack = StateTracker::Scope::Nothing;
-    int m_runningSaves = 0;
     std::map<QFutureWatcher<void> *, QJsonValue> m_running; ///< With the IDs of their calls.
     std::map<QString, Blob> m_blobs;
     std::map<QString, std::function<void()>> m_cleanups;

@@ -5,7 +5,7 @@
 
 namespace millrace::rpc {
 
-std::optional<StateUpdate> StateTracker::update(Scope scope, Author author)
+std::optional<StateUpdate> StateTracker::update(Scope scope)
 {
     StateUpdate update;
     update.number = m_number + 1;
@@ -13,29 +13,12 @@ std::optional<StateUpdate> StateTracker::update(Scope scope, Author author)
         compareChannels(scope, update);
     if (scope == Scope::Everything)
         compareShared(update);
-    if (author == Author::Others && m_number > 0) {
-        // Editors must hear of these now: a confirmed update permits overwriting them.
-        for (const ChannelConfig &channel : update.channels) {
-            m_changedByOthers[channelItem(channel.id)] = update.number;
-            m_announcements.channels.insert(channel.id);
-        }
-        for (const QString &member : update.shared.keys()) {
-            m_changedByOthers[member] = update.number;
-            m_announcements.workspace = true;
-        }
-    }
     update.announcements = std::exchange(m_announcements, {});
     if (!update.channelIds && update.snapshots.empty() && update.channels.empty()
         && update.shared.isEmpty() && update.announcements == Announcements())
         return std::nullopt;
     ++m_number;
     return update;
-}
-
-bool StateTracker::isOutdated(const QString &item) const
-{
-    const auto found = m_changedByOthers.find(item);
-    return found != m_changedByOthers.end() && found->second > m_confirmed;
 }
 
 void StateTracker::compareChannels(Scope scope, StateUpdate &update)

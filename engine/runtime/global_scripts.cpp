@@ -62,13 +62,15 @@ int GlobalScripts::version() const
     return m_version;
 }
 
-Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCause cause)
+Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCause cause,
+                                        const Original<ChannelScripts> &original)
 {
     const auto versionOf = [](const ChannelScripts &scripts) {
         return RevisionLog::Version{
             {HistorySubject::Kind::GlobalScripts}, {}, globalScriptsDocument(scripts)};
     };
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(this->texts()));
     const RevisionLog::Version before = versionOf(this->texts());
     const RevisionLog::Version after = versionOf(texts);
     StoredSettings changes;

@@ -5,6 +5,7 @@
 #include "engine/channel/connector_host.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/channel_config.h"
+#include "engine/model/original.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/configuration_store.h"
 #include "engine/workspace/workspace_repository.h"
@@ -40,7 +41,8 @@ public:
     /// Saves the scripts, even if they are invalid, and returns one message per syntax error. No
     /// channel deploys while the preprocessor or postprocessor is invalid. A change is added to
     /// their history in the same transaction. Fails with Io.
-    Result<QStringList> save(const ChannelScripts &texts, RevisionCause cause = {});
+    Result<QStringList> save(const ChannelScripts &texts, RevisionCause cause = {},
+                             const Original<ChannelScripts> &original = {});
 
     /// Runs the deploy script on the calling thread. An error is logged and published for alerts,
     /// but does not prevent deployment.

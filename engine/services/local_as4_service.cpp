@@ -47,23 +47,45 @@ Result<void> writeMimeFile(const as4::Package &package, const QString &path,
     return copied ? file.commit() : copied;
 }
 
+as4::Configuration withoutPullPasswords(as4::Configuration configuration)
+{
+    for (as4::Profile &profile : configuration.profiles)
+        profile.pullPassword.reset();
+    return configuration;
+}
+
+template<typename T>
+Result<void> checkAs4Originals(const std::vector<T> &edited, const std::vector<T> &seen,
+                               const std::vector<T> &stored)
+{
+    for (const T &item : edited) {
+        const Original<T> original = findItemBy(seen, &T::name, item.name);
+        RETURN_IF_ERROR(original.check(findItemBy(stored, &T::name, item.name)));
+    }
+    return {};
+}
+
 } // namespace
 
 QFuture<Result<as4::Configuration>> LocalAs4Service::configuration()
 {
     return m_runner.run([this]() -> Result<as4::Configuration> {
-        as4::Configuration visible = *m_as4.configuration().current();
-        for (as4::Profile &profile : visible.profiles)
-            profile.pullPassword.reset();
-        return visible;
+        return withoutPullPasswords(*m_as4.configuration().current());
     });
 }
 
 QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &policies,
-                                            const std::vector<as4::Profile> &profiles)
+                                            const std::vector<as4::Profile> &profiles,
+                                            const Original<as4::Configuration> &original)
 {
-    const auto work = [this, policies, profiles]() -> Result<void> {
+    const auto work = [this, policies, profiles, original]() -> Result<void> {
         const auto before = m_as4.configuration().current();
+        if (original.isRequired()) {
+            const as4::Configuration seen = original.item().value_or(as4::Configuration());
+            const as4::Configuration stored = withoutPullPasswords(*before);
+            RETURN_IF_ERROR(checkAs4Originals(policies, seen.policies, stored.policies));
+            RETURN_IF_ERROR(checkAs4Originals(profiles, seen.profiles, stored.profiles));
+        }
         for (const as4::Profile &old : before->profiles) {
             const auto next = std::ranges::find(profiles, old.name, &as4::Profile::name);
             if (next == profiles.end()
@@ -82,11 +104,14 @@ QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &poli
         work);
 }
 
-QFuture<Result<void>> LocalAs4Service::saveSettings(const as4::Settings &settings)
+QFuture<Result<void>> LocalAs4Service::saveSettings(const as4::Settings &settings,
+                                                    const Original<as4::Settings> &original)
 {
-    return m_runner.change(as4ChangeKey, {u"Save AS4 settings"_s}, [this, settings] {
+    const auto work = [this, settings, original]() -> Result<void> {
+        RETURN_IF_ERROR(original.check(m_as4.configuration().current()->settings));
         return m_as4.configuration().saveSettings(settings);
-    });
+    };
+    return m_runner.change(as4ChangeKey, {u"Save AS4 settings"_s}, work);
 }
 
 QFuture<Result<void>> LocalAs4Service::removePolicy(const QString &name)

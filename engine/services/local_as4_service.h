@@ -22,8 +22,10 @@ public:
 
     QFuture<Result<as4::Configuration>> configuration() override;
     QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
-                               const std::vector<as4::Profile> &profiles) override;
-    QFuture<Result<void>> saveSettings(const as4::Settings &settings) override;
+                               const std::vector<as4::Profile> &profiles,
+                               const Original<as4::Configuration> &original) override;
+    QFuture<Result<void>> saveSettings(const as4::Settings &settings,
+                                       const Original<as4::Settings> &original) override;
     QFuture<Result<void>> removePolicy(const QString &name) override;
     QFuture<Result<void>> removeProfile(const QString &name) override;
     QFuture<Result<std::vector<as4::Transfer>>> transfers(const as4::TransferQuery &query) override;

@@ -76,10 +76,18 @@ QFuture<Result<broker::Settings>> LocalBrokerService::settings()
     return m_runner.run([this] { return m_embedded.settings(); });
 }
 
-QFuture<Result<void>> LocalBrokerService::setSettings(const broker::Settings &settings)
+QFuture<Result<void>> LocalBrokerService::setSettings(const broker::Settings &settings,
+                                                      const Original<broker::Settings> &original)
 {
+    const auto work = [=, this]() -> Result<void> {
+        ASSIGN_OR_RETURN(broker::Settings stored, m_embedded.settings());
+        if (original.item())
+            stored.users = original.item()->users; // They are saved separately.
+        RETURN_IF_ERROR(original.check(stored));
+        return m_embedded.setSettings(settings);
+    };
     return m_runner.change(brokerChangeKey, {u"Save broker settings"_s, broker::toValues(settings)},
-                           [=, this] { return m_embedded.setSettings(settings); });
+                           work);
 }
 
 QFuture<Result<void>> LocalBrokerService::setUser(const QString &name,
@@ -92,14 +100,23 @@ QFuture<Result<void>> LocalBrokerService::setUser(const QString &name,
 }
 
 QFuture<Result<void>> LocalBrokerService::saveDestination(
-    const broker::DestinationName &name, const broker::DestinationSettings &settings)
+    const broker::DestinationName &name, const broker::DestinationSettings &settings,
+    const Original<broker::DestinationSettings> &original)
 {
     broker::SettingValues attributes = broker::toValues(settings);
     attributes.insert(u"destination"_s, name.address());
+    const auto work = [=](broker::Administration &target, auto done) {
+        const auto stored = findItemBy(target.status().destinations,
+                                       &broker::DestinationStatus::name, name);
+        const Result<void> checked = original.check(stored ? std::optional(stored->settings)
+                                                           : std::nullopt);
+        if (checked)
+            target.saveDestination(name, settings, done);
+        else
+            done(checked);
+    };
     return m_runner.change(brokerChangeKey, {u"Save broker destination"_s, attributes},
-                           onBroker<void>([=](broker::Administration &target, auto done) {
-                               target.saveDestination(name, settings, done);
-                           }));
+                           onBroker<void>(work));
 }
 
 QFuture<Result<void>> LocalBrokerService::pause(const broker::DestinationName &name,

@@ -21,11 +21,13 @@ public:
     QFuture<Result<void>> goOnline(std::optional<int> port) override;
     QFuture<Result<void>> goOffline() override;
     QFuture<Result<broker::Settings>> settings() override;
-    QFuture<Result<void>> setSettings(const broker::Settings &settings) override;
+    QFuture<Result<void>> setSettings(const broker::Settings &settings,
+                                      const Original<broker::Settings> &original) override;
     QFuture<Result<void>> setUser(const QString &name,
                                   const std::optional<QString> &password) override;
-    QFuture<Result<void>> saveDestination(const broker::DestinationName &name,
-                                          const broker::DestinationSettings &settings) override;
+    QFuture<Result<void>> saveDestination(
+        const broker::DestinationName &name, const broker::DestinationSettings &settings,
+        const Original<broker::DestinationSettings> &original) override;
     QFuture<Result<void>> pause(const broker::DestinationName &name, broker::Pause pause) override;
     QFuture<Result<qint64>> purge(const broker::DestinationName &name,
                                   broker::Disposal disposal) override;

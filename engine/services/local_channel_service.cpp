@@ -90,10 +90,12 @@ ChannelId LocalChannelService::channelIdByName(const QString &name) const
     return m_repository.idByName(name);
 }
 
-QFuture<Result<void>> LocalChannelService::saveChannel(const ChannelConfig &channel)
+QFuture<Result<void>> LocalChannelService::saveChannel(const ChannelConfig &channel,
+                                                       const Original<ChannelConfig> &original)
 {
-    const auto save = [this, channel]() -> Result<void> {
-        ASSIGN_OR_RETURN(const auto warnings, m_repository.save(channel));
+    const auto save = [this, channel, original]() -> Result<void> {
+        ASSIGN_OR_RETURN(const auto warnings,
+                         m_repository.save(channel, ChannelRepository::Origin::User, original));
         for (const QString &warning : warnings)
             Log::warning("engine", warning, {{"channel", channel.name}});
         return {};

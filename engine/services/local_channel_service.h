@@ -30,7 +30,8 @@ public:
     std::vector<ChannelSnapshot> snapshots() const override;
     Result<ChannelConfig> channelConfig(const ChannelId &id) const override;
     ChannelId channelIdByName(const QString &name) const override;
-    QFuture<Result<void>> saveChannel(const ChannelConfig &channel) override;
+    QFuture<Result<void>> saveChannel(const ChannelConfig &channel,
+                                      const Original<ChannelConfig> &original) override;
     QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) override;
     QFuture<Result<void>> removeChannel(const ChannelId &id) override;
     QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) override;

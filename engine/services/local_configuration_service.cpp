@@ -56,10 +56,11 @@ std::vector<ChannelGroup> LocalConfigurationService::channelGroups() const
 }
 
 QFuture<Result<void>> LocalConfigurationService::saveChannelGroups(
-    const std::vector<ChannelGroup> &groups)
+    const std::vector<ChannelGroup> &groups, const Original<std::vector<ChannelGroup>> &original)
 {
-    return m_runner.change(u"groups"_s, {u"Save channel groups"_s},
-                           [this, groups] { return m_workspace.saveGroups(groups); });
+    return m_runner.change(u"groups"_s, {u"Save channel groups"_s}, [this, groups, original] {
+        return m_workspace.saveGroups(groups, original);
+    });
 }
 
 std::vector<ChannelTag> LocalConfigurationService::channelTags() const
@@ -68,10 +69,10 @@ std::vector<ChannelTag> LocalConfigurationService::channelTags() const
 }
 
 QFuture<Result<void>> LocalConfigurationService::saveChannelTags(
-    const std::vector<ChannelTag> &tags)
+    const std::vector<ChannelTag> &tags, const Original<std::vector<ChannelTag>> &original)
 {
     return m_runner.change(u"tags"_s, {u"Save channel tags"_s},
-                           [this, tags] { return m_workspace.saveTags(tags); });
+                           [this, tags, original] { return m_workspace.saveTags(tags, original); });
 }
 
 std::vector<CodeTemplateLibrary> LocalConfigurationService::codeTemplateLibraries() const
@@ -80,10 +81,12 @@ std::vector<CodeTemplateLibrary> LocalConfigurationService::codeTemplateLibrarie
 }
 
 QFuture<Result<void>> LocalConfigurationService::saveCodeTemplateLibraries(
-    const std::vector<CodeTemplateLibrary> &libraries)
+    const std::vector<CodeTemplateLibrary> &libraries,
+    const Original<std::vector<CodeTemplateLibrary>> &original)
 {
-    return m_runner.change(u"libraries"_s, {u"Save code templates"_s},
-                           [this, libraries] { return m_workspace.saveLibraries(libraries); });
+    return m_runner.change(u"libraries"_s, {u"Save code templates"_s}, [this, libraries, original] {
+        return m_workspace.saveLibraries(libraries, {}, original);
+    });
 }
 
 QFuture<Result<QByteArray>> LocalConfigurationService::exportCodeTemplateLibrary(const QString &id)
@@ -96,14 +99,16 @@ ConfigurationMap LocalConfigurationService::configurationMap() const
     return m_workspace.configurationMap();
 }
 
-QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(const ConfigurationMap &map)
+QFuture<Result<void>> LocalConfigurationService::saveConfigurationMap(
+    const ConfigurationMap &map, const Original<ConfigurationMap> &original)
 {
     const auto changes = [this, map] {
         return describeChanges(valuesByName(m_workspace.configurationMap()), valuesByName(map),
                                ChangedValues::Secret);
     };
-    return m_runner.change(u"configurationMap"_s, {u"Save configuration map"_s, {}, changes},
-                           [this, map] { return m_workspace.saveConfigurationMap(map); });
+    return m_runner.change(
+        u"configurationMap"_s, {u"Save configuration map"_s, {}, changes},
+        [this, map, original] { return m_workspace.saveConfigurationMap(map, original); });
 }
 
 std::vector<LibraryResource> LocalConfigurationService::resources() const
@@ -112,14 +117,16 @@ std::vector<LibraryResource> LocalConfigurationService::resources() const
 }
 
 QFuture<Result<void>> LocalConfigurationService::saveResources(
-    const std::vector<LibraryResource> &resources)
+    const std::vector<LibraryResource> &resources,
+    const Original<std::vector<LibraryResource>> &original)
 {
     const auto changes = [this, resources] {
         return describeChanges(valuesByName(m_workspace.resources()), valuesByName(resources),
                                ChangedValues::Quoted);
     };
-    return m_runner.change(u"resources"_s, {u"Save resources"_s, {}, changes},
-                           [this, resources] { return m_workspace.saveResources(resources); });
+    return m_runner.change(
+        u"resources"_s, {u"Save resources"_s, {}, changes},
+        [this, resources, original] { return m_workspace.saveResources(resources, original); });
 }
 
 QFuture<Result<ResourceLibraries>> LocalConfigurationService::resourceLibraries(const QString &id)
@@ -164,15 +171,17 @@ std::vector<Alert> LocalConfigurationService::alerts() const
     return m_alerts.alerts();
 }
 
-QFuture<Result<void>> LocalConfigurationService::saveAlert(const Alert &alert)
+QFuture<Result<void>> LocalConfigurationService::saveAlert(const Alert &alert,
+                                                           const Original<Alert> &original)
 {
-    return m_runner.change(
-        u"alert "_s + alert.id,
-        {u"Save alert"_s,
-         {{u"alertId"_s, alert.id},
-          {u"alertName"_s, alert.name},
-          {u"enabled"_s, alert.enabled ? u"true"_s : u"false"_s}}},
-        [this, document = alert.document] { return m_alerts.saveEdited(document); });
+    return m_runner.change(u"alert "_s + alert.id,
+                           {u"Save alert"_s,
+                            {{u"alertId"_s, alert.id},
+                             {u"alertName"_s, alert.name},
+                             {u"enabled"_s, alert.enabled ? u"true"_s : u"false"_s}}},
+                           [this, document = alert.document, original] {
+                               return m_alerts.saveEdited(document, original);
+                           });
 }
 
 QFuture<Result<void>> LocalConfigurationService::setAlertEnabled(const QString &id, bool enabled)
@@ -199,10 +208,11 @@ ChannelScripts LocalConfigurationService::globalScripts() const
 }
 
 QFuture<Result<QStringList>> LocalConfigurationService::saveGlobalScripts(
-    const ChannelScripts &scripts)
+    const ChannelScripts &scripts, const Original<ChannelScripts> &original)
 {
-    return m_runner.change(u"globalScripts"_s, {u"Save global scripts"_s},
-                           [this, scripts] { return m_globalScripts.save(scripts); });
+    return m_runner.change(
+        u"globalScripts"_s, {u"Save global scripts"_s},
+        [this, scripts, original] { return m_globalScripts.save(scripts, {}, original); });
 }
 
 WorkspaceSettings LocalConfigurationService::workspaceSettings() const
@@ -211,7 +221,7 @@ WorkspaceSettings LocalConfigurationService::workspaceSettings() const
 }
 
 QFuture<Result<void>> LocalConfigurationService::saveWorkspaceSettings(
-    const WorkspaceSettings &settings)
+    const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original)
 {
     const auto changes = [this, settings] {
         const WorkspaceSettings old = m_workspace.settings();
@@ -220,8 +230,9 @@ QFuture<Result<void>> LocalConfigurationService::saveWorkspaceSettings(
             values[u"smtpPassword"_s] = u"(changed)"_s;
         return describeChanges(valuesByName(old), values, ChangedValues::Quoted);
     };
-    return m_runner.change(u"settings"_s, {u"Save settings"_s, {}, changes},
-                           [this, settings] { return m_workspace.saveSettings(settings); });
+    return m_runner.change(
+        u"settings"_s, {u"Save settings"_s, {}, changes},
+        [this, settings, original] { return m_workspace.saveSettings(settings, original); });
 }
 
 QFuture<Result<void>> LocalConfigurationService::sendTestEmail(const WorkspaceSettings &settings)

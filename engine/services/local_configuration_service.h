@@ -27,17 +27,25 @@ public:
                               const WorkspaceFiles &files, const ChannelCompiler &compiler);
 
     std::vector<ChannelGroup> channelGroups() const override;
-    QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &groups) override;
+    QFuture<Result<void>> saveChannelGroups(
+        const std::vector<ChannelGroup> &groups,
+        const Original<std::vector<ChannelGroup>> &original) override;
     std::vector<ChannelTag> channelTags() const override;
-    QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &tags) override;
+    QFuture<Result<void>> saveChannelTags(
+        const std::vector<ChannelTag> &tags,
+        const Original<std::vector<ChannelTag>> &original) override;
     std::vector<CodeTemplateLibrary> codeTemplateLibraries() const override;
     QFuture<Result<void>> saveCodeTemplateLibraries(
-        const std::vector<CodeTemplateLibrary> &libraries) override;
+        const std::vector<CodeTemplateLibrary> &libraries,
+        const Original<std::vector<CodeTemplateLibrary>> &original) override;
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override;
     ConfigurationMap configurationMap() const override;
-    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override;
+    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map,
+                                               const Original<ConfigurationMap> &original) override;
     std::vector<LibraryResource> resources() const override;
-    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &resources) override;
+    QFuture<Result<void>> saveResources(
+        const std::vector<LibraryResource> &resources,
+        const Original<std::vector<LibraryResource>> &original) override;
     QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) override;
     std::vector<CertificateInfo> certificates() const override;
     QFuture<Result<void>> importCertificate(const CertificateImport &request) override;
@@ -45,14 +53,16 @@ public:
                                             const QStringList &hosts) override;
     QFuture<Result<void>> removeCertificate(const QString &alias) override;
     std::vector<Alert> alerts() const override;
-    QFuture<Result<void>> saveAlert(const Alert &alert) override;
+    QFuture<Result<void>> saveAlert(const Alert &alert, const Original<Alert> &original) override;
     QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override;
     QFuture<Result<void>> removeAlert(const QString &id) override;
     QFuture<Result<QByteArray>> exportAlert(const QString &id) override;
     ChannelScripts globalScripts() const override;
-    QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &scripts) override;
+    QFuture<Result<QStringList>> saveGlobalScripts(
+        const ChannelScripts &scripts, const Original<ChannelScripts> &original) override;
     WorkspaceSettings workspaceSettings() const override;
-    QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &settings) override;
+    QFuture<Result<void>> saveWorkspaceSettings(
+        const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original) override;
     QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) override;
     QFuture<Result<QByteArray>> exportWorkspace() override;
     QFuture<QStringList> checkPortability(const QByteArrayList &exportedFiles) override;

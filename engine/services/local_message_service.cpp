@@ -166,11 +166,13 @@ QFuture<Result<PrunerSettings>> LocalMessageService::prunerSettings()
     return m_runner.run([this] { return m_pruner.settings(); });
 }
 
-QFuture<Result<void>> LocalMessageService::setPrunerSettings(const PrunerSettings &settings)
+QFuture<Result<void>> LocalMessageService::setPrunerSettings(
+    const PrunerSettings &settings, const Original<PrunerSettings> &original)
 {
     const auto changes = [this, settings] { return m_pruner.changesTo(settings); };
-    return m_runner.change(u"pruner"_s, {u"Set Data Pruner settings"_s, {}, changes},
-                           [this, settings] { return m_pruner.setSettings(settings); });
+    return m_runner.change(
+        u"pruner"_s, {u"Set Data Pruner settings"_s, {}, changes},
+        [this, settings, original] { return m_pruner.setSettings(settings, original); });
 }
 
 QFuture<Result<std::vector<PruneReport>>> LocalMessageService::prune()

@@ -46,7 +46,8 @@ public:
                                                MetaDataId destination) override;
     QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) override;
     QFuture<Result<PrunerSettings>> prunerSettings() override;
-    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings) override;
+    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings,
+                                            const Original<PrunerSettings> &original) override;
     QFuture<Result<std::vector<PruneReport>>> prune() override;
     void haltPruner() override;
 

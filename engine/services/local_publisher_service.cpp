@@ -50,12 +50,17 @@ QFuture<Result<std::vector<publisher::DocumentType>>> LocalPublisherService::doc
     });
 }
 
-QFuture<Result<void>> LocalPublisherService::saveDocumentType(const publisher::DocumentType &type)
+QFuture<Result<void>> LocalPublisherService::saveDocumentType(
+    const publisher::DocumentType &type, const Original<publisher::DocumentType> &original)
 {
     return m_runner.change(
         publisherSettingsKey,
         {u"Save document type"_s, {{u"name"_s, type.name}, {u"connection"_s, type.connection}}},
-        [this, type] { return m_publisher.saveDocumentType(type); });
+        [this, type, original]() -> Result<void> {
+            RETURN_IF_ERROR(original.check(findItemBy(m_publisher.documentTypes(),
+                                                      &publisher::DocumentType::name, type.name)));
+            return m_publisher.saveDocumentType(type);
+        });
 }
 
 QFuture<Result<void>> LocalPublisherService::removeDocumentType(const QString &name)
@@ -71,13 +76,18 @@ QFuture<Result<std::vector<publisher::Connection>>> LocalPublisherService::conne
     });
 }
 
-QFuture<Result<void>> LocalPublisherService::saveConnection(const publisher::Connection &connection)
+QFuture<Result<void>> LocalPublisherService::saveConnection(
+    const publisher::Connection &connection, const Original<publisher::Connection> &original)
 {
     return m_runner.change(
         publisherSettingsKey,
         {u"Save publisher connection"_s,
          {{u"name"_s, connection.name}, {u"url"_s, Log::withoutPasswords(connection.url)}}},
-        [this, connection] { return m_publisher.saveConnection(connection); });
+        [this, connection, original]() -> Result<void> {
+            RETURN_IF_ERROR(original.check(findItemBy(
+                m_publisher.connections(), &publisher::Connection::name, connection.name)));
+            return m_publisher.saveConnection(connection);
+        });
 }
 
 QFuture<Result<void>> LocalPublisherService::removeConnection(const QString &name)

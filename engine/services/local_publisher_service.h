@@ -25,10 +25,13 @@ public:
     QFuture<Result<void>> validate(const publisher::DocumentType &type,
                                    const QByteArray &content) override;
     QFuture<Result<std::vector<publisher::DocumentType>>> documentTypes() override;
-    QFuture<Result<void>> saveDocumentType(const publisher::DocumentType &type) override;
+    QFuture<Result<void>> saveDocumentType(
+        const publisher::DocumentType &type,
+        const Original<publisher::DocumentType> &original) override;
     QFuture<Result<void>> removeDocumentType(const QString &name) override;
     QFuture<Result<std::vector<publisher::Connection>>> connections() override;
-    QFuture<Result<void>> saveConnection(const publisher::Connection &connection) override;
+    QFuture<Result<void>> saveConnection(const publisher::Connection &connection,
+                                         const Original<publisher::Connection> &original) override;
     QFuture<Result<void>> removeConnection(const QString &name) override;
     QFuture<Result<std::vector<publisher::ConnectionStatus>>> status() override;
     QFuture<Result<std::vector<publisher::StoredDocument>>> storedDocuments(

@@ -59,13 +59,25 @@ QFuture<Result<std::vector<ChannelTest>>> LocalTestService::tests(const ChannelI
 }
 
 // The event leaves out the name of the test, which may be that of a patient.
-QFuture<Result<QString>> LocalTestService::saveTest(const ChannelId &id, const ChannelTest &test)
+QFuture<Result<QString>> LocalTestService::saveTest(const ChannelId &id, const ChannelTest &test,
+                                                    const Original<ChannelTest> &original)
 {
-    const auto work = [this, id, test]() -> Result<QString> {
+    const auto hasSameFiles = [](const ChannelTest &first, const ChannelTest &second) {
+        TestFiles firstFiles;
+        TestFiles secondFiles;
+        return writeTest(firstFiles, first).ok() == writeTest(secondFiles, second).ok()
+            && firstFiles == secondFiles;
+    };
+    const auto work = [this, id, test, original, hasSameFiles]() -> Result<QString> {
         Result<QString> folder = noSuchChannel(id);
         const Result<void> saved = m_repository.modify(id, [&](TestFiles &files) -> Result<void> {
-            if (m_channels.find(id))
-                folder = writeTest(files, test);
+            if (!m_channels.find(id))
+                return folder.error();
+            if (original.isRequired()) {
+                RETURN_IF_ERROR(original.check(
+                    findItemBy(readTests(files), &ChannelTest::folder, test.folder), hasSameFiles));
+            }
+            folder = writeTest(files, test);
             return folder ? Result<void>() : folder.error();
         });
         return saved ? folder : saved.error();

@@ -25,7 +25,8 @@ public:
                      const PreviewRunner &previews, MessageStore &store);
 
     QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) override;
-    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test) override;
+    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
+                                      const Original<ChannelTest> &original) override;
     QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override;
     QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override;
     QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) override;

@@ -24,6 +24,11 @@ const QString noTrustedVersion = u"none"_s;
 // The time of each channel's last change. In the document, it would make equal channels differ.
 const QString modifiedCategory = u"channelModified"_s;
 
+std::optional<ChannelConfig> copyOfChannel(const ChannelRepository::ConfigPtr &channel)
+{
+    return channel ? std::optional(*channel) : std::nullopt;
+}
+
 } // namespace
 
 Error noSuchChannel(const ChannelId &id)
@@ -224,9 +229,11 @@ Result<void> ChannelRepository::clearReviewMark(const ChannelId &id)
     return {};
 }
 
-Result<QStringList> ChannelRepository::save(ChannelConfig config, Origin origin)
+Result<QStringList> ChannelRepository::save(ChannelConfig config, Origin origin,
+                                            const Original<ChannelConfig> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(copyOfChannel(find(config.id))));
     return saveRevision(
         std::move(config), origin,
         {origin == Origin::User ? RevisionCause::Kind::Saved : RevisionCause::Kind::Imported});
@@ -236,8 +243,8 @@ Result<void> ChannelRepository::replace(const ConfigPtr &expected, ChannelConfig
                                         Origin origin, RevisionCause cause)
 {
     const std::lock_guard saving(m_saveMutex);
-    if (find(config.id) != expected)
-        return Error{ErrorCode::Busy, u"Channel \"%1\" has just been changed"_s.arg(config.name)};
+    const Original<ChannelConfig> original = copyOfChannel(expected);
+    RETURN_IF_ERROR(original.check(copyOfChannel(find(config.id))));
     const Result<QStringList> saved = saveRevision(std::move(config), origin, cause);
     return saved ? Result<void>() : saved.error();
 }

@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_dependencies.h"
+#include "engine/model/original.h"
 #include "engine/workspace/revision_log.h"
 
 #include <atomic>
@@ -62,8 +63,9 @@ public:
     /// nextMetaDataId. Moves bundled libraries and tags to the workspace and returns warnings about
     /// them. Fails with Invalid if the name is taken or the dependencies would form a cycle. A
     /// change is added to the channel's history in the same transaction.
-    Result<QStringList> save(ChannelConfig config, Origin origin = Origin::User);
-    /// Like save(), but fails with Busy unless `expected` is what find() returns.
+    Result<QStringList> save(ChannelConfig config, Origin origin = Origin::User,
+                             const Original<ChannelConfig> &original = {});
+    /// Like save(), but fails with Conflict unless `expected` is what find() returns.
     Result<void> replace(const ConfigPtr &expected, ChannelConfig config, Origin origin,
                          RevisionCause cause);
     /// Enables or disables a channel without changing its revision. Fails with NotFound.

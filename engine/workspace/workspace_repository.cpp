@@ -148,10 +148,12 @@ WorkspaceSettings WorkspaceRepository::settings() const
     return m_parts.settings;
 }
 
-Result<void> WorkspaceRepository::saveSettings(const WorkspaceSettings &settings)
+Result<void> WorkspaceRepository::saveSettings(const WorkspaceSettings &settings,
+                                               const Original<WorkspaceSettings> &original)
 {
     RETURN_IF_ERROR(checkSettings(settings));
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(this->settings()));
     for (const auto &[name, value] : settingValues(settings))
         RETURN_IF_ERROR(m_store.saveSetting(settingsCategory, name, value));
     const std::lock_guard lock(m_mutex);
@@ -283,22 +285,28 @@ Result<void> WorkspaceRepository::put(ConfigurationMap map)
     return {};
 }
 
-Result<void> WorkspaceRepository::saveGroups(std::vector<ChannelGroup> groups)
+Result<void> WorkspaceRepository::saveGroups(std::vector<ChannelGroup> groups,
+                                             const Original<std::vector<ChannelGroup>> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(this->groups()));
     return put(std::move(groups));
 }
 
-Result<void> WorkspaceRepository::saveTags(std::vector<ChannelTag> tags)
+Result<void> WorkspaceRepository::saveTags(std::vector<ChannelTag> tags,
+                                           const Original<std::vector<ChannelTag>> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(this->tags()));
     return put(std::move(tags));
 }
 
-Result<void> WorkspaceRepository::saveLibraries(std::vector<CodeTemplateLibrary> libraries,
-                                                RevisionCause cause)
+Result<void> WorkspaceRepository::saveLibraries(
+    std::vector<CodeTemplateLibrary> libraries, RevisionCause cause,
+    const Original<std::vector<CodeTemplateLibrary>> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(this->libraries()));
     return put(std::move(libraries), cause);
 }
 
@@ -312,15 +320,19 @@ Result<void> WorkspaceRepository::saveLibrary(const CodeTemplateLibrary &library
     return put(std::move(all), cause);
 }
 
-Result<void> WorkspaceRepository::saveResources(std::vector<LibraryResource> resources)
+Result<void> WorkspaceRepository::saveResources(
+    std::vector<LibraryResource> resources, const Original<std::vector<LibraryResource>> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(this->resources()));
     return put(std::move(resources));
 }
 
-Result<void> WorkspaceRepository::saveConfigurationMap(ConfigurationMap map)
+Result<void> WorkspaceRepository::saveConfigurationMap(ConfigurationMap map,
+                                                       const Original<ConfigurationMap> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(configurationMap()));
     return put(std::move(map));
 }
 

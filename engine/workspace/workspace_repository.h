@@ -5,6 +5,7 @@
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/model/code_template.h"
 #include "engine/model/java_settings.h"
+#include "engine/model/original.h"
 #include "engine/model/workspace.h"
 #include "engine/script/script_context.h"
 #include "engine/script/script_pool.h"
@@ -18,7 +19,7 @@ namespace millrace {
 /// configuration map. Reads are served from memory; writes block until they are stored.
 ///
 /// Writes fail with Invalid if a check in model/workspace.h or model/code_template.h rejects the
-/// value, or with Io. Thread-safe.
+/// value, with Conflict (see Original), or with Io. Thread-safe.
 class WorkspaceRepository
 {
 public:
@@ -36,7 +37,8 @@ public:
     int version() const;
 
     WorkspaceSettings settings() const;
-    Result<void> saveSettings(const WorkspaceSettings &settings);
+    Result<void> saveSettings(const WorkspaceSettings &settings,
+                              const Original<WorkspaceSettings> &original = {});
     /// Returns the script permissions and limits of the current settings.
     ScriptLimits scriptLimits() const;
     /// Returns the setting pathMappings.
@@ -54,12 +56,16 @@ public:
     const ConfigurationValues &configurationValues() const { return m_configurationValues; }
 
     // These methods replace the whole list and increment the revisions of changed items.
-    Result<void> saveGroups(std::vector<ChannelGroup> groups);
-    Result<void> saveTags(std::vector<ChannelTag> tags);
-    Result<void> saveLibraries(std::vector<CodeTemplateLibrary> libraries,
-                               RevisionCause cause = {});
-    Result<void> saveResources(std::vector<LibraryResource> resources);
-    Result<void> saveConfigurationMap(ConfigurationMap map);
+    Result<void> saveGroups(std::vector<ChannelGroup> groups,
+                            const Original<std::vector<ChannelGroup>> &original = {});
+    Result<void> saveTags(std::vector<ChannelTag> tags,
+                          const Original<std::vector<ChannelTag>> &original = {});
+    Result<void> saveLibraries(std::vector<CodeTemplateLibrary> libraries, RevisionCause cause = {},
+                               const Original<std::vector<CodeTemplateLibrary>> &original = {});
+    Result<void> saveResources(std::vector<LibraryResource> resources,
+                               const Original<std::vector<LibraryResource>> &original = {});
+    Result<void> saveConfigurationMap(ConfigurationMap map,
+                                      const Original<ConfigurationMap> &original = {});
 
     /// Replaces the library that has the same ID, or adds it.
     Result<void> saveLibrary(const CodeTemplateLibrary &library, RevisionCause cause);

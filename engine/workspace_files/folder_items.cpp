@@ -23,7 +23,7 @@ constexpr RevisionCause fromFiles{RevisionCause::Kind::Files};
 
 Error changedMeanwhile()
 {
-    return {ErrorCode::Busy, u"It has just been changed in the workspace"_s};
+    return {ErrorCode::Conflict, u"It has just been changed in the workspace"_s};
 }
 
 template<typename T>

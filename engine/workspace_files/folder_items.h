@@ -49,7 +49,7 @@ public:
 
     /// Replaces `current`, which is a result of find(), with `proposed`, and updates it, also after
     /// a partial failure. A changed channel needs review, and keeps the secrets that `proposed`
-    /// lacks. Fails with Busy if `current` is outdated, or with Invalid.
+    /// lacks. Fails with Conflict if `current` is outdated, or with Invalid.
     Result<Outcome> store(const FolderKey &key, const FolderItem &proposed, Consent consent,
                           std::optional<FolderItem> &current);
     /// Deletes an item. A channel is undeployed and loses its messages.

@@ -327,7 +327,8 @@ Result<QStringList> WorkspaceFiles::importUntrustedLibraries(
 
 Result<void> WorkspaceFiles::importSettings(const ImportFile &file, ImportScreen &screen)
 {
-    WorkspaceSettings settings = file.settings ? file.settings->workspace : m_workspace.settings();
+    const WorkspaceSettings original = m_workspace.settings();
+    WorkspaceSettings settings = file.settings ? file.settings->workspace : original;
     settings.clearGlobalMapAtRedeploy = file.clearGlobalMap.value_or(
         settings.clearGlobalMapAtRedeploy);
     settings.newChannelColumns = file.newChannelColumns.value_or(settings.newChannelColumns);
@@ -336,13 +337,13 @@ Result<void> WorkspaceFiles::importSettings(const ImportFile &file, ImportScreen
         if (found != file.smtpSettings.end() && !setting.set(settings, found->second))
             return Error{ErrorCode::Invalid, u"The setting %1 is malformed"_s.arg(setting.name)};
     }
-    settings = screen.settings(m_workspace.settings(), settings);
-    if (settings != m_workspace.settings())
-        RETURN_IF_ERROR(m_workspace.saveSettings(settings));
+    settings = screen.settings(original, settings);
+    if (settings != original)
+        RETURN_IF_ERROR(m_workspace.saveSettings(settings, original));
     if (!file.settings)
         return {};
     ASSIGN_OR_RETURN(const PrunerSettings pruner, m_pruner.settings());
-    return m_pruner.setSettings(screen.pruner(pruner, file.settings->pruner));
+    return m_pruner.setSettings(screen.pruner(pruner, file.settings->pruner), pruner);
 }
 
 PropertyTree WorkspaceFiles::bundle(const ChannelConfig &config) const

@@ -29,28 +29,36 @@ public:
     };
 
     ConfigurationMap configurationMap() const override { return stored; }
-    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map) override
+    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map,
+                                               const Original<ConfigurationMap> &) override
     {
         saves.push_back({map});
         return saves.back().finish.future();
     }
 
     std::vector<ChannelGroup> channelGroups() const override { return {}; }
-    QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &) override
+    QFuture<Result<void>> saveChannelGroups(const std::vector<ChannelGroup> &,
+                                            const Original<std::vector<ChannelGroup>> &) override
     {
         return {};
     }
     std::vector<ChannelTag> channelTags() const override { return {}; }
-    QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &) override { return {}; }
+    QFuture<Result<void>> saveChannelTags(const std::vector<ChannelTag> &,
+                                          const Original<std::vector<ChannelTag>> &) override
+    {
+        return {};
+    }
     std::vector<CodeTemplateLibrary> codeTemplateLibraries() const override { return {}; }
     QFuture<Result<void>> saveCodeTemplateLibraries(
-        const std::vector<CodeTemplateLibrary> &) override
+        const std::vector<CodeTemplateLibrary> &,
+        const Original<std::vector<CodeTemplateLibrary>> &) override
     {
         return {};
     }
     QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &) override { return {}; }
     std::vector<LibraryResource> resources() const override { return {}; }
-    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &) override
+    QFuture<Result<void>> saveResources(const std::vector<LibraryResource> &,
+                                        const Original<std::vector<LibraryResource>> &) override
     {
         return {};
     }
@@ -63,14 +71,22 @@ public:
     }
     QFuture<Result<void>> removeCertificate(const QString &) override { return {}; }
     std::vector<Alert> alerts() const override { return {}; }
-    QFuture<Result<void>> saveAlert(const Alert &) override { return {}; }
+    QFuture<Result<void>> saveAlert(const Alert &, const Original<Alert> &) override { return {}; }
     QFuture<Result<void>> setAlertEnabled(const QString &, bool) override { return {}; }
     QFuture<Result<void>> removeAlert(const QString &) override { return {}; }
     QFuture<Result<QByteArray>> exportAlert(const QString &) override { return {}; }
     ChannelScripts globalScripts() const override { return {}; }
-    QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &) override { return {}; }
+    QFuture<Result<QStringList>> saveGlobalScripts(const ChannelScripts &,
+                                                   const Original<ChannelScripts> &) override
+    {
+        return {};
+    }
     WorkspaceSettings workspaceSettings() const override { return {}; }
-    QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &) override { return {}; }
+    QFuture<Result<void>> saveWorkspaceSettings(const WorkspaceSettings &,
+                                                const Original<WorkspaceSettings> &) override
+    {
+        return {};
+    }
     QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &) override { return {}; }
     QFuture<Result<QByteArray>> exportWorkspace() override { return {}; }
     QFuture<QStringList> checkPortability(const QByteArrayList &) override { return {}; }

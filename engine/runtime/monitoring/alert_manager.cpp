@@ -185,9 +185,10 @@ Result<void> AlertManager::store(Alert alert)
     return {};
 }
 
-Result<void> AlertManager::save(Alert alert)
+Result<void> AlertManager::save(Alert alert, const Original<Alert> &original)
 {
     const std::lock_guard saving(m_saveMutex);
+    RETURN_IF_ERROR(original.check(findItemBy(*current(), &Alert::id, alert.id)));
     for (const Alert &other : *current()) {
         if (other.name == alert.name && other.id != alert.id)
             return Error{
@@ -197,7 +198,7 @@ Result<void> AlertManager::save(Alert alert)
     return store(std::move(alert));
 }
 
-Result<void> AlertManager::saveEdited(const PropertyTree &document)
+Result<void> AlertManager::saveEdited(const PropertyTree &document, const Original<Alert> &original)
 {
     if (document.trimmed("name").isEmpty())
         return Error{ErrorCode::Invalid, u"An alert needs a name"_s};
@@ -215,7 +216,7 @@ Result<void> AlertManager::saveEdited(const PropertyTree &document)
                 return refuse(u"the action %1 has no recipient"_s.arg(action.protocol));
         }
     }
-    return save(std::move(*alert));
+    return save(std::move(*alert), original);
 }
 
 std::map<QString, qint64> AlertManager::counts() const

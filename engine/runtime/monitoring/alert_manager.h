@@ -3,6 +3,7 @@
 
 #include "engine/events/event_bus.h"
 #include "engine/model/alert.h"
+#include "engine/model/original.h"
 #include "engine/runtime/monitoring/alert_queue.h"
 #include "engine/script/script_context.h"
 #include "engine/store/configuration_store.h"
@@ -47,10 +48,10 @@ public:
     /// Returns a counter that increases with each change.
     int version() const { return m_version; }
     /// Adds or replaces an alert. Fails with Invalid if another alert has the same name.
-    Result<void> save(Alert alert);
+    Result<void> save(Alert alert, const Original<Alert> &original = {});
     /// Like save(), for the document of an edited alert. Also fails with Invalid if it has no name,
     /// an invalid regular expression or an action without a recipient.
-    Result<void> saveEdited(const PropertyTree &document);
+    Result<void> saveEdited(const PropertyTree &document, const Original<Alert> &original = {});
     /// Returns, by ID, how often each alert has fired since the engine started.
     std::map<QString, qint64> counts() const;
     /// Enables or disables an alert. Fails with NotFound.

@@ -208,23 +208,26 @@ private Q_SLOTS:
 
         // No event loop runs here, so the engine has announced nothing.
         f.workspace.change(u"a"_s, "description", "Theirs");
-        const Result<void> refused = services.channels.saveChannel(mine).result();
+        const Result<void> refused = services.channels.saveChannel(mine, mine).result();
         QVERIFY(!refused);
-        QCOMPARE(refused.error().code, ErrorCode::Busy);
+        QCOMPARE(refused.error().code, ErrorCode::Conflict);
         QCOMPARE(f.workspace.channel(u"a"_s).description, u"Theirs"_s);
         QCOMPARE(require(services.channels.channelConfig(u"a"_s)).description, u"Theirs"_s);
-        QVERIFY(!services.channels.saveChannel(mine).result());
-        remote->flushNotifications();
-        require(services.channels.saveChannel(mine));
+        QVERIFY(!services.channels.saveChannel(mine, mine).result());
+        QVERIFY(!services.channels.saveChannel(mine, Original<ChannelConfig>::absent()).result());
+        require(
+            services.channels.saveChannel(mine, require(services.channels.channelConfig(u"a"_s))));
 
         require(f.workspace->configuration().saveConfigurationMap({{u"k"_s, u"theirs"_s, {}}}));
-        QVERIFY(!services.configuration.saveConfigurationMap({}).result());
-        remote->flushNotifications();
+        QVERIFY(!services.configuration.saveConfigurationMap({}, ConfigurationMap()).result());
+        ConfigurationMap previous = services.configuration.configurationMap();
         // A client's own saves do not conflict, even if it does not wait for them.
         std::vector<QFuture<Result<void>>> saves;
-        for (int i = 0; i < 20; ++i)
+        for (int i = 0; i < 20; ++i) {
+            const ConfigurationMap next{{u"k"_s, QString::number(i), {}}};
             saves.push_back(
-                services.configuration.saveConfigurationMap({{u"k"_s, QString::number(i), {}}}));
+                services.configuration.saveConfigurationMap(next, std::exchange(previous, next)));
+        }
         for (const auto &save : saves)
             require(save);
         QCOMPARE(f.workspace->configuration().configurationMap().at(0).value, u"19"_s);

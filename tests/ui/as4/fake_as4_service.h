@@ -20,13 +20,15 @@ public:
 
     Answer<as4::Configuration> configuration() override { return answer(stored); }
     Answer<void> save(const std::vector<as4::Policy> &policies,
-                      const std::vector<as4::Profile> &profiles) override
+                      const std::vector<as4::Profile> &profiles,
+                      const Original<as4::Configuration> &) override
     {
         saved.policies = policies;
         saved.profiles = profiles;
         return note(u"save"_s);
     }
-    Answer<void> saveSettings(const as4::Settings &settings) override
+    Answer<void> saveSettings(const as4::Settings &settings,
+                              const Original<as4::Settings> &) override
     {
         saved.settings = settings;
         return note(u"saveSettings"_s);

@@ -33,7 +33,8 @@ public:
     Answer<void> goOnline(std::optional<int>) override { return note(u"online"_s); }
     Answer<void> goOffline() override { return note(u"offline"_s); }
     Answer<broker::Settings> settings() override { return answer(savedSettings); }
-    Answer<void> setSettings(const broker::Settings &settings) override
+    Answer<void> setSettings(const broker::Settings &settings,
+                             const Original<broker::Settings> &) override
     {
         savedSettings = settings;
         return note(u"settings"_s);
@@ -43,8 +44,14 @@ public:
         return note(u"user %1 %2"_s.arg(name, password.value_or(u"removed"_s)));
     }
     Answer<void> saveDestination(const broker::DestinationName &name,
-                                 const broker::DestinationSettings &settings) override
+                                 const broker::DestinationSettings &settings,
+                                 const Original<broker::DestinationSettings> &original) override
     {
+        const auto stored = findItemBy(state.destinations, &broker::DestinationStatus::name, name);
+        const Result<void> checked = original.check(stored ? std::optional(stored->settings)
+                                                           : std::nullopt);
+        if (!checked)
+            return readyFuture(Result<void>(checked.error()));
         savedDestination = settings;
         return note(u"save "_s + name.address());
     }
@@ -154,7 +161,8 @@ public:
         return note(u"validate "_s + QString::fromUtf8(type.schema + ' ' + content));
     }
     Answer<std::vector<publisher::DocumentType>> documentTypes() override { return answer(types); }
-    Answer<void> saveDocumentType(const publisher::DocumentType &type) override
+    Answer<void> saveDocumentType(const publisher::DocumentType &type,
+                                  const Original<publisher::DocumentType> &) override
     {
         types = {type};
         return note(u"save "_s + type.name);
@@ -167,7 +175,8 @@ public:
     {
         return answer(savedConnections);
     }
-    Answer<void> saveConnection(const publisher::Connection &connection) override
+    Answer<void> saveConnection(const publisher::Connection &connection,
+                                const Original<publisher::Connection> &) override
     {
         return note(u"save %1 %2"_s.arg(connection.name, connection.password.value_or(u"same"_s)));
     }
