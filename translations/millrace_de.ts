@@ -5277,14 +5277,6 @@
         <source>The alert %1 was changed elsewhere.</source>
         <translation>Der Alarm %1 wurde anderswo geändert.</translation>
     </message>
-    <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern überschreibt diese Änderungen.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
 </context>
 <context>
     <name>millrace::ui::As4ConfigurationTab</name>
@@ -7156,14 +7148,6 @@
         <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern ersetzt ihn durch diesen.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
         <source>The script can&apos;t be saved.</source>
         <translation>Das Skript lässt sich nicht übernehmen.</translation>
     </message>
@@ -7230,10 +7214,6 @@
     <message>
         <source>to %1.</source>
         <translation>nach %1.</translation>
-    </message>
-    <message>
-        <source>Show differences</source>
-        <translation>Unterschiede anzeigen</translation>
     </message>
 </context>
 <context>
@@ -7775,14 +7755,6 @@
         <translation>Die Codevorlagen wurden anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern ersetzt sie durch diese.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
         <source>Line %1, column %2</source>
         <translation>Zeile %1, Spalte %2</translation>
     </message>
@@ -8094,13 +8066,20 @@
         <source>The configuration map was changed elsewhere.</source>
         <translation>Die Konfigurations-Map wurde anderswo geändert.</translation>
     </message>
+</context>
+<context>
+    <name>millrace::ui::ConflictNotice</name>
     <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern überschreibt diese Änderungen.</translation>
+        <source>Show differences</source>
+        <translation>Unterschiede anzeigen</translation>
     </message>
     <message>
         <source>Reload</source>
         <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Saving overwrites those changes.</source>
+        <translation>Speichern überschreibt diese Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -8232,10 +8211,6 @@
     <message>
         <source>The channel was changed elsewhere.</source>
         <translation>Der Kanal wurde anderswo geändert.</translation>
-    </message>
-    <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern überschreibt diese Änderungen.</translation>
     </message>
     <message>
         <source>Save and deploy</source>
@@ -10019,18 +9994,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>The global scripts were changed elsewhere.</source>
         <translation>Die globalen Skripte wurden anderswo geändert.</translation>
-    </message>
-    <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern ersetzt sie durch diese.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
-        <source>Show differences</source>
-        <translation>Unterschiede anzeigen</translation>
     </message>
 </context>
 <context>
@@ -15557,14 +15520,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Einstellungen wurden anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern überschreibt diese Änderungen.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
         <source>Windows path mappings</source>
         <translation>Zuordnung von Windows-Pfaden</translation>
     </message>
@@ -16199,14 +16154,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern ersetzt ihn durch diesen.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
         <source>Not saved.</source>
         <translation>Nicht gespeichert.</translation>
     </message>
@@ -16217,10 +16164,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Save and deploy the channel</source>
         <translation>Den Kanal speichern und in Betrieb nehmen</translation>
-    </message>
-    <message>
-        <source>Show differences</source>
-        <translation>Unterschiede anzeigen</translation>
     </message>
 </context>
 <context>

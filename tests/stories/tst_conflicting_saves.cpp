@@ -126,6 +126,31 @@ private Q_SLOTS:
         QVERIFY(warns(window));
     }
 
+    void configurationMapWhoseChangeIsNotYetAnnounced()
+    {
+        ExampleWindow window;
+        ConfigurationService &service = window.engine().configuration();
+        QVERIFY(window.open(u"configurationMap"_s));
+        const auto save = [&window](const QString &value) {
+            QJsonArray entries;
+            entries.append(QJsonArray{u"host"_s, value});
+            window.page()->recover({{u"entries"_s, entries}});
+            window.page()->save();
+        };
+        save(u"first"_s);
+        save(u"second"_s);
+        QVERIFY(!warns(window));
+        QCOMPARE(service.configurationMap().at(0).value, u"second"_s);
+
+        QVERIFY(service.saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}}).result());
+        save(u"mine"_s);
+        QVERIFY(warns(window));
+        QCOMPARE(service.configurationMap().at(0).value, u"theirs"_s);
+        window.page()->save();
+        QVERIFY(!warns(window));
+        QCOMPARE(service.configurationMap().at(0).value, u"mine"_s);
+    }
+
     void resource()
     {
         ExampleWindow window;

@@ -238,10 +238,7 @@ void FormDialog::openWithButtons(const QString &action, const std::function<void
         if (!checkBeforeSubmit())
             return;
         m_submit->setEnabled(false);
-        if (m_checkStored)
-            m_checkStored();
-        else
-            m_request();
+        m_request();
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout()->addWidget(buttons);
@@ -329,14 +326,12 @@ bool FormDialog::checkBeforeSubmit()
     return false;
 }
 
-void FormDialog::submitUnless(Conflict conflict)
+void FormDialog::showConflict(Conflict conflict)
 {
     if (conflict == Conflict::NameInUse)
         showError(tr("The name is already in use."));
-    else if (conflict == Conflict::Changed)
+    else
         showError(tr("This was changed elsewhere. Saving again overwrites those changes."));
-    else if (isVisible()) // The user may have canceled meanwhile.
-        m_request();
 }
 
 void FormDialog::showError(const QString &text)

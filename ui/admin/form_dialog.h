@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/original.h"
 
 #include <QDialog>
 
@@ -84,27 +85,25 @@ public:
 
     /// Keeps the dialog from overwriting what someone else has saved since it opened.
     ///
-    /// Before each submission it calls `read`, which returns a future Result, and passes the value
-    /// to `find`, which returns the stored item if there is one. If that differs from `original`,
-    /// the dialog says so, and the user has to submit again. Without an `original` the item is new,
-    /// and never replaces another.
+    /// Returns the version that the request must pass to its save, which lives as long as the
+    /// dialog. After a Conflict, the dialog calls `read`, which returns a future Result, and passes
+    /// the value to `find`, which returns the stored item if there is one. Submitting again
+    /// overwrites that. Without an `original` the item is new, and never replaces another.
     template<typename Item, typename Read, typename Find>
-    void detectConflicts(const std::optional<Item> &original, Read read, Find find)
+    const Original<Item> &trackOriginal(const std::optional<Item> &original, Read read, Find find)
     {
-        const auto compare = [find, isNew = !original, &seen = keep(original)](const auto &all) {
-            const std::optional<Item> stored = std::invoke(find, all);
+        Original<Item> *seen = &keep(Original<Item>(original));
+        m_onConflict = [this, read, find, seen, isNew = !original] {
             if (isNew)
-                return stored ? Conflict::NameInUse : Conflict::None;
-            return std::exchange(seen, stored) == stored ? Conflict::None : Conflict::Changed;
-        };
-        m_checkStored = [this, read, compare] {
-            whenReady(this, read(), [this, compare](const auto &all) {
-                if (all)
-                    submitUnless(compare(*all));
-                else
-                    showError(all.error().message);
+                return showConflict(Conflict::NameInUse);
+            whenReady(this, read(), [this, find, seen](const auto &all) {
+                if (!all)
+                    return showError(all.error().message);
+                *seen = Original<Item>(std::invoke(find, *all));
+                showConflict(Conflict::Changed);
             });
         };
+        return *seen;
     }
 
     /// Opens the dialog. Its button `action` calls `request`, which returns a future Result. If
@@ -114,6 +113,8 @@ public:
     {
         openWithButtons(action, [this, request, onDone] {
             whenReady(this, request(), [this, onDone](const auto &result) {
+                if (!result && result.error().code == ErrorCode::Conflict && m_onConflict)
+                    return m_onConflict();
                 if (!result)
                     return showError(result.error().message);
                 accept();
@@ -123,7 +124,7 @@ public:
     }
 
 private:
-    enum class Conflict { None, Changed, NameInUse };
+    enum class Conflict { Changed, NameInUse };
     struct Row
     {
         QGridLayout *form = nullptr;
@@ -138,7 +139,7 @@ private:
     QWidget *addCombo(const QString &label, const QStringList &items, int current,
                       const std::function<void(int)> &set);
     void openWithButtons(const QString &action, const std::function<void()> &submit);
-    void submitUnless(Conflict conflict);
+    void showConflict(Conflict conflict);
     void showError(const QString &text);
     void review() { reviewExcept(nullptr); }
     void reviewExcept(const QWidget *beingTyped);
@@ -153,14 +154,14 @@ private:
     QTabWidget *m_sections = nullptr;
     std::map<QWidget *, Row> m_rows; ///< By field.
     std::function<std::vector<Problem>()> m_validate;
-    std::function<void()> m_checkStored; ///< Leads to submitUnless().
+    std::function<void()> m_onConflict;
     std::function<void()> m_request;
     bool m_wasSubmitted = false;
     ErrorLine *m_error;
     QPushButton *m_submit = nullptr;
 };
 
-/// Returns the item whose member `name` equals `name`, for FormDialog::detectConflicts().
+/// Returns the item whose member `name` equals `name`, for FormDialog::trackOriginal().
 template<typename Item, typename Name>
 std::optional<Item> findNamed(const std::vector<Item> &items, const Name &name)
 {

@@ -125,6 +125,7 @@ void AlertEdits::save()
     // Removals go first, because they may free a name.
     std::vector<Edit> edits(m_edits.begin(), m_edits.end());
     std::ranges::stable_partition(edits, [](const Edit &edit) { return !edit.second; });
+    m_originals = m_stored;
     saveNext(std::move(edits));
 }
 
@@ -142,7 +143,8 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
     const Edit edit = edits.front();
     edits.erase(edits.begin());
     whenReady(this,
-              edit.second ? m_service.saveAlert(*edit.second) : m_service.removeAlert(edit.first),
+              edit.second ? m_service.saveAlert(*edit.second, findAlert(m_originals, edit.first))
+                          : m_service.removeAlert(edit.first),
               [this, edits, id = edit.first](const Result<void> &outcome) {
                   if (outcome) // This change is not someone else's.
                       m_stored = m_service.alerts();
@@ -151,6 +153,11 @@ void AlertEdits::saveNext(std::vector<Edit> edits)
                   m_isSaving = false;
                   reload({});
                   Q_EMIT failed(id, outcome.error().message);
+                  const std::optional<Alert> edited = find(id);
+                  if (outcome.error().code == ErrorCode::Conflict && edited) {
+                      m_conflicts.insert(id);
+                      Q_EMIT changedExternally(edited->name);
+                  }
               });
 }
 

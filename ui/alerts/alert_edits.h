@@ -62,6 +62,7 @@ private:
     ConfigurationService &m_service;
     QUndoStack *m_undo;
     std::vector<Alert> m_stored;
+    std::vector<Alert> m_originals; ///< What m_stored was when the running save began.
     std::map<QString, std::optional<Alert>> m_edits; ///< By ID. Empty for a removed alert.
     std::set<QString> m_conflicts; ///< The IDs of edited alerts that were changed elsewhere.
     bool m_isSaving = false;

@@ -13,6 +13,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
@@ -76,12 +77,8 @@ AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &moni
     connect(m_edits, &AlertEdits::changed, this, &AlertsPage::showAlerts);
     connect(m_edits, &AlertEdits::saved, m_bar, &MessageBar::dismiss);
     connect(m_edits, &AlertEdits::changedExternally, this, [this](const QString &name) {
-        const auto reload = [this] {
-            m_bar->dismiss();
-            m_edits->revertConflicts();
-        };
-        m_bar->show(MessageBar::Kind::Warning, tr("The alert %1 was changed elsewhere.").arg(name),
-                    tr("Saving overwrites those changes."), {{tr("Reload"), reload}});
+        ConflictNotice::show(m_bar, tr("The alert %1 was changed elsewhere.").arg(name),
+                             [this] { m_edits->revertConflicts(); });
     });
     connect(m_edits, &AlertEdits::failed, this, [this](const QString &id, const QString &reason) {
         showAlerts(id);

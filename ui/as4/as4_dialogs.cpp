@@ -63,9 +63,9 @@ protected:
         return {};
     }
     template<typename Item, typename Find>
-    void detectConflicts(const Item &original, Find find) const
+    const Original<Item> &trackOriginal(const Item &original, Find find) const
     {
-        m_dialog->detectConflicts(
+        return m_dialog->trackOriginal(
             m_isNew ? std::nullopt : std::optional(original),
             [&service = m_context.service] { return service.configuration(); }, find);
     }
@@ -97,7 +97,7 @@ public:
     {
         m_dialog->addSection(tr("General"));
         addName(m_policy.name, saving);
-        detectConflicts(m_policy, [this](const as4::Configuration &stored) {
+        const auto &original = trackOriginal(m_policy, [this](const as4::Configuration &stored) {
             return findNamed(stored.policies, m_policy.name);
         });
         m_dialog->addCheck(tr("Compress each payload with gzip"), m_policy.compressesPayloads);
@@ -110,7 +110,12 @@ public:
         m_dialog->addCheck(tr("Notify when a message has been pulled"), m_policy.notify.pulled);
         m_dialog->addCheck(tr("Notify of errors"), m_policy.notify.errors);
         open([this] { return problems(); },
-             [this] { return m_context.service.save({edited()}, {}); });
+             [this, &original] {
+                 as4::Configuration seen;
+                 if (original.item())
+                     seen.policies = {*original.item()};
+                 return m_context.service.save({edited()}, {}, seen);
+             });
     }
 
 private:
@@ -261,8 +266,16 @@ public:
                         need(as4::needsPartnerCertificate));
         addMessage();
         addConnection();
+        const auto &original = trackOriginal(m_profile, [this](const as4::Configuration &stored) {
+            return findNamed(stored.profiles, m_profile.name);
+        });
         open([this] { return problems(); },
-             [this] { return m_context.service.save({}, {edited()}); });
+             [this, &original] {
+                 as4::Configuration seen;
+                 if (original.item())
+                     seen.profiles = {*original.item()};
+                 return m_context.service.save({}, {edited()}, seen);
+             });
     }
 
 private:
@@ -272,9 +285,6 @@ private:
     {
         m_dialog->addSection(tr("General"));
         addName(m_profile.name, saving);
-        detectConflicts(m_profile, [this](const as4::Configuration &stored) {
-            return findNamed(stored.profiles, m_profile.name);
-        });
         QStringList policies;
         for (const as4::Policy &each : m_context.feed.configuration().policies)
             policies << each.name;
@@ -486,8 +496,9 @@ public:
             addProblem(found, as4::validate(m_settings));
             return found;
         };
-        detectConflicts(m_settings, &as4::Configuration::settings);
-        open(validate, [this] { return m_context.service.saveSettings(m_settings); });
+        const auto &original = trackOriginal(m_settings, &as4::Configuration::settings);
+        open(validate,
+             [this, &original] { return m_context.service.saveSettings(m_settings, original); });
     }
 
 private:

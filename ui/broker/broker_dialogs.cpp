@@ -94,15 +94,15 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
     dialog->addNumber(tr("Maximum redeliveries"), settings.maxRedeliveries, unlimited);
     dialog->addNumber(tr("Redelivery delay (ms)"), settings.redeliveryDelay, 0);
     dialog->addCheck(tr("Use the dead message queue"), settings.useDMQ);
-    dialog->detectConflicts(
+    const auto &original = dialog->trackOriginal(
         existing ? std::optional(settings) : std::nullopt,
         [context] { return context.broker.status(); },
         [&name](const broker::Status &status) {
             const auto stored = findNamed(status.destinations, name);
             return stored ? std::optional(stored->settings) : std::nullopt;
         });
-    const auto save = [context, &name, &settings] {
-        return context.broker.saveDestination(name, settings);
+    const auto save = [context, &name, &settings, &original] {
+        return context.broker.saveDestination(name, settings, original);
     };
     dialog->openFor(tr("Save"), save, thenPoll(context));
 }
@@ -159,14 +159,11 @@ void BrokerDialogs::editSettings(const BrokerContext &context, const broker::Set
                       limits.maxAcknowledgementsPerTransaction, 1);
     dialog->addCheck(tr("Discard the bodies of dead messages"), limits.truncatesDeadMessages);
     dialog->addCheck(tr("Log dead messages"), limits.logsDeadMessages);
-    dialog->detectConflicts(
-        std::optional(current), [context] { return context.broker.settings(); },
-        [&settings](broker::Settings stored) {
-            stored.users = settings.users; // They are saved separately.
-            return stored;
-        });
+    const auto &original = dialog->trackOriginal(
+        std::optional(current), [context] { return context.broker.settings(); }, std::identity());
     dialog->openFor(
-        tr("Save"), [context, &settings] { return context.broker.setSettings(settings); },
+        tr("Save"),
+        [context, &settings, &original] { return context.broker.setSettings(settings, original); },
         thenPoll(context));
 }
 
@@ -216,10 +213,12 @@ void BrokerDialogs::editDocumentType(const BrokerContext &context,
     dialog->addEditor(tr("Schema"), type.schema)
         ->setPlaceholderText(tr("XSD or JSON Schema. Optional."));
     addSampleFields(dialog, context.publisher, type);
-    dialog->detectConflicts(
+    const auto &original = dialog->trackOriginal(
         existing, [context] { return context.publisher.documentTypes(); },
         [&type](const auto &stored) { return findNamed(stored, type.name); });
-    const auto save = [context, &type] { return context.publisher.saveDocumentType(type); };
+    const auto save = [context, &type, &original] {
+        return context.publisher.saveDocumentType(type, original);
+    };
     dialog->openFor(tr("Save"), save, thenPoll(context));
 }
 
@@ -248,12 +247,12 @@ void BrokerDialogs::editConnection(const BrokerContext &context,
     }
     dialog->addNumber(tr("Capacity of the store (documents)"), connection.storeCapacity, 1);
     dialog->addNumber(tr("Batch size"), connection.batchSize, 1, std::numeric_limits<int>::max());
-    dialog->detectConflicts(
+    const auto &original = dialog->trackOriginal(
         existing ? std::optional(connection) : std::nullopt,
         [context] { return context.publisher.connections(); },
         [&connection](const auto &stored) { return findNamed(stored, connection.name); });
-    const auto save = [context, &connection] {
-        return context.publisher.saveConnection(connection);
+    const auto save = [context, &connection, &original] {
+        return context.publisher.saveConnection(connection, original);
     };
     dialog->openFor(tr("Save"), save, thenPoll(context));
 }

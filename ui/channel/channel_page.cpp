@@ -27,6 +27,7 @@
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/key_cap.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/saved_state.h"
 
 #include <QApplication>
 #include <QDir>
@@ -130,12 +131,9 @@ void ChannelPage::connectParts()
             Q_EMIT navigationRequested(targetForHistory(
                 {HistorySubject::Kind::Channel, m_document->id()}, HistoryComparison::Editor));
         };
-        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
-                    tr("Saving overwrites those changes."),
-                    {{tr("Show differences"), compare}, {tr("Reload"), [this] {
-                                                             m_bar->dismiss();
-                                                             m_document->reload();
-                                                         }}});
+        ConflictNotice::show(
+            m_bar, tr("The channel was changed elsewhere."), [this] { m_document->reload(); },
+            compare);
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."), error.message);

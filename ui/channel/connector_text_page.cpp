@@ -19,6 +19,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/saved_state.h"
 
 #include <QBoxLayout>
 #include <QPushButton>
@@ -53,10 +54,8 @@ ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_bar->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
     });
-    connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
-        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
-                    tr("Saving overwrites those changes."));
-    });
+    connect(m_document.get(), &ChannelDocument::changedExternally, this,
+            [this] { ConflictNotice::show(m_bar, tr("The channel was changed elsewhere.")); });
     connect(&channels, &ChannelList::listChanged, this, [this] {
         if (!m_channels.find(m_document->id()))
             Q_EMIT subjectRemoved();

@@ -343,11 +343,12 @@ void SummaryView::setLibrary(const QString &id, bool on)
     auto &libraries = m_sentLibraries
         ? *m_sentLibraries
         : m_sentLibraries.emplace(m_configurationService.codeTemplateLibraries());
+    const auto original = libraries;
     for (CodeTemplateLibrary &library : libraries) {
         if (library.id == id)
             library.setEnabledFor(m_document.id(), on);
     }
-    reportSaved(m_configurationService.saveCodeTemplateLibraries(libraries));
+    reportSaved(m_configurationService.saveCodeTemplateLibraries(libraries, original));
 }
 
 void SummaryView::addJavaRows(QBoxLayout &layout)
@@ -418,6 +419,7 @@ void SummaryView::setTag(const QString &id, bool on)
 {
     auto &tags = m_sentTags ? *m_sentTags
                             : m_sentTags.emplace(m_configurationService.channelTags());
+    const auto original = tags;
     for (ChannelTag &tag : tags) {
         if (tag.id != id)
             continue;
@@ -426,13 +428,14 @@ void SummaryView::setTag(const QString &id, bool on)
         else
             tag.channels.erase(m_document.id());
     }
-    reportSaved(m_configurationService.saveChannelTags(tags));
+    reportSaved(m_configurationService.saveChannelTags(tags, original));
 }
 
 void SummaryView::writeTag(const QString &name)
 {
     auto &tags = m_sentTags ? *m_sentTags
                             : m_sentTags.emplace(m_configurationService.channelTags());
+    const auto original = tags;
     const auto same = std::find_if(tags.begin(), tags.end(), [&](const ChannelTag &tag) {
         return tag.name.compare(name, Qt::CaseInsensitive) == 0;
     });
@@ -443,7 +446,7 @@ void SummaryView::writeTag(const QString &name)
                         name,
                         nextTagColor(tags.size()),
                         {m_document.id()}});
-    reportSaved(m_configurationService.saveChannelTags(tags));
+    reportSaved(m_configurationService.saveChannelTags(tags, original));
 }
 
 void SummaryView::reportSaved(const QFuture<Result<void>> &saved)

@@ -69,16 +69,16 @@ QFuture<int> ChannelList::findFreePort(int first) const
 // Updates optimistically. The stored value is read back after the last pending save.
 void ChannelList::saveGroups(const std::vector<ChannelGroup> &groups)
 {
-    m_groups = byName(groups);
+    const auto original = std::exchange(m_groups, byName(groups));
     Q_EMIT groupsOrTagsChanged();
-    await(m_configurationService.saveChannelGroups(groups));
+    await(m_configurationService.saveChannelGroups(groups, original));
 }
 
 void ChannelList::saveTags(const std::vector<ChannelTag> &tags)
 {
-    m_tags = byName(tags);
+    const auto original = std::exchange(m_tags, byName(tags));
     Q_EMIT groupsOrTagsChanged();
-    await(m_configurationService.saveChannelTags(tags));
+    await(m_configurationService.saveChannelTags(tags, original));
 }
 
 void ChannelList::await(const QFuture<Result<void>> &saved)

@@ -111,21 +111,21 @@ void ChannelDocument::save()
         m_savesAgain = true;
         return;
     }
-    if (const auto stored = m_channelService.channelConfig(id());
-        stored && stored->document != m_stored) {
-        if (isModified()) {
-            Q_EMIT saveFailed({ErrorCode::Busy, tr("The channel was changed elsewhere.")});
-            return compareWithStored();
-        }
-        reload();
-    }
+    if (!isModified())
+        compareWithStored();
+    std::optional<ChannelConfig> original; // Saving brings back a deleted channel.
+    if (m_channelService.channelConfig(id()))
+        original.emplace().document = m_stored;
     m_isSaving = true;
-    whenReady(this, m_channelService.saveChannel(m_channel),
+    whenReady(this, m_channelService.saveChannel(m_channel, original),
               [this, saved = m_channel.document](const Result<void> &outcome) {
                   m_isSaving = false;
                   const bool savesAgain = std::exchange(m_savesAgain, false);
                   if (!outcome) {
-                      Q_EMIT saveFailed(outcome.error());
+                      Error error = outcome.error();
+                      if (error.code == ErrorCode::Conflict)
+                          error.message = tr("The channel was changed elsewhere.");
+                      Q_EMIT saveFailed(error);
                       compareWithStored(); // It may have failed for a change made elsewhere.
                       return;
                   }

@@ -96,6 +96,7 @@ CodeLibraries::CodeLibraries(ConfigurationService &configurationService, QObject
     : QObject(parent), m_configurationService(configurationService),
       m_libraries(configurationService.codeTemplateLibraries()), m_stored(m_libraries)
 {
+    m_state.follow(m_stored);
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &CodeLibraries::modifiedChanged);
     connect(&m_saving, &QFutureWatcherBase::finished, this, &CodeLibraries::saveFinished);
 }
@@ -123,6 +124,13 @@ const CodeTemplateLibrary *CodeLibraries::libraryOf(const QString &templateId) c
             return &library;
     }
     return nullptr;
+}
+
+bool CodeLibraries::followStored()
+{
+    const Libraries now = m_configurationService.codeTemplateLibraries();
+    m_state.follow(now);
+    return now != m_stored;
 }
 
 QString CodeLibraries::outdatedLibraryId() const
@@ -246,21 +254,23 @@ void CodeLibraries::save()
     if (isSaving())
         return;
     endMerging();
-    m_sent = m_libraries;
-    m_isSaving = true;
-    m_saving.setFuture(m_configurationService.saveCodeTemplateLibraries(m_sent));
+    m_state.beginSave(m_libraries);
+    m_saving.setFuture(
+        m_configurationService.saveCodeTemplateLibraries(m_libraries, m_state.original()));
 }
 
 void CodeLibraries::saveFinished()
 {
-    m_isSaving = false;
     const Result<void> outcome = m_saving.result();
+    const Libraries sent = m_state.endSave(outcome);
     if (!outcome) {
         Q_EMIT saveFailed(outcome.error());
         return;
     }
     m_stored = m_configurationService.codeTemplateLibraries(); // Saving updated the revisions.
-    if (m_libraries == m_sent) // Edits made during the save remain unsaved.
+    if (!isSameVersion(m_stored, sent))
+        m_stored = sent; // Someone else has already saved again.
+    if (m_libraries == sent) // Edits made during the save remain unsaved.
         m_undoStack.setClean();
     else
         m_undoStack.resetClean(); // No undo state matches the saved state.
@@ -271,6 +281,7 @@ void CodeLibraries::reload()
 {
     m_libraries = m_configurationService.codeTemplateLibraries();
     m_stored = m_libraries;
+    m_state.follow(m_stored);
     m_undoStack.clear();
     Q_EMIT changed();
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "ui/widgets/saved_state.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -33,9 +34,10 @@ public:
     const CodeTemplateLibrary *libraryOf(const QString &templateId) const;
     QUndoStack *undoStack() { return &m_undoStack; }
     bool isModified() const { return !m_undoStack.isClean(); }
-    bool isSaving() const { return m_isSaving; }
-    /// Returns true if the stored libraries have changed since they were loaded.
-    bool isOutdated() const { return m_configurationService.codeTemplateLibraries() != m_stored; }
+    bool isSaving() const { return m_state.isSaving(); }
+    /// Returns whether the stored libraries differ from those last loaded or saved. The next save
+    /// overwrites them, so the caller must then reload or warn.
+    bool followStored();
     /// Returns the ID of the first library whose stored version has changed, or an empty string.
     QString outdatedLibraryId() const;
 
@@ -79,11 +81,10 @@ private:
     ConfigurationService &m_configurationService;
     Libraries m_libraries;
     Libraries m_stored; ///< As last loaded or saved.
-    Libraries m_sent; ///< As passed to the last save.
+    SavedState<Libraries> m_state;
     QUndoStack m_undoStack;
     int m_round = 0;
     QFutureWatcher<Result<void>> m_saving;
-    bool m_isSaving = false; // Until the result is handled, which is after the future finishes.
 };
 
 /// These look up an item inside a CodeLibraries::Change. They return null for an unknown ID.

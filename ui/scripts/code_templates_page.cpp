@@ -105,6 +105,8 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     connect(&m_libraries, &CodeLibraries::saveFailed, this, [this](const Error &error) {
         m_afterSave = {};
         failed(tr("The code templates were not saved."), error.message);
+        if (error.code == ErrorCode::Conflict)
+            followWorkspace();
     });
     connect(&m_configurationService, &ConfigurationService::workspaceChanged, this,
             &CodeTemplatesPage::followWorkspace);
@@ -305,7 +307,7 @@ void CodeTemplatesPage::showLibraries()
 
 void CodeTemplatesPage::followWorkspace()
 {
-    if (m_libraries.isSaving() || !m_libraries.isOutdated())
+    if (m_libraries.isSaving() || !m_libraries.followStored())
         return;
     const auto compare = [this] {
         Q_EMIT navigationRequested(
@@ -315,10 +317,9 @@ void CodeTemplatesPage::followWorkspace()
     if (!m_libraries.isModified())
         m_libraries.reload();
     else
-        m_bar->show(
-            MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."),
-            tr("Saving overwrites those changes."),
-            {{tr("Show differences"), compare}, {tr("Reload"), [this] { m_libraries.reload(); }}});
+        ConflictNotice::show(
+            m_bar, tr("The code templates were changed elsewhere."),
+            [this] { m_libraries.reload(); }, compare);
 }
 
 NavigationTarget CodeTemplatesPage::location() const

@@ -44,12 +44,6 @@ std::vector<ScriptPart> globalParts()
     };
 }
 
-bool isSame(const ChannelScripts &first, const ChannelScripts &second)
-{
-    return std::all_of(globalScriptMembers.begin(), globalScriptMembers.end(),
-                       [&](auto part) { return first.*part == second.*part; });
-}
-
 } // namespace
 
 GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService, QWidget *parent)
@@ -66,6 +60,7 @@ GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService,
     layout->addWidget(m_scripts, 1);
     setFocusProxy(m_scripts);
     m_saved = m_configurationService.globalScripts();
+    m_stored.follow(m_saved);
     showScripts(m_saved);
     updateCompletions();
     connect(&m_configurationService, &ConfigurationService::workspaceChanged, this, [this] {
@@ -149,10 +144,11 @@ void GlobalScriptsPage::updateCompletions()
 // The stored scripts may have changed, for example by an import. Do not overwrite them unnoticed.
 void GlobalScriptsPage::followWorkspace()
 {
-    if (m_isSaving)
+    if (m_stored.isSaving())
         return;
     const ChannelScripts now = m_configurationService.globalScripts();
-    if (isSame(now, m_saved))
+    m_stored.follow(now);
+    if (isSameVersion(now, m_saved))
         return;
     const auto take = [this, now] {
         m_saved = now;
@@ -167,9 +163,8 @@ void GlobalScriptsPage::followWorkspace()
     if (!m_isModified)
         take();
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("The global scripts were changed elsewhere."),
-                    tr("Saving overwrites those changes."),
-                    {{tr("Show differences"), compare}, {tr("Reload"), take}});
+        ConflictNotice::show(m_bar, tr("The global scripts were changed elsewhere."), take,
+                             compare);
 }
 
 void GlobalScriptsPage::showEvent(QShowEvent *event)
@@ -180,7 +175,7 @@ void GlobalScriptsPage::showEvent(QShowEvent *event)
 
 void GlobalScriptsPage::edited()
 {
-    const bool isModified = !isSame(texts(), m_saved);
+    const bool isModified = !isSameVersion(texts(), m_saved);
     if (m_previews)
         m_previews->setUnsavedGlobalScripts(isModified ? std::optional(texts()) : std::nullopt);
     if (isModified == std::exchange(m_isModified, isModified))
@@ -192,23 +187,24 @@ void GlobalScriptsPage::edited()
 
 void GlobalScriptsPage::save()
 {
-    if (m_isSaving)
+    if (m_stored.isSaving())
         return;
-    m_sent = texts();
-    m_isSaving = true;
-    m_saving.setFuture(m_configurationService.saveGlobalScripts(m_sent));
+    m_stored.beginSave(texts());
+    m_saving.setFuture(m_configurationService.saveGlobalScripts(texts(), m_stored.original()));
 }
 
 void GlobalScriptsPage::saved()
 {
-    m_isSaving = false;
     const Result<QStringList> outcome = m_saving.result();
+    const ChannelScripts sent = m_stored.endSave(outcome);
     if (!outcome) {
         m_bar->show(MessageBar::Kind::Error, tr("The global scripts were not saved."),
                     outcome.error().message);
+        if (outcome.error().code == ErrorCode::Conflict)
+            followWorkspace();
         return;
     }
-    m_saved = m_sent;
+    m_saved = sent;
     edited(); // Edits made during the save remain unsaved.
     if (outcome->isEmpty())
         m_bar->dismiss();

@@ -4,6 +4,7 @@
 #include "engine/api/configuration_service.h"
 #include "engine/base/literals.h"
 #include "ui/core/page.h"
+#include "ui/widgets/saved_state.h"
 
 #include <QFutureWatcher>
 
@@ -62,11 +63,10 @@ private:
     ScriptSet *m_scripts;
     MessageBar *m_bar;
     Previews *m_previews = nullptr;
-    ChannelScripts m_saved; ///< As stored in the engine.
-    ChannelScripts m_sent; ///< As passed to the last save.
+    ChannelScripts m_saved; ///< As last loaded or saved.
+    SavedState<ChannelScripts> m_stored;
     bool m_isModified = false;
     QFutureWatcher<Result<QStringList>> m_saving;
-    bool m_isSaving = false; // Until the result is handled, which is after the future finishes.
 };
 
 } // namespace millrace::ui

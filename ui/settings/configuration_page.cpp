@@ -234,35 +234,32 @@ void ConfigurationPage::save()
 {
     if (m_view->viewport()->isAncestorOf(QApplication::focusWidget()))
         m_view->setFocus(Qt::OtherFocusReason); // Commits an open cell editor.
-    m_savesAgain = m_isSaving;
+    m_savesAgain = m_stored.isSaving();
     if (m_savesAgain)
         return;
-    m_isSaving = true;
-    const ConfigurationMap saved = m_model->map();
-    whenReady(this, m_configurationService.saveConfigurationMap(saved),
-              [this, saved](const Result<void> &outcome) {
-                  m_isSaving = false;
-                  if (!outcome && outcome.error().code == ErrorCode::Busy)
-                      m_savesAgain = false; // That would overwrite someone else's change.
-                  if (outcome)
-                      m_stored = saved;
-                  if (m_savesAgain) {
-                      save();
-                      return;
-                  }
-                  if (!outcome) {
-                      m_bar->show(MessageBar::Kind::Error,
-                                  tr("The configuration map was not saved."),
-                                  outcome.error().message);
-                      reload();
-                      return;
-                  }
-                  m_bar->dismiss();
-                  if (m_model->map() == saved)
-                      m_undo->setClean();
-                  else
-                      m_undo->resetClean(); // No undo state matches the saved version.
-              });
+    m_stored.beginSave(m_model->map());
+    whenReady(
+        this, m_configurationService.saveConfigurationMap(m_model->map(), m_stored.original()),
+        [this](const Result<void> &outcome) {
+            const ConfigurationMap saved = m_stored.endSave(outcome);
+            if (!outcome && outcome.error().code == ErrorCode::Conflict)
+                m_savesAgain = false; // The user has to see the notice first.
+            if (m_savesAgain) {
+                save();
+                return;
+            }
+            if (!outcome) {
+                m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not saved."),
+                            outcome.error().message);
+                reload();
+                return;
+            }
+            m_bar->dismiss();
+            if (m_model->map() == saved)
+                m_undo->setClean();
+            else
+                m_undo->resetClean(); // No undo state matches the saved version.
+        });
 }
 
 void ConfigurationPage::addEntry()
@@ -349,19 +346,13 @@ void ConfigurationPage::reload()
         m_undo->clear();
         showMap(m_configurationService.configurationMap());
     };
-    if (!m_isSaving) {
+    if (!m_stored.isSaving()) {
         const ConfigurationMap stored = m_configurationService.configurationMap();
-        const bool isChanged = std::exchange(m_stored, stored) != stored;
+        const bool isChanged = m_stored.follow(stored);
         if (m_model->map() != stored && !isModified())
             return take();
-        if (m_model->map() != stored && isChanged) {
-            m_bar->show(MessageBar::Kind::Warning,
-                        tr("The configuration map was changed elsewhere."),
-                        tr("Saving overwrites those changes."), {{tr("Reload"), [this, take] {
-                                                                      m_bar->dismiss();
-                                                                      take();
-                                                                  }}});
-        }
+        if (m_model->map() != stored && isChanged)
+            ConflictNotice::show(m_bar, tr("The configuration map was changed elsewhere."), take);
     }
     refresh();
 }

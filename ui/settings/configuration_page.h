@@ -3,6 +3,7 @@
 
 #include "engine/api/configuration_service.h"
 #include "ui/core/page.h"
+#include "ui/widgets/saved_state.h"
 
 #include <QUndoStack>
 
@@ -65,8 +66,7 @@ private:
     QUndoStack *m_undo;
     ConfigurationModel *m_model;
     QTableView *m_view;
-    bool m_isSaving = false;
-    ConfigurationMap m_stored; ///< The last that this page has seen or saved.
+    SavedState<ConfigurationMap> m_stored;
     bool m_savesAgain = false; ///< Another save was requested during this one.
     QWidget *m_empty;
     MessageBar *m_bar;

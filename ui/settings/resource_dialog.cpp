@@ -71,14 +71,15 @@ ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResou
 
 std::optional<LibraryResource> ResourceDialog::stored() const
 {
-    const std::vector<LibraryResource> all = m_service.resources();
-    const auto found = std::ranges::find(all, m_id, &LibraryResource::id);
-    return found == all.end() ? std::nullopt : std::optional(*found);
+    return findItemBy(m_service.resources(), &LibraryResource::id, m_id);
 }
 
 void ResourceDialog::accept()
 {
-    if (const auto now = stored(); std::exchange(m_seen, now) != now) {
+    // Changes to other resources are kept, so only a change to this one needs a warning.
+    const std::vector<LibraryResource> original = m_service.resources();
+    if (const auto now = findItemBy(original, &LibraryResource::id, m_id);
+        std::exchange(m_seen, now) != now) {
         m_error->setText(tr("This was changed elsewhere. Saving again overwrites those changes."));
         m_error->show();
         return;
@@ -91,7 +92,7 @@ void ResourceDialog::accept()
                                    .isIncludedWithGlobalScripts = m_globalScripts->isChecked(),
                                    .loadsParentFirst = m_parentFirst->isChecked()};
     m_buttons->setEnabled(false);
-    whenReady(this, m_service.saveResources(withResource(m_service.resources(), resource)),
+    whenReady(this, m_service.saveResources(withResource(original, resource), original),
               [this](const Result<void> &saved) {
                   m_buttons->setEnabled(true);
                   m_error->setVisible(!saved.ok());

@@ -100,10 +100,11 @@ void ResourcesPage::edit(const LibraryResource &resource)
 void ResourcesPage::confirmRemoval()
 {
     const auto removeIt = [this, id = m_current.id] {
-        std::vector<LibraryResource> rest = m_service.resources();
+        const std::vector<LibraryResource> original = m_service.resources();
+        std::vector<LibraryResource> rest = original;
         std::erase_if(rest, [&id](const LibraryResource &each) { return each.id == id; });
         m_bar->dismiss();
-        whenReady(this, m_service.saveResources(rest), [this](const Result<void> &saved) {
+        whenReady(this, m_service.saveResources(rest, original), [this](const Result<void> &saved) {
             if (!saved)
                 m_bar->show(MessageBar::Kind::Error, tr("The resource was not removed."),
                             saved.error().message);

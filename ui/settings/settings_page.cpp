@@ -128,8 +128,9 @@ SettingsPage::SettingsPage(MessageService &messageService,
     connect(m_undo, &QUndoStack::cleanChanged, this, &SettingsPage::titleChanged);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
             &SettingsPage::reload);
-    m_stored = configurationService.workspaceSettings();
-    showState({m_stored, {}});
+    const WorkspaceSettings stored = configurationService.workspaceSettings();
+    m_stored.follow(stored);
+    showState({stored, {}});
     reload();
 }
 
@@ -563,15 +564,14 @@ void SettingsPage::edited()
 void SettingsPage::reload()
 {
     const WorkspaceSettings stored = m_configurationService.workspaceSettings();
-    if (m_savesLeft == 0 && std::exchange(m_stored, stored) != stored && isModified()
-        && stored != m_state.workspace)
+    if (m_savesLeft == 0 && m_stored.follow(stored) && isModified() && stored != m_state.workspace)
         showConflict();
     whenReady(this, m_messageService.prunerSettings(),
               [this](const Result<PrunerSettings> &pruner) {
                   if (m_savesLeft > 0)
                       return;
-                  if (pruner && std::exchange(m_storedPruner, *pruner).value_or(*pruner) != *pruner
-                      && isModified() && *pruner != m_state.pruner)
+                  if (pruner && m_storedPruner.follow(*pruner) && isModified()
+                      && *pruner != m_state.pruner)
                       showConflict();
                   if (isModified())
                       return;
@@ -581,6 +581,7 @@ void SettingsPage::reload()
                                   pruner.error().message);
                   const State now{m_configurationService.workspaceSettings(),
                                   pruner ? *pruner : m_state.pruner};
+                  m_stored.follow(now.workspace);
                   if (now == m_state)
                       return;
                   m_undo->clear();
@@ -590,13 +591,10 @@ void SettingsPage::reload()
 
 void SettingsPage::showConflict()
 {
-    const auto take = [this] {
-        m_bar->dismiss();
+    ConflictNotice::show(m_bar, tr("The settings were changed elsewhere."), [this] {
         m_undo->clear();
         reload();
-    };
-    m_bar->show(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
-                tr("Saving overwrites those changes."), {{tr("Reload"), take}});
+    });
 }
 
 void SettingsPage::refresh()
@@ -612,22 +610,25 @@ void SettingsPage::save()
         return;
     m_savesLeft = 2;
     m_saving = m_state;
+    m_stored.beginSave(m_state.workspace);
+    m_storedPruner.beginSave(m_state.pruner);
     m_saveFailed = false;
     m_bar->dismiss();
-    whenReady(this, m_configurationService.saveWorkspaceSettings(m_state.workspace),
+    whenReady(this,
+              m_configurationService.saveWorkspaceSettings(m_state.workspace, m_stored.original()),
               [this](const Result<void> &outcome) { saved(outcome, false); });
-    whenReady(this, m_messageService.setPrunerSettings(m_state.pruner),
+    whenReady(this, m_messageService.setPrunerSettings(m_state.pruner, m_storedPruner.original()),
               [this](const Result<void> &outcome) { saved(outcome, true); });
 }
 
 void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
 {
     --m_savesLeft;
-    if (outcome && isPruner)
-        m_storedPruner = m_saving.pruner;
-    else if (outcome)
-        m_stored = m_configurationService.workspaceSettings();
-    if (!outcome && outcome.error().code == ErrorCode::Busy)
+    if (isPruner)
+        m_storedPruner.endSave(outcome);
+    else
+        m_stored.endSave(outcome);
+    if (!outcome && outcome.error().code == ErrorCode::Conflict)
         m_savesAgain = false; // That would overwrite someone else's change.
     m_saveFailed = m_saveFailed || !outcome;
     if (!outcome && isPruner && outcome.error().message.contains(QLatin1String("schedule")))

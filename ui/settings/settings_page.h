@@ -5,6 +5,7 @@
 #include "engine/api/message_service.h"
 #include "engine/api/storage_service.h"
 #include "ui/core/page.h"
+#include "ui/widgets/saved_state.h"
 
 #include <QUndoStack>
 
@@ -105,8 +106,8 @@ private:
     bool m_showing = false;
     State m_saving;
     int m_savesLeft = 0;
-    WorkspaceSettings m_stored; ///< The last that this page has seen or saved.
-    std::optional<PrunerSettings> m_storedPruner; ///< Likewise, once they have been read.
+    SavedState<WorkspaceSettings> m_stored;
+    SavedState<PrunerSettings> m_storedPruner;
     bool m_saveFailed = false;
     bool m_savesAgain = false; ///< Another save was requested during this one.
 

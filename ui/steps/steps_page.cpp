@@ -18,6 +18,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/saved_state.h"
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
@@ -247,12 +248,9 @@ void StepsPage::connectPanes()
             Q_EMIT navigationRequested(targetForHistory(
                 {HistorySubject::Kind::Channel, m_document->id()}, HistoryComparison::Editor));
         };
-        m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
-                       tr("Saving overwrites those changes."),
-                       {{tr("Show differences"), compare}, {tr("Reload"), [this] {
-                                                                m_notice->dismiss();
-                                                                m_document->reload();
-                                                            }}});
+        ConflictNotice::show(
+            m_notice, tr("The channel was changed elsewhere."), [this] { m_document->reload(); },
+            compare);
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);

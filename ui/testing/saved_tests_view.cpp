@@ -409,7 +409,7 @@ void SavedTestsView::change(const std::function<void(ChannelTest &)> &modify)
     ChannelTest test = entry->test;
     modify(test);
     const ChannelId channel = currentKey().first;
-    whenReady(this, m_service.saveTest(channel, test),
+    whenReady(this, m_service.saveTest(channel, test, entry->test),
               [this, channel](const Result<QString> &folder) {
                   if (folder)
                       reloadAndRun({channel, *folder});

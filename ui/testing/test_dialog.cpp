@@ -31,6 +31,8 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
       m_results(new ContentEdit(u"testExpected"_s, tr("Expected results"))),
       m_ignored(new QPlainTextEdit(draft.test.ignored.join(u'\n')))
 {
+    if (!draft.test.folder.isEmpty())
+        m_original = draft.test;
     setObjectName(u"testDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(draft.test.folder.isEmpty() ? tr("Save as test") : tr("Edit test"));
@@ -299,12 +301,14 @@ void TestDialog::accept()
         return;
     takeEdits();
     m_save->setEnabled(false);
-    whenReady(this, m_service.saveTest(m_setup.channel.id, m_draft.test),
+    whenReady(this, m_service.saveTest(m_setup.channel.id, m_draft.test, m_original),
               [this, revision = m_revision](const Result<QString> &folder) {
                   if (folder) {
                       Q_EMIT saved(*folder);
                       return QDialog::accept();
                   }
+                  if (folder.error().code == ErrorCode::Conflict)
+                      m_original = {}; // The user has been told, and may overwrite the change.
                   if (revision == m_revision)
                       m_save->setEnabled(true);
                   m_problem->show(MessageBar::Kind::Error, tr("The test was not saved."),

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/test_service.h"
+#include "engine/model/original.h"
 #include "ui/testing/test_display.h"
 
 #include <QDialog>
@@ -57,6 +58,7 @@ private:
     const PreviewSetup m_setup;
     const PatientText m_shown;
     TestDraft m_draft;
+    Original<ChannelTest> m_original;
     std::optional<TestDraft> m_identified; ///< What m_draft was before it was de-identified.
     QStringList m_proposed; ///< Each rule is proposed only once.
     QFuture<Result<TestRecording>> m_recording;

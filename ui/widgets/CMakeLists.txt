@@ -18,6 +18,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         key_cap.cpp
         link_button.cpp
         message_bar.cpp
+        saved_state.cpp
         segmented_switch.cpp
         selection_highlight.cpp
         tag_chips.cpp
