@@ -13,29 +13,27 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
     PRIVATE_DEPENDS
         millrace_metrics
         CLI11::CLI11
-        Qt6::Concurrent
     SOURCES
-        cli/action_request.cpp
-        cli/action_table.cpp
-        cli/as4_requests.cpp
         cli/broker_json.cpp
-        cli/broker_requests.cpp
         cli/command_line.cpp
         cli/commands/about.cpp
-        cli/commands/actions.cpp
+        cli/commands/action_table.cpp
+        cli/commands/as4.cpp
+        cli/commands/broker.cpp
         cli/commands/certificates.cpp
         cli/commands/channel_control.cpp
         cli/commands/connector_action.cpp
         cli/commands/console.cpp
+        cli/commands/engine_access.cpp
         cli/commands/events.cpp
         cli/commands/failover.cpp
         cli/commands/folder_workspace.cpp
         cli/commands/history.cpp
         cli/commands/import.cpp
+        cli/commands/index.cpp
         cli/commands/java.cpp
         cli/commands/listing.cpp
         cli/commands/message_jobs.cpp
-        cli/commands/open_workspace.cpp
         cli/commands/preview.cpp
         cli/commands/preview_options.cpp
         cli/commands/progress_line.cpp
@@ -51,16 +49,11 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         cli/commands/testing.cpp
         cli/commands/text_table.cpp
         cli/commands/workspace.cpp
-        cli/control_protocol.cpp
-        cli/control_request.cpp
-        cli/history_requests.cpp
-        cli/index_requests.cpp
+        cli/control_socket.cpp
         cli/message_selection.cpp
         cli/monitor_json.cpp
         cli/program.cpp
-        cli/publisher_requests.cpp
         cli/ssh_dialer.cpp
-        cli/workspace_actions.cpp
         server/control_server.cpp
         server/engine_process.cpp
         server/service_notifier.cpp

@@ -8,27 +8,40 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <variant>
 
 namespace millrace {
 
 class Keyring;
+struct CommandLine;
+namespace commands {
+class EngineAccess;
+}
 
 /// The exit codes of the program. Users' scripts depend on them; see
 /// docs/reference/command_line.md.
 enum class ExitCode { Done = 0, Failed = 1, Usage = 2, NotDeployed = 3, InUse = 4, NoEngine = 5 };
 
+/// A command that calls EngineServices. It prints its results to stdout, blocks, and runs on the
+/// main thread. An error that it returns is printed, and ends the program with Failed or NoEngine.
+using ServiceCommand = Result<ExitCode> (*)(const CommandLine &, commands::EngineAccess &);
+/// A command that needs no services, or runs the engine itself. It does not work with `--ssh`.
+using LocalCommand = ExitCode (*)(const CommandLine &);
+using CommandFunction = std::variant<std::monostate, ServiceCommand, LocalCommand>;
+
 /// A parsed command line. Option values are still text; each command validates its own.
 struct CommandLine
 {
     QString command; ///< Empty to start the UI.
+    CommandFunction function; ///< Runs `command`.
     QString dataDir; ///< The absolute path of the workspace.
     QStringList files; ///< The positional arguments.
     std::map<QString, QStringList> options; ///< Keyed by name, such as "--channel".
     std::shared_ptr<Keyring> keyring; ///< Set by runProgram(); null in millrace-server.
 
     bool has(const QString &option) const { return options.contains(option); }
-    /// Returns the last value of `option`, or an empty string if it was not given.
-    QString value(const QString &option) const;
+    /// Returns the last value of `option`, or `defaultValue` if it was not given.
+    QString value(const QString &option, const QString &defaultValue = {}) const;
     /// Returns all values of `option`, in order.
     QStringList values(const QString &option) const;
     /// Returns the value of `option` as a number, or `defaultValue` if it was not given. Fails with

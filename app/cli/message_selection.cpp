@@ -5,7 +5,6 @@
 #include "engine/search/field_search.h"
 
 #include <QDateTime>
-#include <QJsonArray>
 
 #include <map>
 #include <utility>
@@ -186,75 +185,6 @@ Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine
     if (line.has(u"--name"_s))
         content.fileName = line.value(u"--name"_s);
     return std::optional(std::move(content));
-}
-
-QJsonObject selectionToJson(const MessageSelection &selection)
-{
-    const MessageQuery &query = selection.query;
-    QJsonObject json;
-    QJsonArray fields;
-    for (const ContentCondition &condition : query.contents) {
-        if (condition.field.isEmpty())
-            json.insert(u"text"_s, condition.text);
-        else
-            fields.append(QJsonObject{{u"path"_s, condition.field}, {u"value"_s, condition.text}});
-    }
-    if (!fields.isEmpty())
-        json.insert(u"fields"_s, fields);
-    QJsonArray statuses;
-    for (const MessageStatus status : query.statuses)
-        statuses.append(statusName(status));
-    if (!statuses.isEmpty())
-        json.insert(u"statuses"_s, statuses);
-    QJsonArray connectors;
-    for (const MetaDataId connector : query.connectors)
-        connectors.append(connector);
-    if (!connectors.isEmpty())
-        json.insert(u"connectors"_s, connectors);
-    if (query.since)
-        json.insert(u"since"_s, *query.since);
-    if (query.receivedFrom)
-        json.insert(u"from"_s, *query.receivedFrom);
-    if (query.receivedBefore)
-        json.insert(u"before"_s, *query.receivedBefore);
-    if (selection.ids) {
-        QJsonArray ids;
-        for (const MessageId id : *selection.ids)
-            ids.append(id);
-        json.insert(u"ids"_s, ids);
-    }
-    return json;
-}
-
-MessageSelection selectionFromJson(const ChannelId &channelId, const QJsonObject &json)
-{
-    const auto number = [&json](const char *key) -> std::optional<qint64> {
-        const QJsonValue value = json.value(QLatin1String(key));
-        return value.isDouble() ? std::optional(value.toInteger()) : std::nullopt;
-    };
-    MessageSelection selection;
-    MessageQuery &query = selection.query;
-    query.channelId = channelId;
-    if (const QString text = json.value(QLatin1String("text")).toString(); !text.isEmpty())
-        query.contents.push_back({text});
-    for (const QJsonValue field : json.value(QLatin1String("fields")).toArray())
-        query.contents.push_back(
-            {.text = field["value"_L1].toString(), .field = field["path"_L1].toString()});
-    for (const QJsonValue &name : json.value(QLatin1String("statuses")).toArray()) {
-        if (const auto status = statusFromName(name.toString()))
-            query.statuses.push_back(*status);
-    }
-    for (const QJsonValue &connector : json.value(QLatin1String("connectors")).toArray())
-        query.connectors.push_back(connector.toInt());
-    query.since = number("since");
-    query.receivedFrom = number("from");
-    query.receivedBefore = number("before");
-    if (const QJsonValue ids = json.value(QLatin1String("ids")); ids.isArray()) {
-        selection.ids.emplace();
-        for (const QJsonValue &id : ids.toArray())
-            selection.ids->push_back(id.toInteger());
-    }
-    return selection;
 }
 
 } // namespace millrace

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Converts the options that select messages (see docs/reference/command_line.md) to values, and
-/// those to and from the JSON of a control request. A malformed option fails with Invalid and a
+/// Converts the options that select messages (see docs/reference/command_line.md) to values.
+/// A malformed option fails with Invalid and a
 /// message that names it.
 
 #include "app/cli/command_line.h"
@@ -29,10 +29,5 @@ Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const 
 Result<QJsonObject> sourceMapOption(const CommandLine &line);
 /// Returns all values of `--status`, ignoring case.
 Result<std::vector<MessageStatus>> statusNames(const CommandLine &line);
-
-/// Encodes the criteria that the command line can set, except for the channel.
-QJsonObject selectionToJson(const MessageSelection &selection);
-/// The inverse of selectionToJson(). Missing members leave their criteria unset.
-MessageSelection selectionFromJson(const ChannelId &channelId, const QJsonObject &json);
 
 } // namespace millrace

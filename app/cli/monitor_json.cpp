@@ -10,6 +10,15 @@ namespace millrace {
 
 namespace {
 
+QJsonObject countersJson(const Counters &counters)
+{
+    return {{u"received"_s, counters.received},
+            {u"filtered"_s, counters.filtered},
+            {u"sent"_s, counters.sent},
+            {u"error"_s, counters.error},
+            {u"queued"_s, counters.queued}};
+}
+
 ConnectorSnapshot connectorIn(const ChannelSnapshot &channel, MetaDataId id)
 {
     const auto found = std::ranges::find(channel.connectors, id, &ConnectorSnapshot::metaDataId);
@@ -141,6 +150,34 @@ QJsonArray waitingForJson(const ChannelSnapshot &channel)
     for (const ChannelWork &work : channel.waitingFor)
         phrases.append(workPhrase(work, connectorIn(channel, work.metaDataId).name));
     return phrases;
+}
+
+QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
+{
+    QJsonArray rows;
+    for (const ChannelSnapshot &channel : channels) {
+        QJsonArray connectors;
+        for (const ConnectorSnapshot &connector : channel.connectors) {
+            connectors.append(
+                QJsonObject{{u"metaDataId"_s, connector.metaDataId},
+                            {u"name"_s, connector.name},
+                            {u"state"_s, channelStateName(connector.state)},
+                            {u"statistics"_s, countersJson(connector.statistics.lifetime)}});
+        }
+        QJsonObject row{{u"id"_s, channel.id},
+                        {u"name"_s, channel.name},
+                        {u"state"_s, channelStateName(channel.state)},
+                        {u"statistics"_s, countersJson(channel.statistics.lifetime)},
+                        {u"connectors"_s, connectors}};
+        if (!channel.connectors.empty() && channel.connectors.front().isRetrying)
+            row.insert(u"sourceFailing"_s, true);
+        if (!channel.storageProblem.isEmpty())
+            row.insert(u"storageProblem"_s, channel.storageProblem);
+        if (!channel.waitingFor.empty())
+            row.insert(u"waitingFor"_s, waitingForJson(channel));
+        rows.append(row);
+    }
+    return {{u"channels"_s, rows}};
 }
 
 } // namespace millrace

@@ -15,6 +15,8 @@
 
 namespace millrace {
 
+/// Returns the part of `millrace status` that describes the channels.
+QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels);
 /// Returns the output of `millrace queues`. `channels` supplies names and states.
 QJsonObject queuesJson(const std::vector<QueueState> &queues,
                        const std::vector<ChannelSnapshot> &channels);

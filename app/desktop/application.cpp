@@ -2,7 +2,7 @@
 #include "app/desktop/application.h"
 
 #include "app/cli/commands/console.h"
-#include "app/cli/control_protocol.h"
+#include "app/cli/control_socket.h"
 #include "app/cli/ssh_dialer.h"
 #include "app/desktop/desktop_keyring.h"
 #include "engine/base/durable_file.h"

@@ -3,14 +3,11 @@
 
 #include "engine/rpc/server.h"
 
-#include <QJsonObject>
-#include <QThreadPool>
 #include <QTimer>
 
 namespace millrace {
 
-/// Serves a running engine to commands and attached UIs; see control_protocol.h. A malformed or
-/// unknown request gets an Invalid response, and engine errors are passed on.
+/// Serves a running engine to commands and attached UIs; see control_socket.h.
 ///
 /// Runs in the main thread's event loop and never blocks it. The services must outlive the server.
 class ControlServer : public QObject
@@ -28,27 +25,10 @@ public:
     void answerSends();
 
 private:
-    struct Reply;
-    void answer(const QJsonObject &request, const Reply &reply);
-    void send(const QJsonObject &request, const Reply &reply);
-    void replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply);
-    void messageJob(const QString &command, const ChannelId &id, const QJsonObject &request,
-                    const Reply &reply);
-    void status(const Reply &reply);
-    void deploy(const ChannelId &id, const Reply &reply);
-    void prune(const Reply &reply);
-    void prunerSettings(const QJsonObject &changes, const Reply &reply);
-    void lifecycle(const QString &command, const QJsonObject &request, const Reply &reply);
-
-    const EngineServices m_services;
+    const QString m_dataDir;
     rpc::Server m_server;
     QString m_path;
     QTimer m_socketCheck;
-    QThreadPool m_blockingRequests; ///< Its destructor waits for them.
-    std::vector<QFuture<Result<SendOutcome>>> m_sends; ///< Includes all that are unfinished.
 };
-
-/// Returns the part of `millrace status` that describes the channels.
-QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels);
 
 } // namespace millrace

@@ -35,8 +35,10 @@ Connection::~Connection()
     ::close(m_wakeUp);
 }
 
-void Connection::start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval)
+void Connection::start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval,
+                       Subscription subscription)
 {
+    m_subscription = subscription;
     m_dialer = std::move(dialer);
     m_events = std::move(events);
     m_thread = std::jthread(
@@ -105,7 +107,11 @@ Error Connection::runSession(int socket, const std::stop_token &stop)
     {
         const std::lock_guard lock(m_mutex);
         m_output = {requestLine(openId, u"session.open"_s, QJsonArray{protocolVersion}),
-                    requestLine(subscribeId, u"session.subscribe"_s, QJsonArray())};
+                    requestLine(subscribeId,
+                                m_subscription == Subscription::Status
+                                    ? u"session.subscribeStatus"_s
+                                    : u"session.subscribe"_s,
+                                QJsonArray())};
     }
     LineBuffer input;
     QByteArray buffer(256 << 10, Qt::Uninitialized);

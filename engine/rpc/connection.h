@@ -49,7 +49,8 @@ public:
 
     /// Starts connecting. `retryInterval` passes before each further attempt, and grows to eight
     /// times that while attempts fail.
-    void start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval);
+    void start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval,
+               Subscription subscription);
     /// Ends the session and joins the thread. Unanswered and later calls fail.
     void stop();
 
@@ -71,6 +72,7 @@ private:
 
     Dialer m_dialer;
     Events m_events;
+    Subscription m_subscription = Subscription::Everything;
     const int m_wakeUp; ///< An eventfd that interrupts the thread's wait.
 
     std::mutex m_mutex; ///< Guards the members below. Only the thread writes m_isOpen.

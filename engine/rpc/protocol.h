@@ -12,7 +12,7 @@
 namespace millrace::rpc {
 
 /// Increase this with every change of a method or of a type in types.cpp.
-inline constexpr int protocolVersion = 3;
+inline constexpr int protocolVersion = 4;
 /// The size limit of one message, in bytes.
 inline constexpr qsizetype maxMessageSize = qsizetype(1) << 30;
 /// The most that one call of `blob.read` returns, in bytes.
@@ -27,6 +27,10 @@ enum class Fault {
     Failed = 1, ///< The method returned an Error.
     Canceled = 2,
 };
+
+/// Which getters a client can use. Status covers only ChannelService::snapshots() and
+/// channelIdByName(), and spares the engine from sending its configuration.
+enum class Subscription { Everything, Status };
 
 /// The result of `session.subscribe`.
 struct EngineInfo

@@ -90,7 +90,8 @@ struct RemoteEngine::Parts
     std::set<QByteArray> interned;
 };
 
-RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterval)
+RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterval,
+                           Subscription subscription)
     : d(std::make_unique<Parts>())
 {
     d->references.intern = [this](const QByteArray &text) {
@@ -134,7 +135,7 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
         post([this] { emitAnnouncements(); });
         return applied;
     };
-    d->connection->start(std::move(dialer), std::move(events), retryInterval);
+    d->connection->start(std::move(dialer), std::move(events), retryInterval, subscription);
 }
 
 RemoteEngine::~RemoteEngine()

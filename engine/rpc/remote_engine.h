@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
+#include "engine/rpc/protocol.h"
 #include "engine/rpc/transport.h"
 
 #include <chrono>
@@ -23,7 +24,8 @@ class RemoteEngine : public QObject
 public:
     /// Starts connecting.
     explicit RemoteEngine(Dialer dialer,
-                          std::chrono::milliseconds retryInterval = std::chrono::milliseconds(500));
+                          std::chrono::milliseconds retryInterval = std::chrono::milliseconds(500),
+                          Subscription subscription = Subscription::Everything);
     ~RemoteEngine() override;
 
     /// Returns the outcome of the first attempt to connect.

@@ -4,16 +4,16 @@
 #include "engine/base/actor.h"
 #include "engine/rpc/service_methods.h"
 
+#include <QCoreApplication>
 #include <QLocalSocket>
 
 #include <unistd.h>
 
 namespace millrace::rpc {
 
-Server::Server(const EngineServices &services, Methods methods)
-    : m_services(services), m_methods(std::move(methods))
+Server::Server(const EngineServices &services)
+    : m_services(services), m_methods(serviceMethods(services))
 {
-    m_methods.merge(serviceMethods(services));
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &Server::accept);
 }
@@ -26,6 +26,13 @@ Result<void> Server::listen(const QString &path)
         return {};
     return Error{ErrorCode::Io,
                  u"The control socket %1 can't be opened: %2"_s.arg(path, m_server.errorString())};
+}
+
+void Server::finishCalls(const QString &method)
+{
+    for (QFutureWatcherBase *call : m_server.findChildren<QFutureWatcherBase *>(method))
+        call->waitForFinished();
+    QCoreApplication::sendPostedEvents();
 }
 
 void Server::accept()

@@ -14,18 +14,19 @@ namespace millrace::rpc {
 class Server : public QObject
 {
 public:
-    /// `methods` are offered besides those of the services.
-    explicit Server(const EngineServices &services, Methods methods = {});
+    explicit Server(const EngineServices &services);
 
     /// Starts listening at `path`, replacing any socket there. Connections stay open if it was
     /// listening before. Fails with Io.
     Result<void> listen(const QString &path);
+    /// Blocks until the running calls of `method` have finished, and writes their responses.
+    void finishCalls(const QString &method);
 
 private:
     void accept();
 
     const EngineServices m_services;
-    Methods m_methods;
+    const Methods m_methods;
     QLocalServer m_server; ///< The parent of the connections, so it is destroyed first.
 };
 

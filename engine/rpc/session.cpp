@@ -45,6 +45,7 @@ void Call::follow(const QFuture<void> &future, const std::function<void()> &onRe
     if (!session)
         return;
     auto *watcher = new QFutureWatcher<void>(session);
+    watcher->setObjectName(m_method); // For Server::finishCalls().
     session->m_running.emplace(watcher, m_id);
     QObject::connect(watcher, &QFutureWatcherBase::progressValueChanged, session,
                      [session, watcher, id = m_id](int value) {
@@ -129,6 +130,7 @@ void Session::dispatch(const QString &name, const QJsonValue &params, Call call)
     if (found == m_methods.end())
         return call.fail({ErrorCode::Invalid, u"Unknown method \"%1\""_s.arg(name)},
                          Fault::MethodNotFound);
+    call.m_method = name;
     call.m_changes = found->second.changes;
     found->second.run(params, call);
 }
@@ -152,7 +154,10 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
         }
     } else if (name == u"session.subscribe") {
         if (decodeAll(params, conversion))
-            subscribe(call);
+            subscribe(Subscription::Everything, call);
+    } else if (name == u"session.subscribeStatus") {
+        if (decodeAll(params, conversion))
+            subscribe(Subscription::Status, call);
     } else if (name == u"state.refresh") {
         if (decodeAll(params, conversion)) {
             sendUpdate(Scope::Status);
@@ -182,11 +187,11 @@ bool Session::runBuiltIn(const QString &name, const QJsonValue &params, const Ca
     return true;
 }
 
-void Session::subscribe(const Call &call)
+void Session::subscribe(Subscription subscription, const Call &call)
 {
     if (m_state)
         return call.fail({ErrorCode::Invalid, u"The session has already subscribed"_s});
-    m_state.emplace(m_services);
+    m_state.emplace(m_services, subscription);
     connect(&m_services.configuration, &ConfigurationService::workspaceChanged, this, [this] {
         m_state->announcements().workspace = true;
         announce(Scope::Everything);

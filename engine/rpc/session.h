@@ -29,6 +29,7 @@ private:
     void answer(const QByteArray &line) const;
 
     QPointer<Session> m_session;
+    QString m_method;
     QJsonValue m_id; ///< Undefined for a notification.
     StateTracker::Scope m_changes = StateTracker::Scope::Nothing;
 };
@@ -76,7 +77,7 @@ private:
 
     void dispatch(const QString &name, const QJsonValue &params, Call call);
     bool runBuiltIn(const QString &name, const QJsonValue &params, const Call &call);
-    void subscribe(const Call &call);
+    void subscribe(Subscription subscription, const Call &call);
     void readBlob(const QString &handle, qint64 offset, const Call &call);
     void announce(StateTracker::Scope scope);
     void sendUpdate(StateTracker::Scope scope);

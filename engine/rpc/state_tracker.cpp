@@ -11,7 +11,7 @@ std::optional<StateUpdate> StateTracker::update(Scope scope)
     update.number = m_number + 1;
     if (scope != Scope::Nothing)
         compareChannels(scope, update);
-    if (scope == Scope::Everything)
+    if (scope == Scope::Everything && m_subscription == Subscription::Everything)
         compareShared(update);
     update.announcements = std::exchange(m_announcements, {});
     if (!update.channelIds && update.snapshots.empty() && update.channels.empty()
@@ -30,7 +30,7 @@ void StateTracker::compareChannels(Scope scope, StateUpdate &update)
         const ChannelSnapshot *known = found == m_snapshots.end() ? nullptr : &found->second;
         const bool isSaved = !known || known->revision != snapshot.revision
             || known->enabled != snapshot.enabled || known->lastModified != snapshot.lastModified;
-        if (isSaved || scope == Scope::Everything) {
+        if ((isSaved || scope == Scope::Everything) && m_subscription == Subscription::Everything) {
             Result<ChannelConfig> channel = m_services.channels.channelConfig(snapshot.id);
             if (!channel)
                 continue; // It has just been removed.

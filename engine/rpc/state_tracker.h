@@ -15,7 +15,9 @@ public:
     /// What to compare. Status is cheap: it skips whatever only a save can change.
     enum class Scope { Nothing, Status, Everything };
 
-    explicit StateTracker(const EngineServices &services) : m_services(services) {}
+    StateTracker(const EngineServices &services, Subscription subscription)
+        : m_services(services), m_subscription(subscription)
+    {}
 
     /// The signals to pass on with the next update.
     Announcements &announcements() { return m_announcements; }
@@ -27,6 +29,7 @@ private:
     void compareShared(StateUpdate &update);
 
     const EngineServices m_services;
+    const Subscription m_subscription;
     Announcements m_announcements;
     qint64 m_number = 0;
     std::vector<ChannelId> m_ids;

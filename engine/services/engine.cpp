@@ -3,6 +3,7 @@
 
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/base/stoppable_sleep.h"
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
@@ -147,6 +148,21 @@ struct Engine::Components
                 &mailer,          serverId(),      &scriptPublisher};
     }
 
+    publisher::PublisherOptions publisherOptions()
+    {
+        publisher::PublisherOptions result = workspacePublisherOptions(
+            certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink());
+        if (options.lifetime == EngineOptions::Lifetime::Maintenance) {
+            // Waits, because a failure would be reported as an outage of the broker.
+            result.connect = [](const publisher::Connection &, const std::stop_token &stop) {
+                while (sleepUnlessStopped(std::chrono::hours(1), stop)) {
+                }
+                return Error{ErrorCode::Stopped, u"The workspace is open only for maintenance"_s};
+            };
+        }
+        return result;
+    }
+
     Result<void> load()
     {
         globalScripts.setServices(scriptServices(), router);
@@ -211,10 +227,7 @@ struct Engine::Components
     CertificateStore certificates{store->configuration(), events};
     LateFailureReporter lateFailures{events};
     EmbeddedBroker embeddedBroker{*store, certificates, lateFailures.sink()};
-    publisher::Publisher documents{
-        *store,
-        workspacePublisherOptions(
-            certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink())};
+    publisher::Publisher documents{*store, publisherOptions()};
     // Refers to a later member, and is stopped before that is destroyed.
     WorkspaceAs4 as4Handler{*store, certificates, router,
                             [this] { return embeddedBroker.connectLocally(); },
@@ -363,8 +376,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         }
         using enum publisher::Publisher::PreviousRun;
         RETURN_IF_ERROR(components->documents.start(hasCrashed ? Crashed : Orderly));
-        components->alerts.start();
-        components->pruner.start();
+        if (options.lifetime != EngineOptions::Lifetime::Maintenance)
+            components->alerts.start();
         components->certificates.startWatching();
         if (!SqlConnection::isAddress(database)) {
             components->diskMonitor.emplace(options.dataDir, *components->store,
@@ -375,6 +388,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->lateFailures.start(components->repository);
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
+            components->pruner.start();
             components->storeMonitor.start();
             components->as4Handler.msh().start();
         }

@@ -19,8 +19,9 @@ struct EngineOptions
     /// another engine is running. It writes nothing but audit events.
     enum class Access { Run, ReadOnly };
     /// An engine that exits after one command starts no AS4 transfers, which it would interrupt,
-    /// and makes no trial writes.
-    enum class Lifetime { Session, OneCommand };
+    /// makes no trial writes, and does not prune on schedule. For Maintenance, it also sends no
+    /// alerts or documents.
+    enum class Lifetime { Session, OneCommand, Maintenance };
     /// After a Takeover, the previous run was in another folder, so this one says nothing about it.
     enum class Start { Normal, Takeover };
 

@@ -26,7 +26,7 @@ _millrace() {
     if [[ $current == -* ]]; then
         words=$(sed -nE 's/^  (-h,)?(--[a-z0-9-]+).*/\2/p' <<<"$help")
     elif [[ -z $has_operand ]]; then
-        words=$(sed -nE '/^(Commands|Actions):/,/^$/ s/^  ([a-z][a-z0-9-]*).*/\1/p' <<<"$help")
+        words=$(sed -nE '/^([A-Z].* commands|Actions):$/,/^$/ s/^  ([a-z][a-z0-9-]*).*/\1/p' <<<"$help")
     fi
     mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")
 }

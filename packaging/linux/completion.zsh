@@ -21,7 +21,7 @@ if ((i > CURRENT)); then
 elif [[ $PREFIX == -* ]]; then
     compset -P '*=' || entries=(${(f)"$(sed -nE 's/^  (-h,)?(--[a-z0-9-]+)(.*  (.*)|.*)/\2:\4/p' <<<$help)"})
 elif [[ -z $has_operand ]]; then
-    entries=(${(f)"$(sed -nE '/^(Commands|Actions):/,/^$/ s/^  ([a-z][a-z0-9-]*)(.*  (.*)|.*)/\1:\3/p' <<<$help)"})
+    entries=(${(f)"$(sed -nE '/^([A-Z].* commands|Actions):$/,/^$/ s/^  ([a-z][a-z0-9-]*)(.*  (.*)|.*)/\1:\3/p' <<<$help)"})
 fi
 if ((${#entries})); then
     _describe millrace entries

@@ -9,7 +9,7 @@ name=$(basename "$program")
 
 # Converts the help of one command, or the overview, to roff. The overview's commands are left out.
 to_roff() {
-    sed -e '/^Commands:/,/^$/d' -e '/^  -h,--help/d' -e 's/\\/\\e/g' -e 's/-/\\-/g' | awk -v name="$name" '
+    sed -e '/^[A-Z].* commands:$/,/^$/d' -e '/^  -h,--help/d' -e 's/\\/\\e/g' -e 's/-/\\-/g' | awk -v name="$name" '
         /^Usage: / { sub(/^Usage: [^ ]+/, ""); print ".PP\n\\fB" name "\\fR" $0; next }
         /^Options:$/ || /^$/ { isInList = 0; isParagraph = 1; next }
         /^  [^ ]/ {
@@ -37,10 +37,10 @@ Only \\fBmillrace\\fR has the UI and can use the desktop's keyring.
 $(to_roff <<<"$overview")
 .SH COMMANDS
 END
-for command in $(awk '/^Commands:/, /^$/ { if (/^  [a-z]/) print $1 }' <<<"$overview"); do
+for command in $(awk '/^[A-Z].* commands:$/, /^$/ { if (/^  [a-z]/) print $1 }' <<<"$overview"); do
     echo ".SS $command"
-    # The options that all commands take are in the overview.
-    "$program" help "$command" | sed -E '/^  --(data-dir|key-file) /d' | to_roff
+    # The options that select the workspace are in the overview.
+    "$program" help "$command" | sed -E '/^  --(data-dir|key-file|ssh|remote-program) /d' | to_roff
 done
 cat <<END
 .SH FILES

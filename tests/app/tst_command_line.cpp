@@ -39,6 +39,8 @@ void TestCommandLine::understands_data()
         << "--data-dir /tmp/x status" << "status" << "/tmp/x" << QStringList();
     QTest::newRow("data dir after")
         << "status --data-dir=/tmp/x" << "status" << "/tmp/x" << QStringList();
+    QTest::newRow("ssh") << "document-types --ssh host --data-dir /d" << "document-types" << "/d"
+                         << QStringList();
     QTest::newRow("send") << "send --channel A - --data-dir /d" << "send" << "/d"
                           << QStringList{u"-"_s};
     QTest::newRow("import") << "import a.xml b.xml --data-dir /d" << "import" << "/d"
@@ -87,6 +89,7 @@ void TestCommandLine::hasHelpPerCommand()
     }
     QVERIFY(helpText(u"send"_s).contains(u"--source-map"));
     QVERIFY(!helpText(u"send"_s).contains(u"--overwrite"));
+    QVERIFY(helpText({}).contains(u"Queue commands:\n  queues"));
     QVERIFY(helpText({}).contains(u"pruner-settings"));
 }
 
@@ -102,6 +105,8 @@ void TestCommandLine::refuses_data()
     QTest::newRow("flag with a value") << "delete-messages --channel A --all=false" << "all";
     QTest::newRow("two commands") << "status redeploy" << "redeploy";
     QTest::newRow("unknown help topic") << "help dance" << "dance";
+    QTest::newRow("local command with ssh") << "--ssh host compact" << "--ssh";
+    QTest::newRow("key file with ssh") << "status --ssh host --key-file k" << "--key-file";
     QTest::newRow("no channel") << "start" << "--channel";
     QTest::newRow("no file") << "send --channel A" << "file";
     QTest::newRow("two files") << "send --channel A x y" << "y";
@@ -121,8 +126,7 @@ void TestCommandLine::selectsMessages()
     const auto selected = [](const QString &options) {
         const auto line = parseCommandLine(
             (u"reprocess --channel A "_s + options).split(QLatin1Char(' ')));
-        // there and back, as a command sends it to the engine
-        return selectionFromJson(u"c"_s, selectionToJson(*messageSelection(*line)));
+        return *messageSelection(*line);
     };
     QCOMPARE(selected(u"--id 3 --id 9000000000000001"_s).ids,
              (std::optional(std::vector<MessageId>{3, 9'000'000'000'000'001})));
@@ -130,7 +134,6 @@ void TestCommandLine::selectsMessages()
         u"--status error --status QUEUED --connector 2 --since 5 --text smith"
         " --from 2026-11-30T08:00:00Z --before 2026-11-30T08:00:01Z"_s);
     QVERIFY(!some.ids);
-    QCOMPARE(some.query.channelId, u"c"_s);
     QCOMPARE(some.query.statuses,
              (std::vector<MessageStatus>{MessageStatus::Error, MessageStatus::Queued}));
     QCOMPARE(some.query.connectors, (std::vector<MetaDataId>{2}));
@@ -199,11 +202,11 @@ void TestCommandLine::selectsByField()
             *parseCommandLine((u"reprocess --channel A "_s + options).split(u' ')));
     };
     const auto chosen = selection(u"--field PID-5.1=a=b --text c --field $.id=7"_s);
-    const auto conditions = selectionFromJson({}, selectionToJson(*chosen)).query.contents;
+    const auto conditions = chosen->query.contents;
     QStringList terms;
     for (const ContentCondition &condition : conditions)
         terms += condition.field + u' ' + condition.text;
-    QCOMPARE(terms, (QStringList{u" c"_s, u"PID-5.1 a=b"_s, u"$.id 7"_s}));
+    QCOMPARE(terms, (QStringList{u"PID-5.1 a=b"_s, u"$.id 7"_s, u" c"_s}));
     for (const QString &malformed : {u"PID-5.1"_s, u"PID-5.1="_s, u"name=a"_s, u"PID-5x=a"_s})
         QVERIFY(
             selection(u"--field "_s + malformed).error().message.startsWith(u"--field takes"_s));

@@ -8,6 +8,8 @@
 
 namespace millrace::commands {
 
+namespace {
+
 ExitCode version(const CommandLine &)
 {
     printOut(u"Millrace %1\nQt %2\nSQLite %3"_s
@@ -21,6 +23,15 @@ ExitCode help(const CommandLine &line)
 {
     printOut(helpText(line.files.value(0)).toUtf8());
     return ExitCode::Done;
+}
+
+} // namespace
+
+void addAboutCommands(CommandList &list)
+{
+    list.add(Topic::Other, "version", version, "Print the versions of Millrace, Qt and SQLite");
+    list.add(Topic::Other, "help", help, "List the commands, or describe one",
+             {" [COMMAND]", 0, 1});
 }
 
 } // namespace millrace::commands

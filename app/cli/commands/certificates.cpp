@@ -3,8 +3,6 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
-#include "app/cli/commands/open_workspace.h"
-#include "app/cli/workspace_actions.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>
@@ -12,15 +10,6 @@
 namespace millrace::commands {
 
 namespace {
-
-ExitCode requestCertificateChange(const CommandLine &line, QJsonObject request)
-{
-    request.insert(u"command"_s, line.command);
-    request.insert(u"alias"_s, line.value(u"--alias"_s));
-    return changeWorkspace(line, request, [&request](Engine &engine) {
-        return changeCertificates(engine.configuration(), request);
-    });
-}
 
 QString validityName(CertificateInfo::Validity validity)
 {
@@ -33,15 +22,11 @@ QString validityName(CertificateInfo::Validity validity)
     return u"VALID"_s;
 }
 
-} // namespace
-
-ExitCode certificates(const CommandLine &line)
+Result<ExitCode> certificates(const CommandLine &line, EngineAccess &engine)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     Listing listing(line);
-    for (const CertificateInfo &each : (*engine)->configuration().certificates()) {
+    for (const CertificateInfo &each : services.configuration.certificates()) {
         listing.print(
             {{u"alias"_s, each.alias},
              {u"subject"_s, each.subject},
@@ -56,14 +41,14 @@ ExitCode certificates(const CommandLine &line)
     return ExitCode::Done;
 }
 
-ExitCode importCertificate(const CommandLine &line)
+Result<ExitCode> importCertificate(const CommandLine &line, EngineAccess &engine)
 {
-    QJsonArray files;
+    QByteArrayList files;
     for (const QString &name : line.files) {
         const Result<QByteArray> content = readInput(name);
         if (!content)
             return failed(content.error());
-        files.append(QString::fromLatin1(content->toBase64()));
+        files.append(*content);
     }
     QStringList passwords;
     if (line.has(u"--password-file"_s)) {
@@ -72,29 +57,31 @@ ExitCode importCertificate(const CommandLine &line)
             return failed(content.error());
         passwords = QString::fromUtf8(*content).remove(u'\r').split(u'\n');
     }
-    return requestCertificateChange(line,
-                                    {{u"files"_s, files},
-                                     {u"password"_s, passwords.value(0)},
-                                     {u"keyPassword"_s, passwords.value(1)},
-                                     {u"entry"_s, line.value(u"--key-name"_s)},
-                                     {u"replace"_s, line.has(u"--replace"_s)}});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    return exitCodeOf(awaitResult(services.configuration.importCertificate(
+        {.alias = line.value(u"--alias"_s),
+         .files = files,
+         .access = {passwords.value(0), passwords.value(1), line.value(u"--key-name"_s)},
+         .replaces = line.has(u"--replace"_s)})));
 }
 
-ExitCode createCertificate(const CommandLine &line)
+Result<ExitCode> createCertificate(const CommandLine &line, EngineAccess &engine)
 {
     const QStringList hosts = line.has(u"--host"_s)
         ? line.values(u"--host"_s)
         : QStringList{u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
-    return requestCertificateChange(line, {{u"hosts"_s, QJsonArray::fromStringList(hosts)}});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    return exitCodeOf(
+        awaitResult(services.configuration.createCertificate(line.value(u"--alias"_s), hosts)));
 }
 
-ExitCode exportCertificate(const CommandLine &line)
+Result<ExitCode> exportCertificate(const CommandLine &line, EngineAccess &engine)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     const QString alias = line.value(u"--alias"_s);
-    for (const CertificateInfo &each : (*engine)->configuration().certificates()) {
+    for (const CertificateInfo &each : services.configuration.certificates()) {
         if (each.alias == alias) {
             printOut(each.pem.trimmed());
             return ExitCode::Done;
@@ -104,9 +91,35 @@ ExitCode exportCertificate(const CommandLine &line)
                    u"the workspace has no certificate with the alias \"%1\""_s.arg(alias)});
 }
 
-ExitCode removeCertificate(const CommandLine &line)
+Result<ExitCode> removeCertificate(const CommandLine &line, EngineAccess &engine)
 {
-    return requestCertificateChange(line, {});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    return exitCodeOf(
+        awaitResult(services.configuration.removeCertificate(line.value(u"--alias"_s))));
+}
+
+} // namespace
+
+void addCertificateCommands(CommandList &list)
+{
+    list.add(Topic::Certificate, "certificates", certificates, "Print the certificate store");
+    list.add(Topic::Certificate, "import-certificate", importCertificate,
+             "Import PEM files, or a DER, PKCS #12 or JKS file", fileList)
+        .alias()
+        .option("--password-file", "FILE", "The password, then any key password on a second line")
+        .option("--key-name", "NAME", "The private key to import, if there are several")
+        .flag("--replace", "Replace the certificate that has this alias");
+    list.add(Topic::Certificate, "create-certificate", createCertificate,
+             "Create a self-signed certificate for development")
+        .alias()
+        .option("--host", "NAME", "A host name or address instead of localhost (repeatable)");
+    list.add(Topic::Certificate, "export-certificate", exportCertificate,
+             "Print a certificate as PEM, without its key")
+        .alias();
+    list.add(Topic::Certificate, "remove-certificate", removeCertificate,
+             "Remove a certificate and its key")
+        .alias();
 }
 
 } // namespace millrace::commands

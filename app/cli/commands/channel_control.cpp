@@ -2,119 +2,199 @@
 // Commands that control the channels of a running engine.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/control_protocol.h"
+#include "app/cli/commands/listing.h"
 #include "app/cli/message_selection.h"
+#include "app/cli/monitor_json.h"
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
+#include "engine/model/message_json.h"
 
 #include <QJsonArray>
 
 #include <limits>
-#include <optional>
 #include <thread>
 
 namespace millrace::commands {
 
 namespace {
 
-// Returns the values of --destination, or prints an error if one is not a number.
-std::optional<QJsonArray> destinations(const CommandLine &line)
+// Until it is destroyed, the thread tells the user whenever the channel waits for something else.
+std::jthread reportWaiting(const EngineAccess &engine, const ChannelService &channels,
+                           const ChannelId &id)
 {
-    QJsonArray numbers;
-    for (const QString &text : line.values(u"--destination"_s)) {
-        bool ok = false;
-        numbers.append(text.toInt(&ok));
-        if (!ok) {
-            printError(u"--destination takes a number, not \"%1\""_s.arg(text));
-            return std::nullopt;
-        }
-    }
-    return numbers;
-}
-
-// Until `stop` is requested, tells the user whenever the channel waits for something else.
-void reportWaiting(const CommandLine &line, const std::stop_token &stop)
-{
-    for (QString reported; sleepUnlessStopped(std::chrono::seconds(2), stop);) {
-        const auto status = sendControlRequest(line.dataDir, {{u"command"_s, u"status"_s}});
-        if (!status || !*status)
-            return;
-        for (const QJsonValue &channel : (**status)[u"channels"_s].toArray()) {
-            const QString work = channel[u"waitingFor"_s].toVariant().toStringList().join(u"; "_s);
-            if (channel[u"name"_s].toString() == line.value(u"--channel"_s) && !work.isEmpty()
-                && std::exchange(reported, work) != work)
+    return std::jthread([&engine, &channels, id](const std::stop_token &stop) {
+        for (QString reported; sleepUnlessStopped(std::chrono::seconds(2), stop);) {
+            engine.refresh();
+            const auto channel = findItemBy(channels.snapshots(), &ChannelSnapshot::id, id);
+            if (!channel)
+                return;
+            const QString work =
+                QJsonValue(waitingForJson(*channel)).toVariant().toStringList().join(u"; "_s);
+            if (!work.isEmpty() && std::exchange(reported, work) != work)
                 printError(u"waiting for %1; \"millrace halt\" interrupts it"_s.arg(work));
         }
-    }
+    });
 }
 
-} // namespace
-
-ExitCode send(const CommandLine &line)
+Result<ExitCode> send(const CommandLine &line, EngineAccess &engine)
 {
-    const auto content = readInput(line.files.first());
-    if (!content)
-        return failed(content.error());
-    QJsonObject request{{u"command"_s, u"send"_s},
-                        {u"channel"_s, line.value(u"--channel"_s)},
-                        {u"content"_s, QString::fromLatin1(content->toBase64())}};
-    if (line.has(u"--destination"_s)) {
-        const auto numbers = destinations(line);
-        if (!numbers)
-            return ExitCode::Usage;
-        request.insert(u"destinations"_s, *numbers);
-    }
-    const Result<QJsonObject> sourceMap = sourceMapOption(line);
-    if (!sourceMap) {
-        printError(sourceMap.error().message);
-        return ExitCode::Usage;
-    }
-    request.insert(u"sourceMap"_s, *sourceMap);
-    return requestAndPrint(line, request);
+    RawMessage message;
+    ASSIGN_OR_RETURN(message.content, readInput(line.files.first()));
+    const auto destinations = connectorNumbers(line, u"--destination"_s);
+    if (!destinations)
+        return misused(destinations.error());
+    if (!destinations->empty())
+        message.destinationIds = *destinations;
+    const auto sourceMap = sourceMapOption(line);
+    if (!sourceMap)
+        return misused(sourceMap.error());
+    for (auto entry = sourceMap->begin(); entry != sourceMap->end(); ++entry)
+        message.sourceMap.insert(entry.key(), entry->toString());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    ASSIGN_OR_RETURN(const auto outcome,
+                     awaitResult(services.messages.send(channel, std::move(message))));
+    printJson({{u"messageId"_s, outcome.messageId},
+               {u"status"_s, statusName(outcome.status)},
+               {u"response"_s,
+                outcome.response ? QJsonValue(responseToJson(*outcome.response)) : QJsonValue()}});
+    return ExitCode::Done;
 }
 
-ExitCode status(const CommandLine &line)
+Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
 {
-    const bool threads = line.has(u"--threads"_s);
-    return requestAndPrint(line, {{u"command"_s, threads ? u"threads"_s : u"status"_s}});
-}
-
-ExitCode redeploy(const CommandLine &line)
-{
-    return requestAndPrint(line, {{u"command"_s, u"redeploy"_s}});
-}
-
-ExitCode lifecycle(const CommandLine &line)
-{
-    QJsonObject request{{u"command"_s, line.command}, {u"channel"_s, line.value(u"--channel"_s)}};
-    if (line.has(u"--destination"_s)) {
-        const auto numbers = destinations(line);
-        if (!numbers)
-            return ExitCode::Usage;
-        request.insert(u"destination"_s, numbers->last());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    QJsonObject json;
+    if (line.has(u"--threads"_s)) {
+        ASSIGN_OR_RETURN(const auto names, awaitResult(services.monitor.threadNames()));
+        json.insert(u"threads"_s,
+                    QJsonArray::fromStringList(QStringList(names.begin(), names.end())));
+    } else {
+        ASSIGN_OR_RETURN(const auto work, awaitResult(services.monitor.undelivered()));
+        engine.refresh(); // Counting can take seconds.
+        ASSIGN_OR_RETURN(const auto problem, awaitResult(services.monitor.storageProblem()));
+        json = statusJson(services.channels.snapshots());
+        json.insert(u"undelivered"_s, undeliveredJson(work));
+        if (!problem.isEmpty())
+            json.insert(u"storageProblem"_s, problem);
     }
+    Listing(line, printJson).print(json);
+    return ExitCode::Done;
+}
+
+Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    const std::jthread reporter = reportWaiting(engine, services.channels, channel);
+    RETURN_IF_ERROR(awaitResult(services.deployment.apply(ChannelAction::Deploy, channel)));
+    ASSIGN_OR_RETURN(const ChannelConfig config, services.channels.channelConfig(channel));
+    ASSIGN_OR_RETURN(const auto problems, awaitResult(services.channels.checkChannel(config)));
+    for (const ChannelProblem &problem : problems) {
+        if (problem.kind == ProblemKind::Setting)
+            printError(u"warning: "_s + problem.sentence());
+    }
+    return ExitCode::Done;
+}
+
+Result<ExitCode> redeploy(const CommandLine &, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll()));
+    return failures.empty() ? ExitCode::Done : failed(failures.front().error);
+}
+
+template<ChannelAction action>
+Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
+{
+    const auto destinations = connectorNumbers(line, u"--destination"_s);
+    if (!destinations)
+        return misused(destinations.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    const auto snapshot = findItemBy(services.channels.snapshots(), &ChannelSnapshot::id, channel);
+    if (action == ChannelAction::Start && snapshot && snapshot->needsReview
+        && snapshot->state == ChannelState::Undeployed)
+        return Error{
+            ErrorCode::Invalid,
+            u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(snapshot->name)};
     std::jthread reporter;
-    if (line.command != u"halt"_s)
-        reporter = std::jthread(
-            [&line](const std::stop_token &stop) { reportWaiting(line, stop); });
-    return requestAndPrint(line, request);
+    if (action != ChannelAction::Halt)
+        reporter = reportWaiting(engine, services.channels, channel);
+    if (destinations->empty())
+        return exitCodeOf(awaitResult(services.deployment.apply(action, channel)));
+    if (action == ChannelAction::Start)
+        return exitCodeOf(
+            awaitResult(services.deployment.startConnector(channel, destinations->back())));
+    return exitCodeOf(
+        awaitResult(services.deployment.stopConnector(channel, destinations->back())));
 }
 
-ExitCode queues(const CommandLine &line)
+Result<ExitCode> queues(const CommandLine &line, EngineAccess &engine)
 {
-    return requestAndPrint(line, {{u"command"_s, u"queues"_s}});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const auto states, awaitResult(services.monitor.queues()));
+    Listing(line, printJson).print(queuesJson(states, services.channels.snapshots()));
+    return ExitCode::Done;
 }
 
-ExitCode retry(const CommandLine &line)
+Result<ExitCode> retry(const CommandLine &line, EngineAccess &engine)
 {
     const auto destination = line.number(u"--destination"_s, std::nullopt, 1,
                                          std::numeric_limits<MetaDataId>::max());
     if (!destination)
         return misused(destination.error());
-    return requestAndPrint(line,
-                           {{u"command"_s, u"retry"_s},
-                            {u"channel"_s, line.value(u"--channel"_s)},
-                            {u"destination"_s, *destination}});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    return exitCodeOf(
+        awaitResult(services.deployment.retryQueue(channel, MetaDataId(*destination))));
+}
+
+} // namespace
+
+void addChannelControlCommands(CommandList &list)
+{
+    list.add(Topic::Channel, "status", status, "Print channel states and lifetime statistics")
+        .flag("--threads", "Print the engine's threads instead");
+    list.add(Topic::Channel, "deploy", deploy, "Deploy a channel").channel();
+    list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy a channel")
+        .channel();
+    list.add(Topic::Channel, "redeploy", redeploy,
+             "Undeploy all channels and deploy the enabled ones");
+    list.add(Topic::Channel, "start", applyAction<ChannelAction::Start>,
+             "Start a channel or destination")
+        .channel()
+        .option("--destination", "N", "Start only this destination");
+    list.add(Topic::Channel, "stop", applyAction<ChannelAction::Stop>,
+             "Stop a channel or destination")
+        .channel()
+        .option("--destination", "N", "Stop only this destination; it must have a queue");
+    list.add(Topic::Channel, "pause", applyAction<ChannelAction::Pause>,
+             "Stop a channel's source connector")
+        .channel();
+    list.add(Topic::Channel, "halt", applyAction<ChannelAction::Halt>,
+             "Stop a channel, interrupting its messages")
+        .channel();
+    list.add(Topic::Queue, "queues", queues,
+             "Print the queues with their last errors and next attempts");
+    list.add(Topic::Queue, "retry", retry, "Make a destination's queue try again now")
+        .channel()
+        .option("--destination", "N", "The destination (required)");
+    list.add(Topic::Message, "send", send, "Send a file or standard input to a channel",
+             {" FILE|-", 1, 1})
+        .channel()
+        .destinations()
+        .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)");
 }
 
 } // namespace millrace::commands

@@ -2,9 +2,8 @@
 #include "app/cli/commands/console.h"
 
 #include "app/cli/commands/listing.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/terminal.h"
-#include "app/cli/control_protocol.h"
+#include "engine/api/channel_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/log_format.h"
 #include "engine/base/thread_name.h"
@@ -106,27 +105,22 @@ ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
     return ExitCode::Done;
 }
 
-ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
+ExitCode exitCodeOf(const Result<void> &result)
 {
-    std::optional<ProgressLine> progress;
-    const auto asked = sendControlRequest(line.dataDir, request, [&](int value, int maximum) {
-        if (!progress)
-            progress.emplace(line.command.toUtf8());
-        progress->setProgress(value, maximum);
-    });
-    progress.reset();
-    if (!asked) {
-        printError(asked.error().message);
-        return ExitCode::NoEngine;
+    return result ? ExitCode::Done : failed(result.error());
+}
+
+QStringList importWarnings(const ImportOutcome &outcome)
+{
+    QStringList warnings = outcome.migration + outcome.warnings;
+    const QString command = outcome.channels.empty() ? u"import"_s : u"import --replace"_s;
+    for (const HeldChange &change : outcome.held) {
+        warnings << u"held back %1 \"%2\", which can affect other channels. "
+                    "To apply it, use: %3 --accept %1"_s.arg(importPartName(change.part),
+                                                             change.name.simplified(), command);
     }
-    if (!*asked)
-        return failed(asked->error());
-    const QJsonValue &answer = **asked;
-    for (const QJsonValue &warning : answer.toArray()) // A result that is a list holds warnings.
-        printError(u"warning: "_s + warning.toString());
-    if (answer.isObject())
-        Listing(line, printJson).print(answer.toObject());
-    return ExitCode::Done;
+    warnings.removeDuplicates();
+    return warnings;
 }
 
 Result<QByteArray> readInput(const QString &name)

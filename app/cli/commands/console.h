@@ -10,6 +10,10 @@
 
 #include <QJsonObject>
 
+namespace millrace {
+struct ImportOutcome;
+}
+
 namespace millrace::commands {
 
 /// Writes `text` and a newline to stdout, and flushes.
@@ -29,9 +33,11 @@ ExitCode misused(const Error &error);
 
 /// Prints an error, objects as a Listing, or the content that a string holds in Base64.
 ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer);
-/// Sends `request` to the running engine and prints the result, if any, as a Listing. On failure,
-/// prints the error and returns NoEngine or Failed.
-ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request);
+/// Returns ExitCode::Done, or what failed() returns.
+ExitCode exitCodeOf(const Result<void> &result);
+/// Returns an import's warnings, and one for each change that it held back. Values are omitted
+/// because they may be secret.
+QStringList importWarnings(const ImportOutcome &outcome);
 /// Reads a whole file, or stdin for "-". Fails with Io.
 Result<QByteArray> readInput(const QString &name);
 

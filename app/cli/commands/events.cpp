@@ -3,18 +3,80 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
-#include "app/cli/commands/open_workspace.h"
 #include "app/cli/commands/progress_line.h"
-#include "app/cli/control_protocol.h"
-#include "app/cli/workspace_actions.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
-#include <QFileInfo>
+#include <QJsonArray>
 
 namespace millrace::commands {
 
 namespace {
+
+QJsonObject settingsJson(const WorkspaceSettings &settings)
+{
+    QJsonObject values;
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        const QString text = setting.shownText(settings);
+        values.insert(setting.name,
+                      setting.isFlag()         ? QJsonValue(text == QLatin1String("true"))
+                          : setting.isNumber() ? QJsonValue(text.toInt())
+                                               : QJsonValue(text));
+    }
+    return values;
+}
+
+QJsonObject alertJson(const Alert &alert)
+{
+    return {{u"id"_s, alert.id},
+            {u"name"_s, alert.name},
+            {u"enabled"_s, alert.enabled},
+            {u"problems"_s, QJsonArray::fromStringList(alertProblems(alert))}};
+}
+
+QJsonObject serverEventJson(const ServerEvent &event)
+{
+    QJsonObject attributes;
+    for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it)
+        attributes.insert(it.key(), it.value());
+    return {{u"id"_s, event.id},
+            {u"time"_s,
+             QDateTime::fromMSecsSinceEpoch(event.time, Qt::UTC).toString(Qt::ISODateWithMs)},
+            {u"name"_s, event.name},
+            {u"level"_s, eventLevelName(event.level)},
+            {u"outcome"_s, eventOutcomeName(event.outcome)},
+            {u"attributes"_s, attributes},
+            {u"userId"_s, event.userId},
+            {u"ipAddress"_s, event.ipAddress},
+            {u"serverId"_s, event.serverId}};
+}
+
+Result<void> changeSettings(ConfigurationService &configurationService, const QJsonObject &values)
+{
+    const WorkspaceSettings original = configurationService.workspaceSettings();
+    WorkspaceSettings settings = original;
+    const std::vector<WorkspaceSetting> &all = workspaceSettingList();
+    for (auto it = values.begin(); it != values.end(); ++it) {
+        const auto setting = std::find_if(
+            all.begin(), all.end(),
+            [&it](const WorkspaceSetting &one) { return one.name == it.key(); });
+        if (setting == all.end()) {
+            return Error{ErrorCode::Invalid,
+                         u"there is no setting \"%1\"; there are: %2"_s.arg(
+                             it.key(), settingsJson(settings).keys().join(u", "_s))};
+        }
+        const QString text = it.value().toString();
+        if (!setting->set(settings, text)) {
+            const QString form = setting->isFlag() ? u"%1 is true or false, not \"%2\""_s
+                : setting->isNumber()              ? u"%1 is a number, not \"%2\""_s
+                                                   : u"%1 is a list as "
+                                        "[{\"name\":\"TYPE\",\"type\":\"STRING\","
+                                        "\"mapping\":\"mirth_type\"}], not \"%2\""_s;
+            return Error{ErrorCode::Invalid, form.arg(it.key(), text)};
+        }
+    }
+    return awaitResult(configurationService.saveWorkspaceSettings(settings, original));
+}
 
 Result<EventQuery> readEventQuery(const CommandLine &line)
 {
@@ -50,41 +112,32 @@ Result<EventQuery> readEventQuery(const CommandLine &line)
     return query;
 }
 
-ExitCode printAlert(ConfigurationService &configuration, const QString &name)
+Result<QString> namedAlert(const ConfigurationService &configuration, const QString &name)
 {
-    for (const Alert &alert : configuration.alerts()) {
-        if (alert.name != name)
-            continue;
-        const Result<QByteArray> xml = configuration.exportAlert(alert.id).result();
-        if (!xml)
-            return failed(xml.error());
-        printOut(*xml);
-        return ExitCode::Done;
-    }
-    return failed({ErrorCode::NotFound, u"there is no alert named \"%1\""_s.arg(name)});
+    if (const auto alert = findItemBy(configuration.alerts(), &Alert::name, name))
+        return alert->id;
+    return Error{ErrorCode::NotFound, u"there is no alert named \"%1\""_s.arg(name)};
 }
 
-} // namespace
-
-ExitCode events(const CommandLine &line)
+Result<ExitCode> events(const CommandLine &line, EngineAccess &engine)
 {
     Result<EventQuery> query = readEventQuery(line);
     if (!query)
         return misused(query.error());
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     if (line.has(u"--export"_s)) {
-        const QString path = QFileInfo(line.value(u"--export"_s)).absoluteFilePath();
+        const auto path = enginePath(line, line.value(u"--export"_s));
+        if (!path)
+            return misused(path.error());
         const Result<qint64> count = resultWithProgress(
-            "Exporting", (*engine)->monitor().exportEvents(*query, path));
+            "Exporting", services.monitor.exportEvents(*query, *path));
         if (!count)
             return failed(count.error());
         printJson({{u"done"_s, *count}});
         return ExitCode::Done;
     }
     for (Listing listing(line, printJson);;) {
-        const auto page = (*engine)->monitor().serverEvents(*query).result();
+        const auto page = services.monitor.serverEvents(*query).result();
         if (!page)
             return failed(page.error());
         if (page->empty())
@@ -95,35 +148,36 @@ ExitCode events(const CommandLine &line)
     }
 }
 
-ExitCode alerts(const CommandLine &line)
+Result<ExitCode> alerts(const CommandLine &line, EngineAccess &engine)
 {
-    bool changes = false;
-    for (const QString &actionName : {u"enable"_s, u"disable"_s, u"remove"_s}) {
-        for (const QString &name : line.values(u"--"_s + actionName)) {
-            const QJsonObject request{
-                {u"command"_s, u"alert"_s}, {u"verb"_s, actionName}, {u"name"_s, name}};
-            const ExitCode code = changeWorkspace(line, request, [&](Engine &engine) {
-                return changeAlert(engine.configuration(), actionName, name);
-            });
-            if (code != ExitCode::Done)
-                return code;
-            changes = true;
+    const bool changes = line.has(u"--enable"_s) || line.has(u"--disable"_s)
+        || line.has(u"--remove"_s);
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(changes ? Need::Write : Need::Read));
+    ConfigurationService &service = services.configuration;
+    for (const QString &option : {u"--enable"_s, u"--disable"_s, u"--remove"_s}) {
+        for (const QString &name : line.values(option)) {
+            ASSIGN_OR_RETURN(const QString id, namedAlert(service, name));
+            RETURN_IF_ERROR(awaitResult(option == u"--remove"
+                                            ? service.removeAlert(id)
+                                            : service.setAlertEnabled(id, option == u"--enable")));
         }
     }
     if (changes)
         return ExitCode::Done;
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    if (line.has(u"--export"_s))
-        return printAlert((*engine)->configuration(), line.value(u"--export"_s));
+    if (line.has(u"--export"_s)) {
+        ASSIGN_OR_RETURN(const QString id, namedAlert(service, line.value(u"--export"_s)));
+        ASSIGN_OR_RETURN(const auto xml, awaitResult(service.exportAlert(id)));
+        printOut(xml);
+        return ExitCode::Done;
+    }
     Listing listing(line, printJson);
-    for (const Alert &alert : (*engine)->configuration().alerts())
+    for (const Alert &alert : services.configuration.alerts())
         listing.print(alertJson(alert));
     return ExitCode::Done;
 }
 
-ExitCode settings(const CommandLine &line)
+Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
 {
     QJsonObject values;
     for (const QString &pair : line.values(u"--set"_s)) {
@@ -140,20 +194,42 @@ ExitCode settings(const CommandLine &line)
         return ExitCode::Usage;
     }
     if (!values.isEmpty()) {
-        return changeWorkspace(
-            line, {{u"command"_s, u"settings"_s}, {u"values"_s, values}},
-            [&values](Engine &engine) { return changeSettings(engine.configuration(), values); });
+        ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+        return exitCodeOf(
+            retryOnConflict([&] { return changeSettings(services.configuration, values); }));
     }
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    ConfigurationService &service = (*engine)->configuration();
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ConfigurationService &service = services.configuration;
     if (testsEmail) {
         const Result<void> sent = service.sendTestEmail(service.workspaceSettings()).result();
         return sent ? ExitCode::Done : failed(sent.error());
     }
     printJson(settingsJson(service.workspaceSettings()));
     return ExitCode::Done;
+}
+
+} // namespace
+
+void addEventCommands(CommandList &list)
+{
+    list.add(Topic::Workspace, "settings", settings, "Print or change the workspace settings")
+        .option("--set", "NAME=VALUE", "Change a setting (repeatable)")
+        .flag("--send-test-email", "Send an email to smtpFrom with the saved settings");
+    list.add(Topic::Workspace, "alerts", alerts, "Print or change alerts")
+        .option("--export", "NAME", "Print this alert as XML")
+        .option("--enable", "NAME", "Enable this alert (repeatable)")
+        .option("--disable", "NAME", "Disable this alert (repeatable)")
+        .option("--remove", "NAME", "Remove this alert (repeatable)")
+        .exclusive("--export", "--enable")
+        .exclusive("--export", "--disable")
+        .exclusive("--export", "--remove");
+    list.add(Topic::Workspace, "events", events, "Print the event log")
+        .option("--level", "LEVEL", "The minimum level: INFORMATION, WARNING or ERROR")
+        .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z")
+        .option("--before", "TIME", "Only events before this time")
+        .option("--outcome", "OUTCOME", "SUCCESS or FAILURE")
+        .option("--text", "TEXT", "Only events whose name or attributes contain this text")
+        .option("--export", "FILE", "Write the events to this CSV file instead");
 }
 
 } // namespace millrace::commands

@@ -2,22 +2,14 @@
 #include "app/cli/commands/folder_workspace.h"
 
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
 #include <QDir>
-#include <QTemporaryDir>
 
 namespace millrace::commands {
 
 namespace {
-
-struct TemporaryWorkspace
-{
-    QTemporaryDir folder;
-    std::unique_ptr<Engine> engine; // Closed before its folder is removed.
-};
 
 // Returns the nearest folder at or above `start` that has the marker file.
 std::optional<QDir> enclosingFolder(const QDir &start)
@@ -46,25 +38,23 @@ Result<ChannelId> enclosingChannel(const QDir &root, const QDir &start)
 
 } // namespace
 
-Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line)
+Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine)
 {
     const QDir start(line.value(u"--folder"_s));
     const std::optional<QDir> found = enclosingFolder(start);
-    if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || !found)) {
-        ASSIGN_OR_RETURN(auto opened, openWorkspace(line, EngineOptions::Access::ReadOnly));
-        return OpenedWorkspace{std::move(opened)};
+    if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || !found)) {
+        ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+        return OpenedWorkspace{services};
     }
     if (line.has(u"--data-dir"_s) || line.has(u"--key-file"_s))
         return Error{ErrorCode::Invalid, u"a folder of files takes no --data-dir or --key-file"_s};
-    const auto workspace = std::make_shared<TemporaryWorkspace>();
-    if (!workspace->folder.isValid())
-        return Error{ErrorCode::Io, workspace->folder.errorString()};
-    ASSIGN_OR_RETURN(auto opened, Engine::open({.dataDir = workspace->folder.path()}));
-    workspace->engine = std::move(opened);
+    if (line.has(u"--ssh"_s))
+        return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
+    ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
     const QDir root = found.value_or(start);
-    RETURN_IF_ERROR(workspace->engine->folder().load(root.absolutePath()).result());
+    RETURN_IF_ERROR(services.folder.load(root.absolutePath()).result());
     ASSIGN_OR_RETURN(const ChannelId channel, enclosingChannel(root, start));
-    return OpenedWorkspace{std::shared_ptr<Engine>(workspace, workspace->engine.get()), channel};
+    return OpenedWorkspace{services, channel};
 }
 
 } // namespace millrace::commands

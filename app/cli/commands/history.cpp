@@ -3,9 +3,7 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
-#include "app/cli/commands/open_workspace.h"
-#include "app/cli/control_protocol.h"
-#include "app/cli/history_requests.h"
+#include "engine/authoring/document_changes.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
 
@@ -17,6 +15,42 @@
 namespace millrace::commands {
 
 namespace {
+
+QStringList historyKindNames()
+{
+    return {u"channel"_s, u"library"_s, u"global-scripts"_s};
+}
+
+QStringList differenceLines(const PropertyTree &before, const PropertyTree &after)
+{
+    QStringList lines;
+    for (const authoring::SettingDifference &change : authoring::compareDocuments(before, after))
+        lines << change.title.simplified() << change.lines;
+    return lines;
+}
+
+QJsonObject folderStatusJson(const FolderStatus &status)
+{
+    const QStringList kinds{u"conflict"_s, u"needs-review"_s, u"deleted"_s, u"error"_s};
+    QJsonArray issues;
+    for (const FolderIssue &issue : status.issues) {
+        const QStringList differences = issue.files
+            ? differenceLines(issue.workspace ? *issue.workspace : PropertyTree(), *issue.files)
+            : QStringList();
+        issues.append(
+            QJsonObject{{u"item"_s, issue.item},
+                        {u"kind"_s, kinds[int(issue.kind)]},
+                        {u"name"_s, issue.name},
+                        {u"path"_s, issue.path},
+                        {u"error"_s, issue.error},
+                        {u"differences"_s, QJsonArray::fromStringList(differences)},
+                        {u"changedTests"_s, QJsonArray::fromStringList(issue.changedTests)}});
+    }
+    return {{u"folder"_s, status.folder},
+            {u"error"_s, status.error},
+            {u"issues"_s, issues},
+            {u"possibleSecrets"_s, QJsonArray::fromStringList(status.possibleSecrets)}};
+}
 
 Result<void> checkHistoryUsage(const CommandLine &line, bool hasSubject)
 {
@@ -95,18 +129,20 @@ ExitCode printHistory(const CommandLine &line, HistoryService &service,
     return ExitCode::Done;
 }
 
-Result<QJsonValue> submitFolderRequest(const CommandLine &line, const QJsonObject &request)
+Result<void> changeFolder(const CommandLine &line, FolderService &service)
 {
-    if (const auto asked = sendControlRequest(line.dataDir, request))
-        return *asked;
-    ASSIGN_OR_RETURN(const auto engine, openWorkspace(line, EngineOptions::Access::Run));
-    RETURN_IF_ERROR(changeFolder(engine->folder(), request).result());
-    return QJsonValue(folderStatusJson(engine->folder().status()));
+    if (line.has(u"--link"_s)) {
+        ASSIGN_OR_RETURN(const QString path, enginePath(line, line.value(u"--link"_s)));
+        return awaitResult(service.link(QDir::cleanPath(path)));
+    }
+    if (line.has(u"--take"_s))
+        return awaitResult(service.resolve(line.value(u"--take"_s), {}, FolderSide::Files));
+    if (line.has(u"--keep"_s))
+        return awaitResult(service.resolve(line.value(u"--keep"_s), {}, FolderSide::Workspace));
+    return awaitResult(line.has(u"--unlink"_s) ? service.unlink() : service.synchronize());
 }
 
-} // namespace
-
-ExitCode history(const CommandLine &line)
+Result<ExitCode> history(const CommandLine &line, EngineAccess &engine)
 {
     const QStringList kinds = historyKindNames();
     const auto given = std::ranges::find_if(
@@ -115,10 +151,8 @@ ExitCode history(const CommandLine &line)
         printError(usage.error().message);
         return ExitCode::Usage;
     }
-    auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const auto entries = (*engine)->history().subjects().result();
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    const auto entries = services.history.subjects().result();
     if (!entries)
         return failed(entries.error());
     if (given == kinds.end()) {
@@ -138,22 +172,17 @@ ExitCode history(const CommandLine &line)
     if (!subject)
         return failed(subject.error());
     if (!line.has(u"--revert"_s) && !line.has(u"--clear"_s))
-        return printHistory(line, (*engine)->history(), *subject);
+        return printHistory(line, services.history, *subject);
 
-    engine->reset();
-    QJsonObject request{{u"command"_s, line.has(u"--clear"_s) ? u"clear-history"_s : u"revert"_s},
-                        {u"kind"_s, *given},
-                        {u"id"_s, subject->id}};
-    if (line.has(u"--revert"_s))
-        request.insert(u"revision"_s, line.value(u"--revert"_s).toLongLong());
-    return changeWorkspace(line, request, [&request](Engine &opened) {
-        return changeHistory(opened.history(), request);
-    });
+    ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
+    return exitCodeOf(awaitResult(
+        line.has(u"--clear"_s)
+            ? writable.history.clear(*subject)
+            : writable.history.revert(*subject, line.value(u"--revert"_s).toLongLong())));
 }
 
-ExitCode folder(const CommandLine &line)
+Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
 {
-    QJsonObject request{{u"command"_s, u"synchronize-folder"_s}};
     int optionCount = 0;
     for (const QString &action : {u"link"_s, u"unlink"_s, u"take"_s, u"keep"_s}) {
         if (!line.has(u"--"_s + action))
@@ -163,14 +192,10 @@ ExitCode folder(const CommandLine &line)
             printError(u"folder takes one of --link DIR, --unlink, --take ITEM and --keep ITEM"_s);
             return ExitCode::Usage;
         }
-        request.insert(u"command"_s, QString(action + u"-folder"_s));
-        if (action != u"unlink")
-            request.insert(u"argument"_s, action == u"link" ? QDir(value).absolutePath() : value);
     }
-    const Result<QJsonValue> answer = submitFolderRequest(line, request);
-    if (!answer)
-        return failed(answer.error());
-    const QJsonObject status = answer->toObject();
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    RETURN_IF_ERROR(changeFolder(line, services.folder));
+    const QJsonObject status = folderStatusJson(services.folder.status());
     if (const QString error = status["error"_L1].toString(); !error.isEmpty())
         return failed({ErrorCode::Invalid, error});
     if (status["folder"_L1].toString().isEmpty() && optionCount == 0)
@@ -189,6 +214,32 @@ ExitCode folder(const CommandLine &line)
                                           issue["item"_L1].toString()));
     }
     return issues.isEmpty() ? ExitCode::Done : ExitCode::Failed;
+}
+
+} // namespace
+
+void addHistoryCommands(CommandList &list)
+{
+    list.add(Topic::Workspace, "history", history, "List, compare or restore revisions")
+        .option("--channel", "NAME", "The revisions of this channel, which may be deleted")
+        .option("--library", "NAME", "The revisions of this code template library")
+        .flag("--global-scripts", "The revisions of the global scripts")
+        .option("--diff", "N", "Print the changes since this revision")
+        .option("--to", "N", "With --diff: up to this revision instead of the newest")
+        .option("--revert", "N", "Save this revision as a new one")
+        .flag("--clear", "Delete the revisions")
+        .exclusive("--channel", "--library")
+        .exclusive("--channel", "--global-scripts")
+        .exclusive("--library", "--global-scripts")
+        .exclusive("--diff", "--revert")
+        .exclusive("--diff", "--clear")
+        .exclusive("--revert", "--clear");
+    list.add(Topic::Workspace, "folder", folder,
+             "Synchronize the workspace with a folder of plain files")
+        .option("--link", "DIR", "Keep the files in this folder from now on")
+        .flag("--unlink", "Stop synchronizing, and leave the files")
+        .option("--take", "ITEM", "Replace this item with its version in the files")
+        .option("--keep", "ITEM", "Replace the files of this item with the workspace's version");
 }
 
 } // namespace millrace::commands

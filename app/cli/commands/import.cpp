@@ -2,17 +2,11 @@
 // The import command. It uses the running engine if there is one, or else opens the workspace.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
-#include "app/cli/control_protocol.h"
 #include "app/cli/message_selection.h"
-#include "app/cli/workspace_actions.h"
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
-#include <QJsonArray>
-
-#include <functional>
 #include <map>
 
 namespace millrace::commands {
@@ -25,60 +19,6 @@ struct File
     authoring::PreparedImport content;
     QStringList notes = {};
 };
-
-struct ImportReply
-{
-    QStringList warnings;
-    int skipped = 0;
-};
-
-struct Target
-{
-    std::map<ChannelId, QString> channels; // The names of the existing channels.
-    std::function<Result<ImportReply>(const QByteArray &xml)> import;
-};
-
-Result<ImportReply> importByEngine(const CommandLine &line, const QByteArray &xml)
-{
-    QJsonObject request{{u"command"_s, u"import"_s},
-                        {u"xml"_s, QString::fromLatin1(xml.toBase64())}};
-    if (line.has(u"--accept"_s))
-        request.insert(u"accept"_s, QJsonArray::fromStringList(line.values(u"--accept"_s)));
-    const auto asked = sendControlRequest(line.dataDir, request);
-    if (!asked || !*asked)
-        return asked ? asked->error() : asked.error();
-    QStringList warnings;
-    for (const QJsonValue &warning :
-         (**asked).toObject().value(QLatin1String("warnings")).toArray())
-        warnings << warning.toString();
-    return ImportReply{warnings, (**asked).toObject().value(QLatin1String("skipped")).toInt()};
-}
-
-Result<Target> openTarget(const CommandLine &line, const ImportParts &accepted)
-{
-    Target target;
-    // Check whether an engine is running.
-    if (const auto asked = sendControlRequest(line.dataDir, {{u"command"_s, u"status"_s}})) {
-        if (!*asked)
-            return asked->error();
-        for (const QJsonValue &channel :
-             (**asked).toObject().value(QLatin1String("channels")).toArray())
-            target.channels.emplace(channel[QLatin1String("id")].toString(),
-                                    channel[QLatin1String("name")].toString());
-        target.import = [line](const QByteArray &xml) { return importByEngine(line, xml); };
-        return target;
-    }
-    ASSIGN_OR_RETURN(auto opened, openWorkspace(line, EngineOptions::Access::Run));
-    const std::shared_ptr<Engine> engine = std::move(opened);
-    for (const ChannelSnapshot &channel : engine->channels().snapshots())
-        target.channels.emplace(channel.id, channel.name);
-    target.import = [engine, accepted](const QByteArray &xml) -> Result<ImportReply> {
-        ASSIGN_OR_RETURN(const auto outcome,
-                         engine->channels().importUntrusted(xml, accepted).result());
-        return ImportReply{importWarnings(outcome), outcome.skipped};
-    };
-    return target;
-}
 
 Error inFile(const QString &name, const Error &error)
 {
@@ -99,12 +39,12 @@ Result<authoring::PartTarget> partTarget(const CommandLine &line)
 
 // Returns the --into channel with `parts` added. It is then imported like any other, so that the
 // new code waits for a deployment.
-Result<File> channelWithParts(const CommandLine &line, const std::vector<File> &parts,
-                              const authoring::PartTarget &target)
+Result<File> channelWithParts(const CommandLine &line, EngineAccess &engine,
+                              const std::vector<File> &parts, const authoring::PartTarget &target)
 {
-    ASSIGN_OR_RETURN(const auto engine, openWorkspace(line, EngineOptions::Access::ReadOnly));
-    ASSIGN_OR_RETURN(const auto id, namedChannel(engine->channels(), line.value(u"--into"_s)));
-    Result<ChannelConfig> channel = engine->channels().channelConfig(id);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const auto id, namedChannel(services.channels, line.value(u"--into"_s)));
+    Result<ChannelConfig> channel = services.channels.channelConfig(id);
     if (!channel)
         return channel.error();
     QStringList notes;
@@ -126,11 +66,14 @@ Result<File> channelWithParts(const CommandLine &line, const std::vector<File> &
 }
 
 // Fails if a file would replace a channel. Parse errors are left for the import to report.
-Result<void> checkNew(const std::vector<File> &files, const Target &target)
+Result<void> checkNew(const std::vector<File> &files, const ChannelService &service)
 {
+    std::map<ChannelId, QString> existing;
+    for (const ChannelSnapshot &channel : service.snapshots())
+        existing.emplace(channel.id, channel.name);
     for (const File &file : files) {
         QStringList refused;
-        for (const auto &[id, name] : target.channels) {
+        for (const auto &[id, name] : existing) {
             if (file.content.channels.contains(id))
                 refused << u"\"%1\""_s.arg(name);
         }
@@ -144,9 +87,7 @@ Result<void> checkNew(const std::vector<File> &files, const Target &target)
     return {};
 }
 
-} // namespace
-
-ExitCode importFiles(const CommandLine &line)
+Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
 {
     const auto accepted = importPartsFromNames(line.values(u"--accept"_s));
     if (!accepted) {
@@ -169,30 +110,46 @@ ExitCode importFiles(const CommandLine &line)
         files.push_back({name, *prepared});
     }
     if (line.has(u"--into"_s)) {
-        const Result<File> channel = channelWithParts(line, files, *place);
+        const Result<File> channel = channelWithParts(line, engine, files, *place);
         if (!channel)
             return failed(channel.error());
         files = {*channel};
     }
-    const auto target = openTarget(line, *accepted);
-    if (!target)
-        return failed(target.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
     if (!line.has(u"--replace"_s)) {
-        if (const auto checked = checkNew(files, *target); !checked)
+        if (const auto checked = checkNew(files, services.channels); !checked)
             return failed(checked.error());
     }
     ExitCode code = ExitCode::Done;
     for (const File &file : files) {
-        const auto reply = target->import(file.content.xml);
+        const auto reply = awaitResult(
+            services.channels.importUntrusted(file.content.xml, *accepted));
         if (!reply)
             return failed(inFile(file.name, reply.error()));
-        for (const QString &warning : file.notes + reply->warnings)
+        for (const QString &warning : file.notes + importWarnings(*reply))
             printError(u"%1: warning: %2"_s.arg(file.name, warning));
         if (reply->skipped > 0)
             code = failed(
                 inFile(file.name, {ErrorCode::Invalid, u"only part of it was imported"_s}));
     }
     return code;
+}
+
+} // namespace
+
+void addImportCommands(CommandList &list)
+{
+    list.add(Topic::Channel, "import", importFiles,
+             "Import channels, alerts, scripts or code templates", fileList)
+        .flag("--replace", "Replace channels that have the same ID, or existing parts")
+        .option("--into", "NAME", "Import connectors, filters or transformers into this channel")
+        .option("--destination", "N", "With --into: the destination that gets the steps")
+        .flag("--response", "With --destination: import as its response transformer")
+        .option("--accept", "PART",
+                "Apply changes that affect other channels: code-templates, global-scripts, "
+                "configuration-map, alerts, settings, pruner, resources, all of these, or "
+                "script-permissions (repeatable)");
 }
 
 } // namespace millrace::commands

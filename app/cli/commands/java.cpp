@@ -3,36 +3,72 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
-#include "app/cli/commands/open_workspace.h"
-#include "app/cli/workspace_actions.h"
+#include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
 #include <QDir>
 #include <QJsonArray>
+#include <QUuid>
 
 namespace millrace::commands {
 
 namespace {
 
-ExitCode requestResourceChange(const CommandLine &line, QJsonObject request)
+QStringList javaModeNames()
 {
-    if (line.value(u"--name"_s).isEmpty()) {
-        printError(u"%1 needs --name NAME"_s.arg(line.command));
-        return ExitCode::Usage;
-    }
-    request.insert(u"command"_s, line.command);
-    request.insert(u"name"_s, line.value(u"--name"_s));
-    return changeWorkspace(line, request, [&request](Engine &engine) {
-        return changeResources(engine.configuration(), request);
-    });
+    return {u"automatic"_s, u"built-in"_s, u"jvm"_s};
 }
 
-ExitCode printChannelJava(const CommandLine &line)
+Error noSuchResource(const QString &name)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    ChannelService &channels = (*engine)->channels();
+    return {ErrorCode::NotFound, u"there is no resource named \"%1\""_s.arg(name)};
+}
+
+// The channel may know a resource by an earlier name, or use one that the workspace lacks.
+Result<void> removeResourceByName(ChannelConfig &channel, const QString &name,
+                                  const std::vector<LibraryResource> &resources)
+{
+    std::vector<QString> ids = channel.resourceIds;
+    std::erase_if(ids, [&](const QString &id) {
+        const LibraryResource *resource = findResource(resources, id, resourceName(channel, id));
+        return resourceName(channel, id) != name && (!resource || resource->name != name);
+    });
+    if (ids.empty())
+        return Error{ErrorCode::NotFound, u"the channel has no resource named \"%1\""_s.arg(name)};
+    for (const QString &id : ids)
+        removeResource(channel.document, id);
+    return {};
+}
+
+Result<void> changeChannelJava(const CommandLine &line, const EngineServices &services)
+{
+    ASSIGN_OR_RETURN(const ChannelId id,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    ASSIGN_OR_RETURN(const ChannelConfig original, services.channels.channelConfig(id));
+    ChannelConfig channel = original;
+    const std::vector<LibraryResource> resources = services.configuration.resources();
+    const QStringList added = line.values(u"--add-resource"_s);
+    for (const QString &name : line.values(u"--remove-resource"_s)) {
+        if (added.contains(name))
+            return Error{ErrorCode::Invalid, u"\"%1\" is both added and removed"_s.arg(name)};
+        RETURN_IF_ERROR(removeResourceByName(channel, name, resources));
+    }
+    for (const QString &name : added) {
+        const LibraryResource *resource = findResource(resources, {}, name);
+        if (!resource)
+            return noSuchResource(name);
+        addResource(channel.document, *resource);
+    }
+    if (const qsizetype mode = javaModeNames().indexOf(line.value(u"--mode"_s)); mode >= 0)
+        setJavaMode(channel.document, JavaMode(mode));
+    ASSIGN_OR_RETURN(const ChannelConfig changed, authoring::readChannel(channel.document));
+    return awaitResult(services.channels.saveChannel(changed, original));
+}
+
+Result<ExitCode> printChannelJava(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ChannelService &channels = services.channels;
     const Result<ChannelId> id = namedChannel(channels, line.value(u"--channel"_s));
     const Result<ChannelConfig> channel = id ? channels.channelConfig(*id) : id.error();
     if (!channel)
@@ -45,7 +81,7 @@ ExitCode printChannelJava(const CommandLine &line)
         if (problem.kind == ProblemKind::Java)
             problems << problem.sentence();
     }
-    const JavaChoice choice = channels.chooseJava(*channel).result();
+    ASSIGN_OR_RETURN(const auto choice, awaitResult(channels.chooseJava(*channel)));
     printJsonLine({{u"mode"_s, javaModeNames().at(int(channel->javaMode))},
                    {u"resources"_s, resources},
                    {u"usesJvm"_s, choice.usesJvm},
@@ -54,14 +90,10 @@ ExitCode printChannelJava(const CommandLine &line)
     return ExitCode::Done;
 }
 
-} // namespace
-
-ExitCode resources(const CommandLine &line)
+Result<ExitCode> resources(const CommandLine &line, EngineAccess &engine)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    ConfigurationService &service = (*engine)->configuration();
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ConfigurationService &service = services.configuration;
     ExitCode code = ExitCode::Done;
     Listing listing(line);
     for (const LibraryResource &each : service.resources()) {
@@ -81,49 +113,85 @@ ExitCode resources(const CommandLine &line)
     return code;
 }
 
-ExitCode addResource(const CommandLine &line)
+Result<ExitCode> addResource(const CommandLine &line, EngineAccess &engine)
 {
     const QString directory = line.value(u"--directory"_s);
     if (directory.isEmpty()) {
         printError(u"add-resource needs --directory DIR"_s);
         return ExitCode::Usage;
     }
-    return requestResourceChange(
-        line,
-        {{u"directory"_s, QDir::cleanPath(QDir::current().absoluteFilePath(directory))},
-         {u"description"_s, line.value(u"--description"_s)},
-         {u"subdirectories"_s, !line.has(u"--no-subdirectories"_s)},
-         {u"globalScripts"_s, line.has(u"--global-scripts"_s)},
-         {u"parentFirst"_s, line.has(u"--parent-first"_s)},
-         {u"replace"_s, line.has(u"--replace"_s)}});
+    if (line.value(u"--name"_s).isEmpty())
+        return misused({ErrorCode::Invalid, u"add-resource needs --name NAME"_s});
+    const auto path = enginePath(line, directory);
+    if (!path)
+        return misused(path.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    return exitCodeOf(retryOnConflict([&]() -> Result<void> {
+        const std::vector<LibraryResource> original = services.configuration.resources();
+        const auto known = findItemBy(original, &LibraryResource::name, line.value(u"--name"_s));
+        const LibraryResource added{.id = known && line.has(u"--replace"_s)
+                                        ? known->id
+                                        : QUuid::createUuid().toString(QUuid::WithoutBraces),
+                                    .name = line.value(u"--name"_s),
+                                    .description = line.value(u"--description"_s),
+                                    .directory = QDir::cleanPath(*path),
+                                    .includesSubdirectories = !line.has(u"--no-subdirectories"_s),
+                                    .isIncludedWithGlobalScripts = line.has(u"--global-scripts"_s),
+                                    .loadsParentFirst = line.has(u"--parent-first"_s)};
+        return awaitResult(
+            services.configuration.saveResources(withResource(original, added), original));
+    }));
 }
 
-ExitCode removeResource(const CommandLine &line)
+Result<ExitCode> removeResource(const CommandLine &line, EngineAccess &engine)
 {
-    return requestResourceChange(line, {});
+    if (line.value(u"--name"_s).isEmpty())
+        return misused({ErrorCode::Invalid, u"remove-resource needs --name NAME"_s});
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    return exitCodeOf(retryOnConflict([&]() -> Result<void> {
+        const std::vector<LibraryResource> original = services.configuration.resources();
+        std::vector<LibraryResource> edited = original;
+        const auto known = std::ranges::find(edited, line.value(u"--name"_s),
+                                             &LibraryResource::name);
+        if (known == edited.end())
+            return noSuchResource(line.value(u"--name"_s));
+        edited.erase(known);
+        return awaitResult(services.configuration.saveResources(edited, original));
+    }));
 }
 
-ExitCode java(const CommandLine &line)
+Result<ExitCode> java(const CommandLine &line, EngineAccess &engine)
 {
-    QJsonObject request;
-    if (line.has(u"--mode"_s)) {
-        if (!javaModeNames().contains(line.value(u"--mode"_s))) {
-            printError(u"--mode is one of %1"_s.arg(javaModeNames().join(u", "_s)));
-            return ExitCode::Usage;
-        }
-        request.insert(u"mode"_s, line.value(u"--mode"_s));
-    }
-    for (const QString &change : {u"add"_s, u"remove"_s}) {
-        if (const QStringList names = line.values(u"--%1-resource"_s.arg(change)); !names.isEmpty())
-            request.insert(change, QJsonArray::fromStringList(names));
-    }
-    if (request.isEmpty())
-        return printChannelJava(line);
-    request.insert(u"command"_s, line.command);
-    request.insert(u"channel"_s, line.value(u"--channel"_s));
-    return changeWorkspace(line, request, [&request](Engine &engine) {
-        return changeChannelJava(engine.channels(), engine.configuration(), request);
-    });
+    if (line.has(u"--mode"_s) && !javaModeNames().contains(line.value(u"--mode"_s)))
+        return misused(
+            {ErrorCode::Invalid, u"--mode is one of %1"_s.arg(javaModeNames().join(u", "_s))});
+    if (!line.has(u"--mode"_s) && !line.has(u"--add-resource"_s)
+        && !line.has(u"--remove-resource"_s))
+        return printChannelJava(line, engine);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    return exitCodeOf(retryOnConflict([&] { return changeChannelJava(line, services); }));
+}
+
+} // namespace
+
+void addJavaCommands(CommandList &list)
+{
+    list.add(Topic::Java, "resources", resources, "Print the resources and their JAR files");
+    list.add(Topic::Java, "add-resource", addResource, "Add a folder of JAR files as a resource")
+        .option("--name", "NAME", "The resource (required)")
+        .option("--directory", "DIR", "The folder (required)")
+        .option("--description", "TEXT", "Notes about the resource")
+        .flag("--no-subdirectories", "Do not search subdirectories")
+        .flag("--global-scripts", "Include the libraries with global scripts")
+        .flag("--parent-first", "Prefer installed libraries to those of the resource")
+        .flag("--replace", "Replace the resource that has this name");
+    list.add(Topic::Java, "remove-resource", removeResource, "Remove a resource, but not its files")
+        .option("--name", "NAME", "The resource (required)");
+    list.add(Topic::Java, "java", java, "Print or change a channel's Java setting and resources")
+        .channel()
+        .option("--mode", "MODE", "automatic, built-in or jvm")
+        .option("--add-resource", "NAME", "Use this resource (repeatable)")
+        .option("--remove-resource", "NAME", "Stop using this resource (repeatable)");
 }
 
 } // namespace millrace::commands

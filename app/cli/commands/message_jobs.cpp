@@ -1,33 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Bulk operations on stored messages. All but export-messages need a running engine.
+// Bulk operations on stored messages.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
 #include "app/cli/commands/progress_line.h"
-#include "app/cli/control_protocol.h"
 #include "app/cli/message_selection.h"
+#include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 
-#include <QFileInfo>
+#include <QEventLoop>
 #include <QJsonArray>
 
 namespace millrace::commands {
 
 namespace {
 
-ExitCode wrongUsage(const Error &error)
+QJsonObject outdatedQueuesJson(const std::vector<OutdatedQueue> &queues)
 {
-    printError(error.message);
-    return ExitCode::Usage;
+    QJsonArray rows;
+    for (const OutdatedQueue &queue : queues) {
+        rows.append(QJsonObject{{u"destination"_s, queue.metaDataId},
+                                {u"oldAddress"_s, queue.oldAddress},
+                                {u"newAddress"_s, queue.newAddress}});
+    }
+    return {{u"queues"_s, rows}};
 }
 
-QJsonArray toJson(const std::vector<MetaDataId> &numbers)
+QJsonObject jobJson(const JobOutcome &outcome)
 {
-    QJsonArray array;
-    for (const MetaDataId number : numbers)
-        array.append(number);
-    return array;
+    QJsonArray failures;
+    for (const MessageFailure &failure : outcome.failures)
+        failures.append(
+            QJsonObject{{u"messageId"_s, failure.messageId}, {u"reason"_s, failure.reason}});
+    return {{u"done"_s, outcome.done},
+            {u"failed"_s, outcome.failed},
+            {u"failures"_s, failures},
+            {u"endedBecause"_s, outcome.abortReason}};
+}
+
+QJsonObject dryRunJson(const DeleteRequest &request, const ConnectorCounts &counts)
+{
+    QJsonArray rows;
+    for (const auto &[connector, count] : counts)
+        rows.append(QJsonObject{{u"metaDataId"_s, connector}, {u"count"_s, count}});
+    return {{u"undelivered"_s, rows}, {u"exact"_s, !deletionDependsOnContent(request)}};
+}
+
+std::optional<std::vector<MetaDataId>> unlessEmpty(const std::vector<MetaDataId> &connectors)
+{
+    return connectors.empty() ? std::nullopt : std::optional(connectors);
 }
 
 // Returns the first line of --password-file, or an empty string without that option.
@@ -43,155 +64,185 @@ Result<QString> archivePassword(const CommandLine &line)
 }
 
 // Prints the job's result. The exit code is 1 if a message failed or the job ended early.
-ExitCode requestJob(const CommandLine &line, QJsonObject request)
+Result<ExitCode> finishJob(const QFuture<Result<JobOutcome>> &job)
 {
-    request.insert(u"command"_s, line.command);
-    request.insert(u"channel"_s, line.value(u"--channel"_s));
-    const auto asked = sendControlRequest(line.dataDir, request);
-    if (!asked) {
-        printError(asked.error().message);
-        return ExitCode::NoEngine;
-    }
-    if (!*asked)
-        return failed(asked->error());
-    const QJsonObject answer = (**asked).toObject();
-    if (!answer.isEmpty())
-        printJson(answer);
-    const bool allDone = answer.value(QLatin1String("failed")).toInteger() == 0
-        && answer.value(QLatin1String("endedBecause")).toString().isEmpty();
-    return allDone ? ExitCode::Done : ExitCode::Failed;
+    ASSIGN_OR_RETURN(const auto outcome, awaitResult(job));
+    printJson(jobJson(outcome));
+    return outcome.failed == 0 && outcome.abortReason.isEmpty() ? ExitCode::Done : ExitCode::Failed;
 }
 
-// Ignores errors: those that also concern the deletion are reported with it.
-void warnOfUndelivered(const CommandLine &line, QJsonObject request)
+Result<ConnectorCounts> countUndelivered(const CommandLine &line, const EngineServices &services,
+                                         const DeleteRequest &request)
 {
-    request.insert(u"command"_s, line.command);
-    request.insert(u"channel"_s, line.value(u"--channel"_s));
-    request.insert(u"dryRun"_s, true);
-    const auto asked = sendControlRequest(line.dataDir, request);
-    if (!asked || !*asked)
-        return;
-    const QJsonObject answer = (**asked).toObject();
+    const auto channel = findItemBy(services.channels.snapshots(), &ChannelSnapshot::id,
+                                    request.messages.query.channelId);
+    const bool keepsRunning = !line.has(u"--all"_s) && channel
+        && (channel->state == ChannelState::Started || channel->state == ChannelState::Paused);
+    std::optional<Result<ConnectorCounts>> result;
+    QEventLoop loop;
+    countUndeliveredDeletions(services.messages, request,
+                              keepsRunning ? UnprocessedMessages::Kept
+                                           : UnprocessedMessages::Deleted,
+                              &loop, [&](const Result<ConnectorCounts> &counts) {
+                                  result = counts;
+                                  loop.quit();
+                              });
+    if (!result)
+        loop.exec();
+    return result.value_or(Error{ErrorCode::Stopped, u"the command was interrupted"_s});
+}
+
+void warnOfUndelivered(const DeleteRequest &request, const ConnectorCounts &undelivered)
+{
     QStringList counts;
-    for (const QJsonValue row : answer["undelivered"_L1].toArray()) {
-        const MetaDataId id = row["metaDataId"_L1].toInt();
-        counts << u"%1 of %2"_s.arg(row["count"_L1].toInteger())
-                      .arg(id == sourceMetaDataId ? u"the source"_s : u"destination %1"_s.arg(id));
+    for (const auto &[id, count] : undelivered) {
+        counts << u"%1 of %2"_s.arg(count).arg(
+            id == sourceMetaDataId ? u"the source"_s : u"destination %1"_s.arg(id));
     }
     if (!counts.isEmpty()) {
-        printError(u"warning: this deletes undelivered messages: %1%2"_s.arg(
-                       answer["exact"_L1].toBool() ? QString() : u"up to "_s, counts.join(u", "_s)),
-                   LogLevel::Warning);
+        printError(
+            u"warning: this deletes undelivered messages: %1%2"_s.arg(
+                deletionDependsOnContent(request) ? u"up to "_s : QString(), counts.join(u", "_s)),
+            LogLevel::Warning);
     }
 }
 
-} // namespace
-
-ExitCode reprocess(const CommandLine &line)
+Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
 {
     const auto selection = messageSelection(line);
     if (!selection)
-        return wrongUsage(selection.error());
+        return misused(selection.error());
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
-        return wrongUsage(destinations.error());
-    QJsonObject request{{u"messages"_s, selectionToJson(*selection)},
-                        {u"all"_s, line.has(u"--all"_s)},
-                        {u"overwrite"_s, line.has(u"--overwrite"_s)}};
-    if (!destinations->empty())
-        request.insert(u"destinations"_s, toJson(*destinations));
-    return requestJob(line, request);
+        return misused(destinations.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    using enum ReprocessRequest::Target;
+    ReprocessRequest request{*selection, unlessEmpty(*destinations),
+                             line.has(u"--overwrite"_s) ? Overwrite : NewMessages};
+    request.messages.query.channelId = channel;
+    return finishJob(services.messages.reprocess(request));
 }
 
-ExitCode readdress(const CommandLine &line)
+Result<ExitCode> readdress(const CommandLine &line, EngineAccess &engine)
 {
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
-        return wrongUsage(destinations.error());
+        return misused(destinations.error());
     if (destinations->size() > 1)
-        return wrongUsage(Error{ErrorCode::Invalid, u"--destination can be given only once"_s});
-    QJsonObject request;
+        return misused(Error{ErrorCode::Invalid, u"--destination can be given only once"_s});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
     if (!destinations->empty())
-        request.insert(u"destination"_s, destinations->front());
-    return requestJob(line, request);
+        return finishJob(services.messages.readdressQueue(channel, destinations->front()));
+    ASSIGN_OR_RETURN(const auto outdated, awaitResult(services.messages.outdatedQueues({channel})));
+    printJson(outdatedQueuesJson(outdated));
+    return ExitCode::Done;
 }
 
-ExitCode deleteMessages(const CommandLine &line)
+Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
 {
     const auto selection = messageSelection(line);
     if (!selection)
-        return wrongUsage(selection.error());
+        return misused(selection.error());
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
-        return wrongUsage(destinations.error());
+        return misused(destinations.error());
     const bool all = line.has(u"--all"_s);
     if (!all && (line.has(u"--restart"_s) || line.has(u"--clear-statistics"_s)))
-        return wrongUsage(
-            {ErrorCode::Invalid, u"--restart and --clear-statistics go with --all"_s});
+        return misused({ErrorCode::Invalid, u"--restart and --clear-statistics go with --all"_s});
     if (all && !destinations->empty())
-        return wrongUsage({ErrorCode::Invalid, u"--destination does not go with --all"_s});
+        return misused({ErrorCode::Invalid, u"--destination does not go with --all"_s});
     if (all && line.has(u"--connector"_s))
-        return wrongUsage({ErrorCode::Invalid, u"--connector does not go with --all"_s});
-    QJsonObject request{{u"all"_s, all},
-                        {u"restart"_s, line.has(u"--restart"_s)},
-                        {u"clearStatistics"_s, line.has(u"--clear-statistics"_s)},
-                        {u"messages"_s, selectionToJson(*selection)}};
-    if (!destinations->empty())
-        request.insert(u"destinations"_s, toJson(*destinations));
-    if (line.has(u"--dry-run"_s))
-        request.insert(u"dryRun"_s, true);
-    else if (!all) // Counting a long queue would take far longer than deleting everything.
-        warnOfUndelivered(line, request);
-    return requestJob(line, request);
+        return misused({ErrorCode::Invalid, u"--connector does not go with --all"_s});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    DeleteRequest request{*selection, unlessEmpty(*destinations)};
+    request.messages.query.channelId = channel;
+    if (line.has(u"--dry-run"_s)) {
+        ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
+        printJson(dryRunJson(request, counts));
+        return ExitCode::Done;
+    }
+    if (all) { // Counting a long queue would take far longer than deleting everything.
+        using enum DeleteAllRequest::WhenRunning;
+        return exitCodeOf(awaitResult(services.messages.deleteAllMessages(
+            {channel, line.has(u"--restart"_s) ? StopAndRestart : Refuse,
+             line.has(u"--clear-statistics"_s)})));
+    }
+    // An error that also concerns the deletion is reported with it.
+    if (const Result<ConnectorCounts> counts = countUndelivered(line, services, request))
+        warnOfUndelivered(request, *counts);
+    ASSIGN_OR_RETURN(const auto count, awaitResult(services.messages.deleteMessages(request)));
+    printJson({{u"done"_s, count}});
+    return ExitCode::Done;
 }
 
-ExitCode importMessages(const CommandLine &line)
+Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
 {
-    QJsonArray files; // The engine may have a different working directory.
-    for (const QString &name : line.files)
-        files.append(QFileInfo(name).absoluteFilePath());
+    QStringList files;
+    for (const QString &name : line.files) {
+        const auto path = enginePath(line, name);
+        if (!path)
+            return misused(path.error());
+        files << *path;
+    }
     const Result<QString> password = archivePassword(line);
     if (!password)
         return failed(password.error());
-    return requestJob(line, {{u"files"_s, files}, {u"password"_s, *password}});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    return finishJob(services.messages.importMessages(channel, files, *password));
 }
 
-ExitCode clearStatistics(const CommandLine &line)
+Result<ExitCode> clearStatistics(const CommandLine &line, EngineAccess &engine)
 {
     const auto connectors = connectorNumbers(line, u"--connector"_s);
     if (!connectors)
-        return wrongUsage(connectors.error());
+        return misused(connectors.error());
     const auto statuses = statusNames(line);
     if (!statuses)
-        return wrongUsage(statuses.error());
-    QJsonObject request{{u"lifetime"_s, line.has(u"--lifetime"_s)}};
-    if (!connectors->empty())
-        request.insert(u"connectors"_s, toJson(*connectors));
-    QJsonArray names;
-    for (const MessageStatus status : *statuses)
-        names.append(statusName(status));
-    if (!names.isEmpty())
-        request.insert(u"statuses"_s, names);
-    request.insert(u"command"_s, line.command);
-    request.insert(u"channel"_s, line.value(u"--channel"_s));
-    return requestAndPrint(line, request);
+        return misused(statuses.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    ClearStatisticsRequest request;
+    request.channelId = channel;
+    request.connectors = unlessEmpty(*connectors);
+    request.channelTotals = connectors->empty();
+    request.includeLifetime = line.has(u"--lifetime"_s);
+    if (!statuses->empty())
+        request.statuses = *statuses;
+    return exitCodeOf(awaitResult(services.messages.clearStatistics(request)));
 }
 
-ExitCode exportMessages(const CommandLine &line)
+Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
 {
     const auto selection = messageSelection(line);
     if (!selection)
-        return wrongUsage(selection.error());
+        return misused(selection.error());
     ExportRequest request;
     request.messages = *selection;
-    request.path = QFileInfo(line.files.first()).absoluteFilePath();
+    const auto path = enginePath(line, line.files.first());
+    if (!path)
+        return misused(path.error());
+    request.path = *path;
     const auto content = oneContent(line);
     if (!content)
-        return wrongUsage(content.error());
+        return misused(content.error());
     request.content = *content;
     const auto archive = archiveFormat(line);
     if (!archive)
-        return wrongUsage(archive.error());
+        return misused(archive.error());
     request.archive = *archive;
     const Result<QString> password = archivePassword(line);
     if (!password)
@@ -199,17 +250,53 @@ ExitCode exportMessages(const CommandLine &line)
     request.password = *password;
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
-    const Result<OpenedChannel> opened = openChannel(line);
-    if (!opened)
-        return failed(opened.error());
-    const auto &[engine, channel] = *opened;
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
     request.messages.query.channelId = channel;
-    const auto written = resultWithProgress("Exporting",
-                                            engine->messages().exportMessages(request));
+    const auto written = resultWithProgress("Exporting", services.messages.exportMessages(request));
     if (!written)
         return failed(written.error());
     printJson({{u"done"_s, *written}});
     return ExitCode::Done;
+}
+
+} // namespace
+
+void addMessageJobCommands(CommandList &list)
+{
+    list.add(Topic::Message, "reprocess", reprocess, "Reprocess stored messages")
+        .selection()
+        .destinations()
+        .flag("--overwrite", "Replace the messages instead of adding new ones");
+    list.add(Topic::Message, "delete-messages", deleteMessages, "Delete stored messages")
+        .selection()
+        .destinations()
+        .flag("--dry-run", "Only count the undelivered messages that would be deleted")
+        .flag("--restart", "With --all: stop and restart a running channel")
+        .flag("--clear-statistics", "With --all: reset the statistics too");
+    list.add(Topic::Message, "export-messages", exportMessages,
+             "Export messages to a file, or content to a folder", {" PATH", 1, 1})
+        .selection()
+        .flag("--include-credentials", "Do not mask headers such as Authorization")
+        .option("--content", "TYPE", "Export only this content, such as raw or encoded")
+        .option("--name", "PATTERN", "With --content: the file name pattern")
+        .option("--archive", "FORMAT", "Write an archive: zip, tar.gz or tar.bz2")
+        .option("--password-file", "FILE", "With --archive zip: encrypt with this password");
+    list.add(Topic::Message, "import-messages", importMessages,
+             "Import exported messages from files, folders or archives", fileList)
+        .channel()
+        .option("--password-file", "FILE", "The password of encrypted ZIP files");
+    list.add(Topic::Queue, "readdress", readdress,
+             "List the queues that still use a former address")
+        .channel()
+        .option("--destination", "N", "Send this destination's queue to its current address");
+    list.add(Topic::Channel, "clear-statistics", clearStatistics,
+             "Reset a channel's current statistics")
+        .channel()
+        .option("--connector", "N", "Only this connector (repeatable)")
+        .option("--status", "STATUS", "Only this status (repeatable)")
+        .flag("--lifetime", "Reset the lifetime statistics too");
 }
 
 } // namespace millrace::commands

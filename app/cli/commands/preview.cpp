@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/message_selection.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
-
-#include <QTemporaryDir>
 
 namespace millrace::commands {
 
@@ -58,9 +55,10 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
     return request;
 }
 
-Result<void> completeRequest(const CommandLine &line, Engine &engine, PreviewRequest &request)
+Result<void> completeRequest(const CommandLine &line, const EngineServices &services,
+                             PreviewRequest &request)
 {
-    ASSIGN_OR_RETURN(ChannelConfig channel, channelToPreview(line, engine));
+    ASSIGN_OR_RETURN(ChannelConfig channel, channelToPreview(line, services));
     for (const auto &[destination, reply] : request.setup.replies) {
         if (!channel.connector(destination))
             return Error{ErrorCode::NotFound,
@@ -104,9 +102,7 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         print(error.position, error.text);
 }
 
-} // namespace
-
-ExitCode preview(const CommandLine &line)
+Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
 {
     Result<PreviewRequest> request = readPreviewOptions(line);
     if (!request) {
@@ -114,20 +110,17 @@ ExitCode preview(const CommandLine &line)
         return request.error().code == ErrorCode::Invalid ? ExitCode::Usage : ExitCode::Failed;
     }
     // A channel file needs no workspace, and should not depend on one that the user did not name.
-    std::optional<QTemporaryDir> empty;
-    if (line.has(u"--channel-file"_s) && !line.has(u"--data-dir"_s) && !empty.emplace().isValid())
-        return failed({ErrorCode::Io, empty->errorString()});
-    const auto engine = empty ? Engine::open({.dataDir = empty->path()})
-                              : openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    if (const Result<void> completed = completeRequest(line, **engine, *request); !completed)
+    const bool isStandalone = line.has(u"--channel-file"_s) && !line.has(u"--data-dir"_s)
+        && !line.has(u"--ssh"_s);
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     isStandalone ? engine.openTemporary() : engine.open(Need::Read));
+    if (const Result<void> completed = completeRequest(line, services, *request); !completed)
         return failed(completed.error());
-    const Result<PreviewResult> result = (*engine)->preview().preview(*request).result();
+    const Result<PreviewResult> result = services.preview.preview(*request).result();
     if (!result)
         return failed(result.error());
 
-    (*engine)->flushEvents();
+    engine.flushEvents();
     printTrace(request->setup.channel, *result);
     for (const ChannelProblem &problem : result->problems)
         printError(problem.sentence());
@@ -143,6 +136,23 @@ ExitCode preview(const CommandLine &line)
     if (!result->problems.empty())
         return ExitCode::NotDeployed;
     return isRefused ? ExitCode::Failed : ExitCode::Done;
+}
+
+} // namespace
+
+void addPreviewCommands(CommandList &list)
+{
+    list.add(Topic::Test, "preview", preview,
+             "Run a channel on messages without deploying it, and print the results",
+             {" MESSAGE...", 1, std::numeric_limits<int>::max()})
+        .option("--channel-file", "FILE", "The channel, which need not be imported")
+        .option("--channel", "NAME", "A channel of the workspace")
+        .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)")
+        .option("--reply", "N=REPLY",
+                "How destination N is answered: ack, nack, timeout or @FILE (repeatable)")
+        .allow()
+        .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
+        .flag("--values", "Print the values of each line to standard error");
 }
 
 } // namespace millrace::commands

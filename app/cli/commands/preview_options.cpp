@@ -2,7 +2,7 @@
 #include "app/cli/commands/preview_options.h"
 
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
+#include "app/cli/commands/engine_access.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
@@ -31,11 +31,11 @@ Result<SideEffects> allowOption(const CommandLine &line)
     return allowed;
 }
 
-Result<ChannelConfig> channelToPreview(const CommandLine &line, Engine &engine)
+Result<ChannelConfig> channelToPreview(const CommandLine &line, const EngineServices &services)
 {
     if (line.has(u"--channel"_s)) {
-        const auto id = namedChannel(engine.channels(), line.value(u"--channel"_s));
-        return id ? engine.channels().channelConfig(*id) : id.error();
+        const auto id = namedChannel(services.channels, line.value(u"--channel"_s));
+        return id ? services.channels.channelConfig(*id) : id.error();
     }
     const QString path = line.value(u"--channel-file"_s);
     ASSIGN_OR_RETURN(const QByteArray xml, readInput(path));

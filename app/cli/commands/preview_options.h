@@ -15,6 +15,6 @@ Error badOption(const char *option, const QString &expected, const QString &valu
 Result<SideEffects> allowOption(const CommandLine &line);
 /// Returns the channel that --channel or else --channel-file names. Fails with NotFound, Invalid or
 /// Io.
-Result<ChannelConfig> channelToPreview(const CommandLine &line, Engine &engine);
+Result<ChannelConfig> channelToPreview(const CommandLine &line, const EngineServices &services);
 
 } // namespace millrace::commands

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/cli/commands/engine_access.h"
+
 #include <QElapsedTimer>
 #include <QFuture>
 
@@ -44,7 +46,7 @@ T resultWithProgress(const QByteArray &label, const QFuture<T> &future)
         isLast = future.isFinished();
         progress.setProgress(future.progressValue(), future.progressMaximum());
     }
-    return future.result();
+    return awaitResult(future);
 }
 
 } // namespace millrace::commands

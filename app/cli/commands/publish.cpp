@@ -2,221 +2,360 @@
 // Commands for the publisher.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
-#include "app/cli/control_protocol.h"
-#include "app/cli/control_request.h"
-#include "app/cli/publisher_requests.h"
+#include "engine/api/publisher_service.h"
 #include "engine/base/literals.h"
 
-#include <QEventLoop>
 #include <QJsonArray>
-#include <QJsonDocument>
 
 namespace millrace::commands {
 
 namespace {
 
-// Sends requests to the running engine or, if there is none, opens the workspace once.
-class PublisherSession
+QStringList documentFormatNames()
 {
-public:
-    PublisherSession(const CommandLine &line, EngineOptions::Access access)
-        : m_line(line), m_access(access)
-    {}
-
-    Result<QJsonValue> ask(const QString &action, QJsonObject request = {})
-    {
-        request.insert(u"command"_s, u"publisher-"_s + action);
-        RETURN_IF_ERROR(parseControlRequest(request));
-        if (!m_engine) {
-            if (const auto asked = sendControlRequest(m_line.dataDir, request))
-                return *asked;
-            ASSIGN_OR_RETURN(auto opened, openWorkspace(m_line, m_access));
-            m_engine = std::move(opened);
-        }
-        QEventLoop loop;
-        Result<QJsonValue> answer = Error{ErrorCode::Stopped, u"the command was interrupted"_s};
-        runPublisherRequest(m_engine->services().publisher, request, &loop,
-                            [&](const Result<QJsonValue> &result) {
-                                answer = result;
-                                loop.quit();
-                            });
-        loop.exec();
-        return answer;
-    }
-
-    ExitCode print(const QString &action, const QJsonObject &request = {})
-    {
-        return printAnswer(m_line, ask(action, request));
-    }
-
-private:
-    const CommandLine &m_line;
-    const EngineOptions::Access m_access;
-    std::unique_ptr<Engine> m_engine;
-};
-
-// Maps an option to a member of a request.
-struct PublisherOption
-{
-    enum Kind { Text, Number, File, FirstLineOfFile };
-
-    const char *option;
-    const char *member;
-    Kind kind = Text;
-    QStringList choices = {};
-};
-using PublisherOptionList = std::vector<PublisherOption>;
-
-Result<QJsonObject> membersFromOptions(const CommandLine &line, const PublisherOptionList &options)
-{
-    QJsonObject request;
-    for (const auto &[optionName, memberName, kind, choices] : options) {
-        const QString option = QString::fromLatin1(optionName);
-        const QString member = QString::fromLatin1(memberName);
-        const QString value = line.value(option);
-        if (!line.has(option))
-            continue;
-        if (!choices.isEmpty() && !choices.contains(value)) {
-            return Error{ErrorCode::Invalid,
-                         u"%1 takes one of %2"_s.arg(option, choices.join(u", "_s))};
-        }
-        if (kind == PublisherOption::Number) {
-            ASSIGN_OR_RETURN(const auto number,
-                             line.number(option, {}, 0, std::numeric_limits<qint64>::max()));
-            request[member] = number;
-        } else if (kind == PublisherOption::Text || value.isEmpty()) {
-            request[member] = value;
-        } else {
-            ASSIGN_OR_RETURN(const QByteArray content, readInput(value));
-            if (!content.isValidUtf8())
-                return Error{ErrorCode::Invalid, u"%1 is not encoded in UTF-8"_s.arg(value)};
-            QString text = QString::fromUtf8(content);
-            request[member] = kind == PublisherOption::File
-                ? text
-                : text.remove(u'\r').section(u'\n', 0, 0);
-        }
-    }
-    return request;
+    return {u"text"_s, u"xml"_s, u"json"_s};
 }
 
-ExitCode printPublisherAnswer(const CommandLine &line, EngineOptions::Access access,
-                              const QString &action, const PublisherOptionList &options = {})
+QStringList storageTypeNames()
 {
-    const Result<QJsonObject> request = membersFromOptions(line, options);
-    return request ? PublisherSession(line, access).print(action, *request)
-                   : misused(request.error());
+    return {u"guaranteed"_s, u"volatile"_s};
 }
 
-// Lists, saves or removes a "type" or a "connection". Saving keeps what the options do not mention.
-ExitCode editPublisherSettings(const CommandLine &line, const QString &kind,
-                               const PublisherOptionList &options)
+QStringList auditStatusNames()
 {
-    using enum EngineOptions::Access;
-    if (line.has(u"--remove"_s))
-        return printPublisherAnswer(line, Run, u"remove-"_s + kind, {{"--remove", "name"}});
-    if (!line.has(u"--save"_s))
-        return printPublisherAnswer(line, ReadOnly, kind + u's');
-    Result<QJsonObject> request = membersFromOptions(line, options);
-    if (!request)
-        return request.error().code == ErrorCode::Invalid ? misused(request.error())
-                                                          : failed(request.error());
-    request->insert(u"name"_s, line.value(u"--save"_s));
-    PublisherSession session(line, Run);
-    const Result<QJsonValue> existing = session.ask(kind + u's');
-    if (!existing)
-        return failed(existing.error());
-    for (const QJsonValueRef &item : existing->toArray()) {
-        const QJsonObject old = item.toObject();
-        for (const QString &key :
-             old[u"name"] == request->value(u"name") ? old.keys() : QStringList()) {
-            if (!request->contains(key) && key != u"version")
-                request->insert(key, old[key]);
-        }
+    return {u"VALIDATION_ERROR"_s,      u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
+            u"STATUS_TOO_MANY_TRIES"_s, u"RESUBMITTED"_s,        u"DELETED"_s};
+}
+
+QJsonValue publisherJson(const QByteArray &content)
+{
+    return QString::fromLatin1(content.toBase64());
+}
+
+QJsonValue publisherJson(qint64 count)
+{
+    return QJsonObject{{u"done"_s, count}};
+}
+
+QJsonValue publisherJson(const publisher::Receipt &receipt)
+{
+    const bool isStored = receipt.route == publisher::Receipt::Route::OutboundStore;
+    return QJsonObject{{u"id"_s, receipt.id},
+                       {u"number"_s, receipt.number},
+                       {u"route"_s, isStored ? u"outbound-store"_s : u"broker"_s}};
+}
+
+QJsonValue publisherJson(const publisher::DocumentType &type)
+{
+    return QJsonObject{{u"name"_s, type.name},
+                       {u"format"_s, documentFormatNames().at(int(type.format))},
+                       {u"schema"_s, QString::fromUtf8(type.schema)},
+                       {u"storage"_s, storageTypeNames().at(int(type.storage))},
+                       {u"timeToLive"_s, type.timeToLive},
+                       {u"connection"_s, type.connection},
+                       {u"version"_s, type.version}};
+}
+
+QJsonValue publisherJson(const publisher::Connection &connection)
+{
+    return QJsonObject{{u"name"_s, connection.name},
+                       {u"url"_s, connection.url},
+                       {u"user"_s, connection.user},
+                       {u"trustedCertificate"_s, connection.trustedCertificate},
+                       {u"storeCapacity"_s, connection.storeCapacity},
+                       {u"batchSize"_s, connection.batchSize}};
+}
+
+QJsonValue publisherJson(const publisher::ConnectionStatus &status)
+{
+    const QStringList states{u"IDLE"_s, u"DIRECT"_s, u"OFFLINE"_s, u"DRAINING"_s};
+    return QJsonObject{{u"name"_s, status.name},
+                       {u"state"_s, states[int(status.state)]},
+                       {u"storedDocuments"_s, status.storedDocuments},
+                       {u"storedBytes"_s, status.storedBytes},
+                       {u"sent"_s, status.sent},
+                       {u"blockedPublishers"_s, status.blockedPublishers},
+                       {u"lastError"_s, status.lastError}};
+}
+
+QJsonValue publisherJson(const publisher::StoredDocument &document)
+{
+    return QJsonObject{{u"number"_s, document.number},
+                       {u"id"_s, document.id},
+                       {u"type"_s, document.documentType},
+                       {u"recipient"_s, document.recipient},
+                       {u"storage"_s, storageTypeNames().at(int(document.storage))},
+                       {u"published"_s, document.published},
+                       {u"size"_s, document.size},
+                       {u"attempts"_s, document.attempts}};
+}
+
+QJsonValue publisherJson(const publisher::AuditEntry &entry)
+{
+    return QJsonObject{{u"entry"_s, entry.id},
+                       {u"time"_s, entry.time},
+                       {u"status"_s, auditStatusNames().at(int(entry.status))},
+                       {u"id"_s, entry.documentId},
+                       {u"number"_s, entry.number},
+                       {u"type"_s, entry.documentType},
+                       {u"connection"_s, entry.connection},
+                       {u"publisher"_s, entry.publisher},
+                       {u"attempt"_s, entry.attempt},
+                       {u"error"_s, entry.error},
+                       {u"hasContent"_s, entry.hasContent},
+                       {u"canResubmit"_s, entry.canResubmit}};
+}
+
+template<typename T>
+QJsonValue publisherJson(const std::vector<T> &items)
+{
+    QJsonArray array;
+    for (const T &item : items)
+        array.append(publisherJson(item));
+    return array;
+}
+
+template<typename T>
+Result<ExitCode> printPublisherResult(const CommandLine &line, const QFuture<Result<T>> &future)
+{
+    ASSIGN_OR_RETURN(const auto result, awaitResult(future));
+    return printAnswer(line, publisherJson(result));
+}
+
+// This and the next function leave `value` alone if the option is not given.
+template<typename Number>
+Result<void> readNumber(const CommandLine &line, const QString &option, Number &value)
+{
+    ASSIGN_OR_RETURN(const qint64 number,
+                     line.number(option, value, 0, std::numeric_limits<qint64>::max()));
+    if (!std::in_range<Number>(number))
+        return Error{ErrorCode::Invalid, u"%1 is too large"_s.arg(option)};
+    value = Number(number);
+    return {};
+}
+
+template<typename Enum>
+Result<void> readChoice(const CommandLine &line, const QString &option, const QStringList &names,
+                        Enum &value)
+{
+    if (!line.has(option))
+        return {};
+    if (!names.contains(line.value(option)))
+        return Error{ErrorCode::Invalid, u"%1 takes one of %2"_s.arg(option, names.join(u", "_s))};
+    value = Enum(names.indexOf(line.value(option)));
+    return {};
+}
+
+// Returns an empty text for an empty name.
+Result<QString> readUtf8File(const QString &name)
+{
+    if (name.isEmpty())
+        return QString();
+    ASSIGN_OR_RETURN(const QByteArray content, readInput(name));
+    if (!content.isValidUtf8())
+        return Error{ErrorCode::Invalid, u"%1 is not encoded in UTF-8"_s.arg(name)};
+    return QString::fromUtf8(content);
+}
+
+Result<void> applyOptions(const CommandLine &line, const QString &schema,
+                          publisher::DocumentType &type)
+{
+    if (line.has(u"--schema"_s))
+        type.schema = schema.toUtf8();
+    type.connection = line.value(u"--connection"_s, type.connection);
+    RETURN_IF_ERROR(readChoice(line, u"--format"_s, documentFormatNames(), type.format));
+    RETURN_IF_ERROR(readChoice(line, u"--storage"_s, storageTypeNames(), type.storage));
+    return readNumber(line, u"--time-to-live"_s, type.timeToLive);
+}
+
+Result<void> applyOptions(const CommandLine &line, QString password,
+                          publisher::Connection &connection)
+{
+    if (line.has(u"--password-file"_s))
+        connection.password = password.remove(u'\r').section(u'\n', 0, 0);
+    connection.url = line.value(u"--url"_s, connection.url);
+    connection.user = line.value(u"--user"_s, connection.user);
+    connection.trustedCertificate = line.value(u"--certificate"_s, connection.trustedCertificate);
+    RETURN_IF_ERROR(readNumber(line, u"--capacity"_s, connection.storeCapacity));
+    return readNumber(line, u"--batch-size"_s, connection.batchSize);
+}
+
+// Lists, saves or removes types or connections. Saving keeps what the options do not mention.
+template<typename Item, auto list, auto save, auto remove>
+Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engine,
+                                    const QString &fileOption)
+{
+    if (line.has(u"--remove"_s)) {
+        ASSIGN_OR_RETURN(const EngineServices services,
+                         engine.open(Need::Write, rpc::Subscription::Status));
+        return exitCodeOf(awaitResult((services.publisher.*remove)(line.value(u"--remove"_s))));
     }
-    return session.print(u"save-"_s + kind, *request);
+    if (!line.has(u"--save"_s)) {
+        ASSIGN_OR_RETURN(const EngineServices services,
+                         engine.open(Need::Inspect, rpc::Subscription::Status));
+        return printPublisherResult(line, (services.publisher.*list)());
+    }
+    const Result<QString> text = readUtf8File(line.value(fileOption));
+    if (!text)
+        return text.error().code == ErrorCode::Invalid ? misused(text.error())
+                                                       : failed(text.error());
+    Item added{line.value(u"--save"_s)};
+    const auto applied = applyOptions(line, *text, added);
+    if (!applied)
+        return misused(applied.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    return exitCodeOf(retryOnConflict([&]() -> Result<void> {
+        ASSIGN_OR_RETURN(const auto items, awaitResult((services.publisher.*list)()));
+        const std::optional<Item> original = findItemBy(items, &Item::name, added.name);
+        Item edited = original.value_or(added);
+        RETURN_IF_ERROR(applyOptions(line, *text, edited));
+        return awaitResult((services.publisher.*save)(edited, original));
+    }));
 }
 
-} // namespace
-
-ExitCode publish(const CommandLine &line)
+Result<ExitCode> publish(const CommandLine &line, EngineAccess &engine)
 {
     if (line.value(u"--type"_s).isEmpty())
         return misused({ErrorCode::Invalid, u"publish needs --type NAME"_s});
     if (line.has(u"--to"_s) && line.value(u"--to"_s).isEmpty())
         return misused({ErrorCode::Invalid, u"--to is empty"_s});
-    PublisherSession session(line, EngineOptions::Access::Run);
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Publish, rpc::Subscription::Status));
     for (const QString &file : line.files) {
         const Result<QByteArray> content = readInput(file);
         if (!content)
             return failed(content.error());
-        const Result<QJsonValue> receipt = session.ask(
-            u"publish"_s,
-            {{u"type"_s, line.value(u"--type"_s)},
-             {u"recipient"_s, line.value(u"--to"_s)},
-             {u"content"_s, QString::fromLatin1(content->toBase64())}});
+        const auto receipt = awaitResult(services.publisher.publish(
+            {line.value(u"--type"_s), *content, line.value(u"--to"_s), u"Command line"_s}));
         if (!receipt) // Later files must not overtake this one.
             return failed({receipt.error().code, u"%1: %2"_s.arg(file, receipt.error().message)});
-        QJsonObject printed = receipt->toObject();
+        QJsonObject printed = publisherJson(*receipt).toObject();
         printed.insert(u"file"_s, file);
         printJsonLine(printed);
     }
     return ExitCode::Done;
 }
 
-ExitCode documentTypes(const CommandLine &line)
+Result<ExitCode> documentTypes(const CommandLine &line, EngineAccess &engine)
 {
-    return editPublisherSettings(
-        line, u"type"_s,
-        {{"--format", "format", PublisherOption::Text, documentFormatNames()},
-         {"--schema", "schema", PublisherOption::File},
-         {"--storage", "storage", PublisherOption::Text, storageTypeNames()},
-         {"--time-to-live", "timeToLive", PublisherOption::Number},
-         {"--connection", "connection"}});
+    using S = PublisherService;
+    return editPublisherItems<publisher::DocumentType, &S::documentTypes, &S::saveDocumentType,
+                              &S::removeDocumentType>(line, engine, u"--schema"_s);
 }
 
-ExitCode publishConnections(const CommandLine &line)
+Result<ExitCode> publishConnections(const CommandLine &line, EngineAccess &engine)
 {
-    return editPublisherSettings(line, u"connection"_s,
-                                 {{"--url", "url"},
-                                  {"--user", "user"},
-                                  {"--password-file", "password", PublisherOption::FirstLineOfFile},
-                                  {"--certificate", "trustedCertificate"},
-                                  {"--capacity", "storeCapacity", PublisherOption::Number},
-                                  {"--batch-size", "batchSize", PublisherOption::Number}});
+    using S = PublisherService;
+    return editPublisherItems<publisher::Connection, &S::connections, &S::saveConnection,
+                              &S::removeConnection>(line, engine, u"--password-file"_s);
 }
 
-ExitCode outboundStore(const CommandLine &line)
+Result<ExitCode> outboundStore(const CommandLine &line, EngineAccess &engine)
 {
-    const QString action = line.has(u"--show"_s) ? u"document"_s
-        : line.has(u"--connection"_s)            ? u"documents"_s
-                                                 : u"status"_s;
-    return printPublisherAnswer(line, EngineOptions::Access::ReadOnly, action,
-                                {{"--connection", "name"},
-                                 {"--after", "after", PublisherOption::Number},
-                                 {"--limit", "limit", PublisherOption::Number},
-                                 {"--show", "number", PublisherOption::Number}});
-}
-
-ExitCode publishAudit(const CommandLine &line)
-{
-    using enum EngineOptions::Access;
-    for (const char *option : {"--show", "--resubmit", "--delete"}) {
-        if (const QString name = QString::fromLatin1(option); line.has(name)) {
-            return printPublisherAnswer(line, name == u"--show" ? ReadOnly : Run, name.mid(2),
-                                        {{option, "entry", PublisherOption::Number}});
-        }
+    qint64 after = 0;
+    int limit = 100;
+    qint64 number = 0;
+    for (const Result<void> &read :
+         {readNumber(line, u"--after"_s, after), readNumber(line, u"--limit"_s, limit),
+          readNumber(line, u"--show"_s, number)}) {
+        if (!read)
+            return misused(read.error());
     }
-    if (line.has(u"--resubmit-all"_s)) {
-        if (line.has(u"--status"_s) || line.has(u"--before"_s) || line.has(u"--limit"_s))
-            return misused({ErrorCode::Invalid, u"--resubmit-all takes no filter but --type"_s});
-        return printPublisherAnswer(line, Run, u"resubmit-all"_s, {{"--type", "type"}});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Inspect, rpc::Subscription::Status));
+    const QString connection = line.value(u"--connection"_s);
+    if (line.has(u"--show"_s))
+        return printPublisherResult(line, services.publisher.storedContent(connection, number));
+    if (line.has(u"--connection"_s))
+        return printPublisherResult(line,
+                                    services.publisher.storedDocuments(connection, after, limit));
+    return printPublisherResult(line, services.publisher.status());
+}
+
+Result<ExitCode> publishAudit(const CommandLine &line, EngineAccess &engine)
+{
+    if (line.has(u"--resubmit-all"_s)
+        && (line.has(u"--status"_s) || line.has(u"--before"_s) || line.has(u"--limit"_s)))
+        return misused({ErrorCode::Invalid, u"--resubmit-all takes no filter but --type"_s});
+    publisher::AuditQuery query{.documentType = line.value(u"--type"_s)};
+    if (line.has(u"--type"_s) && query.documentType.isEmpty()) // It would select all types.
+        return Error{ErrorCode::Invalid, u"--type is empty"_s};
+    publisher::AuditStatus wanted{};
+    qint64 entry = 0;
+    for (const Result<void> &read :
+         {readChoice(line, u"--status"_s, auditStatusNames(), wanted),
+          readNumber(line, u"--before"_s, query.before),
+          readNumber(line, u"--limit"_s, query.limit), readNumber(line, u"--show"_s, entry),
+          readNumber(line, u"--resubmit"_s, entry), readNumber(line, u"--delete"_s, entry)}) {
+        if (!read)
+            return misused(read.error());
     }
-    return printPublisherAnswer(line, ReadOnly, u"audit"_s,
-                                {{"--status", "status", PublisherOption::Text, auditStatusNames()},
-                                 {"--type", "type"},
-                                 {"--before", "before", PublisherOption::Number},
-                                 {"--limit", "limit", PublisherOption::Number}});
+    if (line.has(u"--status"_s))
+        query.status = wanted;
+    if (line.has(u"--resubmit"_s) || line.has(u"--resubmit-all"_s)) {
+        ASSIGN_OR_RETURN(const EngineServices services,
+                         engine.open(Need::Publish, rpc::Subscription::Status));
+        if (line.has(u"--resubmit"_s))
+            return printPublisherResult(line, services.publisher.resubmit(entry));
+        return printPublisherResult(line, services.publisher.resubmitAll(query.documentType));
+    }
+    if (line.has(u"--delete"_s)) {
+        ASSIGN_OR_RETURN(const EngineServices services,
+                         engine.open(Need::Write, rpc::Subscription::Status));
+        return exitCodeOf(awaitResult(services.publisher.deleteAudited(entry)));
+    }
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Inspect, rpc::Subscription::Status));
+    if (line.has(u"--show"_s))
+        return printPublisherResult(line, services.publisher.auditContent(entry));
+    return printPublisherResult(line, services.publisher.auditLog(query));
+}
+
+} // namespace
+
+void addPublishCommands(CommandList &list)
+{
+    using enum OptionBuilder::Earlier;
+    list.add(Topic::Messaging, "publish", publish,
+             "Publish files or standard input as documents, in this order", fileList)
+        .option("--type", "NAME", "The document type (required)")
+        .option("--to", "CLIENT", "Deliver to this client instead of all subscribers");
+    list.add(Topic::Messaging, "document-types", documentTypes,
+             "Print or change the publisher's document types")
+        .option("--format", "FORMAT", "xml (the default), json or text")
+        .option("--schema", "FILE", "An XSD or a JSON Schema; empty for none")
+        .option("--storage", "TYPE", "guaranteed (the default) or volatile")
+        .option("--time-to-live", "SECONDS", "How long the broker keeps a document; 0 is forever")
+        .option("--connection", "NAME", "The connection instead of local")
+        .mode("--save", "NAME", "Add or change this type", NeedIt)
+        .mode("--remove", "NAME", "Remove this type", ExcludeIt);
+    list.add(Topic::Messaging, "publish-connections", publishConnections,
+             "Print or change the brokers that the publisher uses")
+        .option("--url", "URL", "amqp://host[:port] or amqps://host[:port]")
+        .option("--user", "NAME", "The user")
+        .option("--password-file", "FILE", "The password")
+        .option("--certificate", "ALIAS", "Trust only this entry of the certificate store")
+        .option("--capacity", "N", "The number of documents that the outbound store holds")
+        .option("--batch-size", "N", "The number of documents to send at a time")
+        .mode("--save", "NAME", "Add or change this connection", NeedIt)
+        .mode("--remove", "NAME", "Remove this connection", ExcludeIt);
+    list.add(Topic::Messaging, "outbound-store", outboundStore,
+             "Print the state of the publisher's connections, or their documents")
+        .option("--after", "N", "Only documents with a higher number")
+        .option("--limit", "N", "The number of documents (default: 100)")
+        .mode("--show", "N", "Print the content of this document", ExcludeIt)
+        .mode("--connection", "NAME", "List the documents of this connection", NeedIt);
+    list.add(Topic::Messaging, "publish-audit", publishAudit,
+             "Print the publisher's audit log, or act on an entry")
+        .option("--status", "STATUS", "Only this status, such as STATUS_TOO_MANY_TRIES")
+        .option("--type", "NAME", "Only this document type")
+        .option("--before", "ENTRY", "Only older entries")
+        .option("--limit", "N", "The number of entries (default: 100)")
+        .flag("--resubmit-all", "Publish all parked documents again, in order")
+        .mode("--show", "ENTRY", "Print the document of this entry", ExcludeIt)
+        .mode("--resubmit", "ENTRY", "Publish the document of this entry again", ExcludeIt)
+        .mode("--delete", "ENTRY", "Delete the document of this entry", ExcludeIt);
 }
 
 } // namespace millrace::commands

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/control_protocol.h"
+#include "app/cli/control_socket.h"
 
 #include <array>
 #include <csignal>
@@ -29,8 +29,6 @@ void copyStream(int from, int to)
     }
 }
 
-} // namespace
-
 ExitCode relay(const CommandLine &line)
 {
     const auto transport = connectToEngine(line.dataDir);
@@ -47,6 +45,14 @@ ExitCode relay(const CommandLine &line)
     }).detach();
     copyStream((*transport)->descriptor(), STDOUT_FILENO);
     return ExitCode::Done;
+}
+
+} // namespace
+
+void addRelayCommands(CommandList &list)
+{
+    list.add(Topic::Engine, "relay", relay,
+             "Connect standard input and output to the running engine, for --ssh");
 }
 
 } // namespace millrace::commands

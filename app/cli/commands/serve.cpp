@@ -2,8 +2,6 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/failover.h"
-#include "app/cli/commands/open_workspace.h"
-#include "app/cli/workspace_actions.h"
 #include "app/server/control_server.h"
 #include "app/server/engine_process.h"
 #include "app/server/service_notifier.h"
@@ -102,8 +100,6 @@ Result<void> applyLogFormat(const CommandLine &line)
     return {};
 }
 
-} // namespace
-
 ExitCode serve(const CommandLine &line)
 {
     if (const Result<void> applied = applyLogFormat(line); !applied)
@@ -197,6 +193,26 @@ ExitCode serve(const CommandLine &line)
     starter.join();
     control.answerSends();
     return code;
+}
+
+} // namespace
+
+void addServeCommands(CommandList &list)
+{
+    list.add(Topic::Engine, "serve", serve, "Run the engine without the UI")
+        .option("--deploy", "FILE", "Import this trusted file and deploy it (repeatable)")
+        .flag("--deploy-all", "Deploy every enabled channel, including imported ones")
+        .flag("--log-confidential", "Also log error details, which may contain patient data")
+        .option("--log-format", "FORMAT", "text (the default) or json, with one object per line")
+        .option("--metrics", "[ADDRESS:]PORT",
+                "Serve /metrics and /healthz; on 127.0.0.1 by default")
+        .flag("--keep-going", "Keep running if an import or deployment fails")
+        .option("--broker-port", "N", "Start the embedded broker on this port; 0 selects one")
+        .option("--max-frame-bytes", "N", "The size limit of a received frame")
+        .flag("--standby", "Wait, and take over when the engine on the same database fails")
+        .exclusive("--standby", "--deploy")
+        .exclusive("--standby", "--deploy-all")
+        .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");
 }
 
 } // namespace millrace::commands

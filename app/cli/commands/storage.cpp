@@ -2,7 +2,6 @@
 // Commands that back up, restore, compact and check a workspace, and manage its key.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/open_workspace.h"
 #include "app/cli/commands/progress_line.h"
 #include "engine/base/literals.h"
 
@@ -26,15 +25,14 @@ ExitCode printBackupReport(const Result<BackupReport> &report)
     return ExitCode::Done;
 }
 
-} // namespace
-
-ExitCode backup(const CommandLine &line)
+Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
+    const auto path = enginePath(line, line.files.front());
+    if (!path)
+        return misused(path.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     const Result<BackupReport> report = resultWithProgress(
-        "Backing up", (*engine)->storage().backUp(pathOperand(line)));
+        "Backing up", services.storage.backUp(QDir::cleanPath(*path)));
     if (report && report->includesKey) {
         printError(u"warning: the backup contains its key, so whoever has it can read the messages "
                    "and passwords. Move millrace.key out of it and keep that separately."_s,
@@ -51,7 +49,7 @@ ExitCode restore(const CommandLine &line)
     }();
     if (!report)
         return failed(report.error());
-    if (const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly); !engine) {
+    if (const auto engine = EngineAccess(line).open(Need::Read); !engine) {
         printError(u"the backup was restored, but the workspace can't be opened"_s);
         return failed(engine.error());
     }
@@ -72,12 +70,10 @@ ExitCode compact(const CommandLine &line)
     return ExitCode::Done;
 }
 
-ExitCode check(const CommandLine &line)
+Result<ExitCode> check(const CommandLine &, EngineAccess &engine)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const Result<CheckReport> report = resultWithProgress("Checking", (*engine)->storage().check());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    const Result<CheckReport> report = resultWithProgress("Checking", services.storage.check());
     if (!report)
         return failed(report.error());
     printJsonLine({{u"messages"_s, report->messages},
@@ -86,12 +82,13 @@ ExitCode check(const CommandLine &line)
     return report->problemCount == 0 ? ExitCode::Done : ExitCode::Failed;
 }
 
-ExitCode exportKey(const CommandLine &line)
+Result<ExitCode> exportKey(const CommandLine &line, EngineAccess &engine)
 {
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const Result<void> written = (*engine)->storage().exportKey(pathOperand(line)).result();
+    const auto path = enginePath(line, line.files.front());
+    if (!path)
+        return misused(path.error());
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    const Result<void> written = services.storage.exportKey(QDir::cleanPath(*path)).result();
     return written ? ExitCode::Done : failed(written.error());
 }
 
@@ -105,6 +102,22 @@ ExitCode rotateKey(const CommandLine &line)
         return failed(key.error());
     printJsonLine({{u"fingerprint"_s, key->id}, {u"oldKeyFile"_s, key->oldKeyFile}});
     return ExitCode::Done;
+}
+
+} // namespace
+
+void addStorageCommands(CommandList &list)
+{
+    list.add(Topic::Storage, "backup", backup,
+             "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1});
+    list.add(Topic::Storage, "restore", restore, "Create the workspace from a backup",
+             {" FOLDER", 1, 1})
+        .option("--database", "URL", "Restore into postgresql://user@host/name");
+    list.add(Topic::Storage, "compact", compact, "Shrink the database while no engine is running");
+    list.add(Topic::Storage, "check", check, "Verify the database and every stored message");
+    list.add(Topic::Storage, "export-key", exportKey, "Write the workspace key to a new file",
+             {" FILE", 1, 1});
+    list.add(Topic::Storage, "rotate-key", rotateKey, "Encrypt a stopped workspace with a new key");
 }
 
 } // namespace millrace::commands

@@ -107,8 +107,6 @@ ExitCode printExchanges(TestPeerService &peer, qint64 count)
     return ExitCode::Done;
 }
 
-} // namespace
-
 ExitCode testSend(const CommandLine &line)
 {
     Result<TestRequest> request = readTestRequest(line);
@@ -155,6 +153,28 @@ ExitCode testListen(const CommandLine &line)
         return failed(started.error());
     printError(u"listening on %1:%2"_s.arg(address.host).arg(address.port));
     return printExchanges(*peer, *count);
+}
+
+} // namespace
+
+void addTestPeerCommands(CommandList &list)
+{
+    list.add(Topic::Test, "test-send", testSend,
+             "Send a file to any MLLP or HTTP server and print the reply", {" [FILE|-]", 0, 1})
+        .option("--to", "ADDRESS", "HOST:PORT for MLLP, or a URL (required)")
+        .option("--method", "METHOD", "The HTTP method instead of POST")
+        .option("--header", "'NAME: VALUE'", "Add an HTTP header (repeatable)")
+        .option("--timeout", "MS", "How long to wait for a connection or reply; 10000 by default");
+    list.add(Topic::Test, "test-listen", testListen,
+             "Receive MLLP or HTTP messages and print them, one JSON object per line")
+        .option("--port", "N", "The port (required)")
+        .option("--host", "ADDRESS", "The local address instead of 127.0.0.1")
+        .flag("--http", "Accept HTTP instead of MLLP")
+        .option("--reply", "KIND", "ack (the default), nack, reject, none or drop")
+        .option("--reply-file", "FILE", "Reply with the content of this file")
+        .option("--delay", "MS", "Wait before replying or dropping the connection")
+        .option("--count", "N", "Exit after this many messages")
+        .exclusive("--reply", "--reply-file");
 }
 
 } // namespace millrace::commands

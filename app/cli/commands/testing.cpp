@@ -3,7 +3,6 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
-#include "app/cli/commands/open_workspace.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/test_report.h"
@@ -19,15 +18,15 @@ namespace {
 Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line,
                                                   const OpenedWorkspace &workspace)
 {
-    Engine &engine = *workspace.engine;
+    const EngineServices &services = workspace.services;
     std::vector<Result<ChannelConfig>> found;
     if (line.has(u"--channel"_s) || line.has(u"--channel-file"_s)) {
-        found.push_back(channelToPreview(line, engine));
+        found.push_back(channelToPreview(line, services));
     } else if (!workspace.currentChannel.isEmpty()) {
-        found.push_back(engine.channels().channelConfig(workspace.currentChannel));
+        found.push_back(services.channels.channelConfig(workspace.currentChannel));
     } else {
-        for (const ChannelSnapshot &snapshot : engine.channels().snapshots())
-            found.push_back(engine.channels().channelConfig(snapshot.id));
+        for (const ChannelSnapshot &snapshot : services.channels.snapshots())
+            found.push_back(services.channels.channelConfig(snapshot.id));
     }
     std::vector<ChannelConfig> channels;
     for (Result<ChannelConfig> &channel : found) {
@@ -55,19 +54,19 @@ Result<ChannelOutcomes> runAndPrintTests(TestService &service, const PreviewSetu
 }
 
 // Adds the channels that have tests to `all`, also if it then fails.
-Result<void> testChannels(const CommandLine &line, SideEffects allowed,
+Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEffects allowed,
                           std::vector<ChannelOutcomes> &all)
 {
-    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line));
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
     ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
     for (const ChannelConfig &channel : channels) {
-        ASSIGN_OR_RETURN(ChannelOutcomes outcomes,
-                         runAndPrintTests(workspace.engine->services().tests,
-                                          {.channel = channel, .allowed = allowed}));
+        ASSIGN_OR_RETURN(
+            ChannelOutcomes outcomes,
+            runAndPrintTests(workspace.services.tests, {.channel = channel, .allowed = allowed}));
         if (!outcomes.tests.empty())
             all.push_back(std::move(outcomes));
     }
-    workspace.engine->flushEvents();
+    engine.flushEvents();
     // A build must not pass because it looked in the wrong place.
     if (all.empty())
         return Error{ErrorCode::NotFound, u"there are no tests to run"_s};
@@ -124,15 +123,13 @@ QString historyText(const HistoryCheckReport &report)
     return lines.join(u'\n');
 }
 
-} // namespace
-
-ExitCode runTests(const CommandLine &line)
+Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
 {
     const Result<SideEffects> allowed = allowOption(line);
     if (!allowed)
         return misused(allowed.error());
     std::vector<ChannelOutcomes> all;
-    const Result<void> ran = testChannels(line, *allowed, all);
+    const Result<void> ran = testChannels(line, engine, *allowed, all);
     if (!ran) {
         printError(ran.error().message);
         // A build server may read only the report.
@@ -155,7 +152,7 @@ ExitCode runTests(const CommandLine &line)
     return notPassed == 0 ? ExitCode::Done : ExitCode::Failed;
 }
 
-ExitCode checkHistory(const CommandLine &line)
+Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
 {
     HistoryCheckRequest request;
     const Result<qint64> count = line.number(u"--last"_s, request.count, 1,
@@ -170,16 +167,14 @@ ExitCode checkHistory(const CommandLine &line)
     if (!line.has(u"--channel"_s) && !line.has(u"--channel-file"_s))
         return misused(
             {ErrorCode::Invalid, u"check-history needs --channel-file FILE or --channel NAME"_s});
-    const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
-    if (!engine)
-        return failed(engine.error());
-    const Result<ChannelConfig> channel = channelToPreview(line, **engine);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    const Result<ChannelConfig> channel = channelToPreview(line, services);
     if (!channel)
         return failed(channel.error());
     request.setup = {.channel = *channel, .allowed = *allowed};
     const Result<HistoryCheckReport> report = resultWithProgress(
-        "Checking", (*engine)->services().tests.checkHistory(request));
-    (*engine)->flushEvents(); // A closed pipe ends the process, so record the access first.
+        "Checking", services.tests.checkHistory(request));
+    engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     if (!report)
         return failed(report.error());
     if (report->obstacle.blocked)
@@ -191,6 +186,24 @@ ExitCode checkHistory(const CommandLine &line)
     if (report->checked == 0)
         return failed({ErrorCode::NotFound, u"there are no stored messages to check"_s});
     return report->changed == 0 ? ExitCode::Done : ExitCode::Failed;
+}
+
+} // namespace
+
+void addTestingCommands(CommandList &list)
+{
+    list.add(Topic::Test, "test", runTests, "Run the saved tests of all channels, or of one")
+        .channelOrEdited()
+        .option("--folder", "DIR", "Test these plain files; by default, those at or above here")
+        .exclusive("--folder", "--data-dir")
+        .option("--junit", "FILE", "Also write the results as JUnit XML")
+        .allow();
+    list.add(Topic::Test, "check-history", checkHistory,
+             "Run a channel over its stored messages and print what changes")
+        .channelOrEdited()
+        .option("--last", "N", "The number of messages (default: 1000)")
+        .option("--ignore", "RULE", "Ignore these fields, such as MSH-7 (repeatable)")
+        .allow();
 }
 
 } // namespace millrace::commands

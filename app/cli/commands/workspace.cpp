@@ -3,7 +3,6 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
-#include "app/cli/commands/open_workspace.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
 #include "engine/base/literals.h"
@@ -16,9 +15,10 @@ namespace millrace::commands {
 
 namespace {
 
-Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id, Listing &listing)
+Result<void> printMessage(const EngineAccess &engine, const EngineServices &services,
+                          const ChannelId &channel, MessageId id, Listing &listing)
 {
-    ASSIGN_OR_RETURN(const auto message, engine.messages().loadMessage(channel, id).result());
+    ASSIGN_OR_RETURN(const auto message, services.messages.loadMessage(channel, id).result());
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     listing.print(messageToJson(message));
     if (const QString damage = message.damage(); !damage.isEmpty())
@@ -27,11 +27,11 @@ Result<void> printMessage(Engine &engine, const ChannelId &channel, MessageId id
 }
 
 // Returns the IDs of all matches in ascending order.
-Result<std::vector<MessageId>> matchingIds(Engine &engine, MessageQuery query)
+Result<std::vector<MessageId>> matchingIds(const EngineServices &services, MessageQuery query)
 {
     std::vector<MessageId> ids;
     for (;; query.before = ids.back()) {
-        ASSIGN_OR_RETURN(const auto page, engine.messages().findMessages(query).result());
+        ASSIGN_OR_RETURN(const auto page, services.messages.findMessages(query).result());
         for (const MessageSummary &message : page.messages)
             ids.push_back(message.messageId);
         if (!page.more)
@@ -40,17 +40,18 @@ Result<std::vector<MessageId>> matchingIds(Engine &engine, MessageQuery query)
 }
 
 // Prints messages in ascending order, one page at a time to bound memory use.
-Result<void> printMessages(Engine &engine, MessageQuery query, Listing &listing)
+Result<void> printMessages(const EngineAccess &engine, const EngineServices &services,
+                           MessageQuery query, Listing &listing)
 {
     const ChannelId &channel = query.channelId;
     for (qint64 damaged = 0;;) {
         const auto ids = query.isSearch()
-            ? matchingIds(engine, query)
-            : engine.messages().messageIds(channel, *query.since, 1000).result();
+            ? matchingIds(services, query)
+            : services.messages.messageIds(channel, *query.since, 1000).result();
         if (!ids)
             return ids.error();
         for (const MessageId id : *ids) {
-            const auto printed = printMessage(engine, channel, id, listing);
+            const auto printed = printMessage(engine, services, channel, id, listing);
             // A message that was removed concurrently is not an error.
             if (printed || printed.error().code == ErrorCode::NotFound)
                 continue;
@@ -73,14 +74,11 @@ Result<MessageId> messageIdOption(const CommandLine &line, const QString &option
     return line.number(option, defaultValue, 0, std::numeric_limits<MessageId>::max());
 }
 
-} // namespace
-
-ExitCode messages(const CommandLine &line)
+Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
 {
-    const Result<OpenedChannel> opened = openChannel(line);
-    if (!opened)
-        return failed(opened.error());
-    const auto &[engine, channel] = *opened;
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
     const auto id = messageIdOption(line, u"--id"_s, 0);
     const auto since = messageIdOption(line, u"--since"_s, 1);
     if (!id || !since)
@@ -95,28 +93,27 @@ ExitCode messages(const CommandLine &line)
     if (line.has(u"--warnings"_s))
         query.hasWarning = true;
     Listing listing(line);
-    const auto printed = line.has(u"--id"_s) ? printMessage(*engine, channel, *id, listing)
-                                             : printMessages(*engine, query, listing);
+    const auto printed = line.has(u"--id"_s) ? printMessage(engine, services, channel, *id, listing)
+                                             : printMessages(engine, services, query, listing);
     return printed ? ExitCode::Done : failed(printed.error());
 }
 
-ExitCode trace(const CommandLine &line)
+Result<ExitCode> trace(const CommandLine &line, EngineAccess &engine)
 {
     const auto id = line.number(u"--id"_s, std::nullopt, 1, std::numeric_limits<MessageId>::max());
     if (!id)
         return misused(id.error());
-    const Result<OpenedChannel> opened = openChannel(line);
-    if (!opened)
-        return failed(opened.error());
-    const auto &[engine, channel] = *opened;
-    const Result<MessageTrace> traced = engine->monitor().trace(channel, *id).result();
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    const Result<MessageTrace> traced = services.monitor.trace(channel, *id).result();
     if (!traced)
         return failed(traced.error());
     printJsonLine(traceJson(*traced));
     return ExitCode::Done;
 }
 
-ExitCode attachment(const CommandLine &line)
+Result<ExitCode> attachment(const CommandLine &line, EngineAccess &engine)
 {
     if (!line.has(u"--id"_s) || !line.has(u"--attachment"_s)) {
         printError(u"attachment needs --id N and --attachment ID"_s);
@@ -125,36 +122,57 @@ ExitCode attachment(const CommandLine &line)
     const auto id = messageIdOption(line, u"--id"_s);
     if (!id)
         return misused(id.error());
-    const Result<OpenedChannel> opened = openChannel(line);
-    if (!opened)
-        return failed(opened.error());
-    const auto &[engine, channel] = *opened;
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
     const auto read =
-        engine->messages().attachment(channel, *id, line.value(u"--attachment"_s)).result();
+        services.messages.attachment(channel, *id, line.value(u"--attachment"_s)).result();
     if (!read)
         return failed(read.error());
-    engine->flushEvents();
+    engine.flushEvents();
     const auto written = read->streamed
         ? read->streamed->copyTo([](QByteArrayView bytes) { return writeOut(bytes.toByteArray()); })
         : writeOut(read->content);
     return written ? ExitCode::Done : failed(written.error());
 }
 
-ExitCode exportChannel(const CommandLine &line)
+Result<ExitCode> exportChannel(const CommandLine &line, EngineAccess &engine)
 {
-    const Result<OpenedChannel> opened = openChannel(line);
-    if (!opened)
-        return failed(opened.error());
-    const auto &[engine, channel] = *opened;
-    const auto xml = engine->channels().exportChannel(channel).result();
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const ChannelId channel,
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    const auto xml = services.channels.exportChannel(channel).result();
     if (!xml)
         return failed(xml.error());
-    engine->flushEvents();
+    engine.flushEvents();
     printOut(xml->trimmed());
-    const QStringList warnings = engine->configuration().checkPortability({*xml}).result();
+    const QStringList warnings = services.configuration.checkPortability({*xml}).result();
     for (const QString &warning : warnings)
         printError(u"warning: "_s + warning);
     return ExitCode::Done;
+}
+
+} // namespace
+
+void addWorkspaceCommands(CommandList &list)
+{
+    list.add(Topic::Channel, "export", exportChannel, "Print a channel as XML").channel();
+    list.add(Topic::Message, "messages", messages, "Print stored messages")
+        .channel()
+        .option("--id", "N", "Only the message with this ID")
+        .option("--since", "N", "Start at this ID")
+        .field()
+        .flag("--warnings", "Only messages that have a warning")
+        .exclusive("--id", "--warnings")
+        .exclusive("--id", "--since")
+        .exclusive("--id", "--field");
+    list.add(Topic::Message, "trace", trace, "Print the path of a message through all channels")
+        .channel()
+        .option("--id", "N", "The message ID (required)");
+    list.add(Topic::Message, "attachment", attachment, "Write an attachment to standard output")
+        .channel()
+        .option("--id", "N", "The message ID (required)")
+        .option("--attachment", "ID", "The ID that \"messages\" prints (required)");
 }
 
 } // namespace millrace::commands

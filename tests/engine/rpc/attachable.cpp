@@ -5,7 +5,7 @@
 // RemoteEngine. If it is an SSH destination, the calls go through ssh and the `relay` command of
 // the program that MILLRACE_TEST_PROGRAM names.
 
-#include "app/cli/control_protocol.h"
+#include "app/cli/control_socket.h"
 #include "app/cli/ssh_dialer.h"
 #include "engine/rpc/remote_engine.h"
 #include "engine/services/engine.h"

@@ -171,6 +171,21 @@ private Q_SLOTS:
         QCOMPARE(channels.channelConfig(u"a"_s).error().code, ErrorCode::NotFound);
     }
 
+    void statusSubscriberGetsNoConfiguration()
+    {
+        Fixture f;
+        f.workspace.save(sampleChannel("a", "A"));
+        const RemoteEngine remote([&f] { return Transport::toSocket(f.path); }, 1ms,
+                                  Subscription::Status);
+        require(remote.attached());
+        ChannelService &channels = remote.services().channels;
+        require(channels.saveChannel(require(authoring::readChannel(sampleChannel("b", "B")))));
+        QCOMPARE(channels.channelIdByName(u"A"_s), u"a"_s);
+        QCOMPARE(channels.channelIdByName(u"B"_s), u"b"_s);
+        QVERIFY(!channels.channelConfig(u"a"_s));
+        QVERIFY(remote.services().configuration.resources().empty());
+    }
+
     void reconnectsAndAnnouncesWhatItMissed()
     {
         Fixture f;

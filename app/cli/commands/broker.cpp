@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/broker_requests.h"
-
+// The actions of `millrace broker`.
 #include "app/cli/broker_json.h"
+#include "app/cli/commands/action_table.h"
+#include "app/cli/commands/commands.h"
+#include "engine/api/broker_service.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>
@@ -10,15 +12,15 @@
 #include <functional>
 #include <limits>
 
-namespace millrace {
+namespace millrace::commands {
 
 namespace {
 
 class BrokerCall : public ActionArguments
 {
 public:
-    BrokerCall(BrokerService &service, const QJsonObject &request)
-        : ActionArguments(request), m_service(service)
+    BrokerCall(const EngineServices &services, const ActionArguments &arguments)
+        : ActionArguments(arguments), m_service(services.broker)
     {}
 
     bool isAtAddress() const { return broker::parseAddress(peek()).has_value(); }
@@ -65,16 +67,18 @@ public:
     ActionAnswer call(QFuture<Result<T>> (BrokerService::*method)(Parameters...),
                       const Arguments &...arguments)
     {
-        ASSIGN_OR_RETURN(const T result, await(m_service, method, arguments...));
+        const Result<T> result = await(m_service, method, arguments...);
+        if (!result)
+            return result.error();
         if constexpr (std::is_void_v<T>)
             return QJsonValue();
         else if constexpr (std::is_same_v<T, qint64>)
-            return QJsonValue(QJsonObject{{u"done"_s, result}});
+            return QJsonValue(QJsonObject{{u"done"_s, *result}});
         else if constexpr (std::is_same_v<T, broker::Settings>)
-            return QJsonValue(QJsonObject{{u"settings"_s, brokerJson(broker::toValues(result))},
-                                          {u"users"_s, QJsonArray::fromStringList(result.users)}});
+            return QJsonValue(QJsonObject{{u"settings"_s, brokerJson(broker::toValues(*result))},
+                                          {u"users"_s, QJsonArray::fromStringList(result->users)}});
         else
-            return QJsonValue(brokerJson(result));
+            return QJsonValue(brokerJson(*result));
     }
 
 private:
@@ -84,11 +88,12 @@ private:
 ActionAnswer saveBrokerDestination(BrokerCall &c)
 {
     const broker::DestinationName name = c.address();
-    const std::vector<broker::DestinationStatus> all = c.status().destinations;
-    const auto existing = std::ranges::find(all, name, &broker::DestinationStatus::name);
-    return c.call(
-        &BrokerService::saveDestination, name,
-        c.changed(existing == all.end() ? broker::DestinationSettings() : existing->settings));
+    std::optional<broker::DestinationSettings> original;
+    if (const auto existing = findItemBy(c.status().destinations, &broker::DestinationStatus::name,
+                                         name))
+        original = existing->settings;
+    return c.call(&BrokerService::saveDestination, name,
+                  c.changed(original.value_or(broker::DestinationSettings())), original);
 }
 
 template<auto byAddress, auto bySubscription>
@@ -123,8 +128,10 @@ const ActionTable<BrokerCall> &brokerActions()
          [](BrokerCall &c) { return c.call(&S::goOffline); }},
         {"settings [NAME=VALUE...]", "Print or change the broker's settings", Nothing,
          [](BrokerCall &c) {
-             return c.hasMore() ? c.call(&S::setSettings, c.changed(c.settings()))
-                                : c.call(&S::settings);
+             if (!c.hasMore())
+                 return c.call(&S::settings);
+             const broker::Settings original = c.settings();
+             return c.call(&S::setSettings, c.changed(original), original);
          }},
         {"set-user NAME FILE", "Add a user, with the password in FILE", Input,
          [](BrokerCall &c) {
@@ -179,21 +186,22 @@ const ActionTable<BrokerCall> &brokerActions()
     return table;
 }
 
+Result<ExitCode> administerBroker(const CommandLine &line, EngineAccess &engine)
+{
+    return brokerActions().run(line, engine);
+}
+
 } // namespace
 
-QStringList brokerActionHelp()
+void addBrokerCommands(CommandList &list)
 {
-    return brokerActions().help();
+    list.add(Topic::Messaging, "broker", administerBroker,
+             "Inspect or administer the embedded broker",
+             {" ACTION [ARGUMENT...]", 1, fileList.max})
+        .footer(brokerActions().help()
+                + "\n\nADDRESS is queue://NAME or topic://NAME. TARGET is an ADDRESS or the "
+                  "ID of a subscription.\n"
+                  "With keep, messages move to the dead message queue, queue://mq.sys.dmq.");
 }
 
-Result<ActionNeeds> checkBrokerAction(const QStringList &arguments)
-{
-    return brokerActions().check(arguments);
-}
-
-ActionAnswer answerBrokerRequest(BrokerService &service, const QJsonObject &request)
-{
-    return brokerActions().answer(service, request);
-}
-
-} // namespace millrace
+} // namespace millrace::commands

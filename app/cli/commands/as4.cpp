@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/as4_requests.h"
-
+// The actions of `millrace as4`.
+#include "app/cli/commands/action_table.h"
+#include "app/cli/commands/commands.h"
 #include "engine/api/as4_service.h"
 #include "engine/model/message_json.h"
 #include "engine/settings/as4_configuration.h"
@@ -9,7 +10,7 @@
 
 #include <limits>
 
-namespace millrace {
+namespace millrace::commands {
 
 namespace {
 
@@ -90,8 +91,8 @@ QJsonValue as4Json(const as4::TransferDetail &detail)
 class As4Call : public ActionArguments
 {
 public:
-    As4Call(As4Service &service, const QJsonObject &request)
-        : ActionArguments(request), m_service(service)
+    As4Call(const EngineServices &services, const ActionArguments &arguments)
+        : ActionArguments(arguments), m_service(services.as4)
     {}
 
     template<typename Method, typename... Arguments>
@@ -108,11 +109,13 @@ public:
     ActionAnswer call(QFuture<Result<T>> (As4Service::*method)(Parameters...),
                       const Arguments &...arguments)
     {
-        ASSIGN_OR_RETURN(const T result, await(m_service, method, arguments...));
+        const Result<T> result = await(m_service, method, arguments...);
+        if (!result)
+            return result.error();
         if constexpr (std::is_void_v<T>)
             return QJsonValue();
         else
-            return as4Json(result);
+            return as4Json(*result);
     }
 
 private:
@@ -123,9 +126,11 @@ ActionAnswer importAs4Configuration(As4Call &c)
 {
     const as4::Settings before = c.get(&As4Service::configuration).settings;
     const as4::Configuration read = c.valueOf(as4::configurationFromJson(c.input, before));
-    const ActionAnswer saved = c.call(&As4Service::save, read.policies, read.profiles);
-    return saved && read.settings != before ? c.call(&As4Service::saveSettings, read.settings)
-                                            : saved;
+    const ActionAnswer saved = c.call(&As4Service::save, read.policies, read.profiles,
+                                      Original<as4::Configuration>());
+    return saved && read.settings != before
+        ? c.call(&As4Service::saveSettings, read.settings, before)
+        : saved;
 }
 
 ActionAnswer listAs4Transfers(As4Call &c)
@@ -211,21 +216,21 @@ const ActionTable<As4Call> &as4Actions()
     return table;
 }
 
+Result<ExitCode> administerAs4(const CommandLine &line, EngineAccess &engine)
+{
+    return as4Actions().run(line, engine);
+}
+
 } // namespace
 
-QStringList as4ActionHelp()
+void addAs4Commands(CommandList &list)
 {
-    return as4Actions().help();
+    list.add(Topic::Messaging, "as4", administerAs4,
+             "Configure AS4, or inspect and control its transfers",
+             {" ACTION [ARGUMENT...]", 1, fileList.max})
+        .footer(as4Actions().help()
+                + "\n\nTransfers are filtered by direction, state, profile, before (an ID) "
+                  "and limit.");
 }
 
-Result<ActionNeeds> checkAs4Action(const QStringList &arguments)
-{
-    return as4Actions().check(arguments);
-}
-
-ActionAnswer answerAs4Request(As4Service &service, const QJsonObject &request)
-{
-    return as4Actions().answer(service, request);
-}
-
-} // namespace millrace
+} // namespace millrace::commands

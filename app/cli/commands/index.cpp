@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/index_requests.h"
-
+// The actions of `millrace index`.
+#include "app/cli/commands/action_table.h"
+#include "app/cli/commands/commands.h"
+#include "app/cli/commands/progress_line.h"
 #include "engine/api/storage_service.h"
 
 #include <QJsonArray>
 
-namespace millrace {
+namespace millrace::commands {
 
 namespace {
 
 class IndexCall : public ActionArguments
 {
 public:
-    IndexCall(StorageService &service, const QJsonObject &request)
-        : ActionArguments(request), m_service(service)
+    IndexCall(const EngineServices &services, const ActionArguments &arguments)
+        : ActionArguments(arguments), m_service(services.storage)
     {}
 
     ActionAnswer list()
@@ -60,21 +62,25 @@ const ActionTable<IndexCall> &indexActions()
     return table;
 }
 
+Result<ExitCode> administerIndexes(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const ExitCode code, indexActions().run(line, engine));
+    if (code != ExitCode::Done || engine.isAttached() || line.files.front() != u"enable")
+        return code;
+    // The engine that builds the index ends with this command.
+    return exitCodeOf(resultWithProgress("Indexing", engine.services().storage.updateIndexes()));
+}
+
 } // namespace
 
-QStringList indexActionHelp()
+void addIndexCommands(CommandList &list)
 {
-    return indexActions().help();
+    list.add(Topic::Storage, "index", administerIndexes,
+             "List, enable or disable the search indexes of channels",
+             {" ACTION [CHANNEL]", 1, fileList.max})
+        .footer(indexActions().help()
+                + "\n\nA running engine builds an index in the background. Otherwise, enable "
+                  "waits until it is built.");
 }
 
-Result<ActionNeeds> checkIndexAction(const QStringList &arguments)
-{
-    return indexActions().check(arguments);
-}
-
-ActionAnswer answerIndexRequest(StorageService &service, const QJsonObject &request)
-{
-    return indexActions().answer(service, request);
-}
-
-} // namespace millrace
+} // namespace millrace::commands

@@ -1,19 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/action_table.h"
+#include "app/cli/commands/action_table.h"
 
 #include <algorithm>
 
-namespace millrace {
+namespace millrace::commands {
 
-ActionArguments::ActionArguments(const QJsonObject &request)
-    : input(QByteArray::fromBase64(request.value(u"content"_s).toString().toLatin1())),
-      m_arguments(of(request).mid(1))
+ActionArguments::ActionArguments(QStringList arguments, QByteArray content)
+    : input(std::move(content)), m_arguments(std::move(arguments))
 {}
-
-QStringList ActionArguments::of(const QJsonObject &request)
-{
-    return request.value(u"arguments"_s).toVariant().toStringList();
-}
 
 qint64 ActionArguments::number()
 {
@@ -54,4 +48,4 @@ void ActionArguments::refuse(const QString &expected, const QString &given)
     fail({ErrorCode::Invalid, u"expected %1, not \"%2\""_s.arg(expected, given)});
 }
 
-} // namespace millrace
+} // namespace millrace::commands

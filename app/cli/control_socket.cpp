@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/control_protocol.h"
+#include "app/cli/control_socket.h"
 
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
-#include "engine/rpc/protocol.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
 
-#include <array>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <thread>
 #include <unistd.h>
@@ -72,38 +67,6 @@ Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
     if (const QFileInfo folder(dataDir); folder.exists() && folder.ownerId() != ::getuid())
         problem += u" for this user; the folder belongs to %1"_s.arg(folder.owner());
     return Error{ErrorCode::Stopped, problem};
-}
-
-Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request,
-                                              const std::function<void(int, int)> &onProgress)
-{
-    ASSIGN_OR_RETURN(const auto transport, connectToEngine(dataDir));
-    const int socket = transport->descriptor();
-    constexpr int commandId = 2;
-    QByteArray output = rpc::requestLine(1, u"session.open"_s, QJsonArray{rpc::protocolVersion})
-        + rpc::requestLine(commandId, u"command"_s, request);
-    for (ssize_t size = 0; size >= 0 && !output.remove(0, size).isEmpty();)
-        size = TEMP_FAILURE_RETRY(
-            ::send(socket, output.constData(), size_t(output.size()), MSG_NOSIGNAL));
-
-    rpc::LineBuffer input;
-    std::array<char, 64 << 10> buffer;
-    for (;;) {
-        const ssize_t size = TEMP_FAILURE_RETRY(::read(socket, buffer.data(), buffer.size()));
-        if (size <= 0 || !input.append({buffer.data(), size}))
-            return Result<QJsonValue>(
-                Error{ErrorCode::Io, u"the engine ended before it answered"_s});
-        while (const std::optional<QByteArray> line = input.take()) {
-            const QJsonObject message = QJsonDocument::fromJson(*line).object();
-            if (message["method"_L1] == "call.progress"_L1) {
-                if (onProgress)
-                    onProgress(message["params"_L1][1].toInt(), message["params"_L1][2].toInt());
-            } else if (auto outcome = rpc::outcomeOf(message);
-                       !outcome || message["id"_L1] == commandId) {
-                return outcome;
-            }
-        }
-    }
 }
 
 } // namespace millrace

@@ -2,12 +2,10 @@
 #pragma once
 
 /// \file
-/// How commands and the UI find a running engine. Commands call its method `command`, whose
-/// parameters are `{"command": NAME, ...}`. See docs/reference/attaching.md.
+/// How commands and the UI find a running engine. See docs/reference/attaching.md.
 
 #include "engine/rpc/transport.h"
 
-#include <QJsonObject>
 #include <QString>
 
 #include <chrono>
@@ -27,12 +25,5 @@ QString controlSocketPath(const QString &folder, const QString &dataDir);
 /// Connects to the engine that this user runs on `dataDir`. Fails with Stopped if there is none,
 /// which can take three seconds. Thread-safe.
 Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir);
-
-/// Sends a command to the engine running on `dataDir` and blocks until it responds, passing on the
-/// progress of a job. The outer result fails with Stopped if no engine is running. The inner result
-/// is the response, or Io if the engine exits first.
-Result<Result<QJsonValue>> sendControlRequest(
-    const QString &dataDir, const QJsonObject &request,
-    const std::function<void(int value, int maximum)> &onProgress = {});
 
 } // namespace millrace

@@ -2,9 +2,10 @@
 #pragma once
 
 /// \file
-/// What the commands of the form `millrace COMMAND ACTION [ARGUMENT...]` share. The control server
-/// runs their actions, or the command does when it opens the workspace itself.
+/// What the commands of the form `millrace COMMAND ACTION [ARGUMENT...]` share.
 
+#include "app/cli/commands/console.h"
+#include "app/cli/commands/engine_access.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
 
@@ -14,7 +15,7 @@
 
 #include <vector>
 
-namespace millrace {
+namespace millrace::commands {
 
 /// What an action needs besides its arguments.
 enum class ActionNeeds {
@@ -32,9 +33,8 @@ using ActionAnswer = Result<QJsonValue>;
 class ActionArguments
 {
 public:
-    /// Takes "arguments", which begin with the action's name, and "content" from a control request.
-    explicit ActionArguments(const QJsonObject &request);
-    static QStringList of(const QJsonObject &request);
+    /// Takes the arguments after the name of the action, and the content for ActionNeeds::Input.
+    ActionArguments(QStringList arguments, QByteArray content);
 
     bool hasMore() const { return !m_arguments.isEmpty(); }
     QString peek() const { return m_arguments.value(0); }
@@ -61,7 +61,7 @@ public:
     template<typename Service, typename Method, typename... Arguments>
     auto await(Service &service, Method method, const Arguments &...arguments) const
     {
-        return m_error ? *m_error : (service.*method)(arguments...).result();
+        return m_error ? *m_error : awaitResult((service.*method)(arguments...));
     }
 
     const QByteArray input;
@@ -83,29 +83,41 @@ struct ActionTable
         ActionAnswer (*run)(Call &);
     };
 
-    /// Returns one line for each action, with its arguments and purpose.
-    QStringList help() const
+    /// Returns the actions with their arguments and purposes, for the help of the command.
+    std::string help() const
     {
         QStringList lines;
         for (const Action &action : actions)
             lines << QString::fromLatin1(action.usage).leftJustified(39)
                     + QLatin1String(action.help);
-        return lines;
+        return "Actions:\n  " + lines.join(u"\n  "_s).toStdString();
+    }
+    /// Runs the action that `line` names, and prints its answer.
+    Result<ExitCode> run(const CommandLine &line, EngineAccess &engine) const
+    {
+        const auto action = find(line.files);
+        if (!action)
+            return misused(action.error());
+        const ActionNeeds needs = (*action)->needs;
+        QStringList arguments = line.files.mid(1);
+        QByteArray input;
+        if (needs == ActionNeeds::Input) {
+            ASSIGN_OR_RETURN(input, readInput(arguments.back()));
+        } else if (needs == ActionNeeds::OutputFile) {
+            ASSIGN_OR_RETURN(arguments.back(), enginePath(line, arguments.back()));
+        }
+        Need need = needs == ActionNeeds::RunningEngine ? Need::RunningEngine : Need::Write;
+        if (needs == ActionNeeds::ReadAccess || needs == ActionNeeds::OutputFile)
+            need = Need::Inspect;
+        ASSIGN_OR_RETURN(const EngineServices services,
+                         engine.open(need, rpc::Subscription::Status));
+        const ActionAnswer answer = retryOnConflict([&] {
+            Call call(services, ActionArguments(arguments, input));
+            return (*action)->run(call);
+        });
+        return printAnswer(line, answer);
     }
     /// Checks the name of an action and the number of its arguments. Fails with Invalid.
-    Result<ActionNeeds> check(const QStringList &arguments) const
-    {
-        const Result<const Action *> action = find(arguments);
-        return action ? Result<ActionNeeds>((*action)->needs) : action.error();
-    }
-    /// Answers a control request, and blocks until then.
-    template<typename Service>
-    ActionAnswer answer(Service &service, const QJsonObject &request) const
-    {
-        ASSIGN_OR_RETURN(const Action *const action, find(ActionArguments::of(request)));
-        Call call(service, request);
-        return action->run(call);
-    }
     Result<const Action *> find(const QStringList &arguments) const
     {
         for (const Action &action : actions) {
@@ -127,4 +139,4 @@ struct ActionTable
     std::vector<Action> actions;
 };
 
-} // namespace millrace
+} // namespace millrace::commands

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/engine_access.h"
+
+#include "app/cli/control_socket.h"
+#include "app/cli/ssh_dialer.h"
+#include "engine/base/literals.h"
+
+#include <QFileInfo>
+
+namespace millrace::commands {
+
+namespace {
+
+rpc::Dialer dialerFor(const CommandLine &line)
+{
+    if (!line.has(u"--ssh"_s))
+        return [dataDir = line.dataDir] { return connectToEngine(dataDir); };
+    return sshDialer(line.value(u"--ssh"_s), line.value(u"--data-dir"_s, u"/var/lib/millrace"_s),
+                     line.value(u"--remote-program"_s, u"millrace-server"_s));
+}
+
+Result<std::unique_ptr<rpc::RemoteEngine>> attachOnce(const CommandLine &line,
+                                                      rpc::Subscription subscription)
+{
+    // A command ends with its connection, instead of going on with a restarted engine.
+    constexpr std::chrono::hours retryInterval{24};
+    auto remote = std::make_unique<rpc::RemoteEngine>(dialerFor(line), retryInterval, subscription);
+    RETURN_IF_ERROR(awaitResult(remote->attached()));
+    return remote;
+}
+
+} // namespace
+
+Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription)
+{
+    m_remote.reset();
+    m_local.reset();
+    const bool usesSsh = m_line.has(u"--ssh"_s);
+    if (usesSsh || need != Need::Read) {
+        auto attached = attachOnce(m_line, subscription);
+        if (attached) {
+            m_remote = std::move(*attached);
+            return m_remote->services();
+        }
+        const bool isStopped = attached.error().code == ErrorCode::Stopped;
+        m_isEngineMissing = usesSsh || (isStopped && need == Need::RunningEngine);
+        if (m_isEngineMissing || !isStopped)
+            return attached.error();
+    }
+    EngineOptions options = workspaceOptions(m_line);
+    if (need == Need::Read || need == Need::Inspect)
+        options.access = EngineOptions::Access::ReadOnly;
+    options.lifetime = need == Need::Publish ? EngineOptions::Lifetime::OneCommand
+                                             : EngineOptions::Lifetime::Maintenance;
+    options.forwardEvent = [&line = m_line](const ServerEvent &event) -> Result<void> {
+        ASSIGN_OR_RETURN(const auto remote, attachOnce(line, rpc::Subscription::Status));
+        return awaitResult(remote->services().monitor.recordEvent(event.name, event.attributes));
+    };
+    ASSIGN_OR_RETURN(m_local, Engine::open(options));
+    return m_local->services();
+}
+
+Result<EngineServices> EngineAccess::openTemporary()
+{
+    m_remote.reset();
+    m_local.reset();
+    if (!m_temporaryFolder.emplace().isValid())
+        return Error{ErrorCode::Io, m_temporaryFolder->errorString()};
+    ASSIGN_OR_RETURN(m_local, Engine::open({.dataDir = m_temporaryFolder->path()}));
+    return m_local->services();
+}
+
+void EngineAccess::refresh() const
+{
+    if (m_remote)
+        m_remote->refresh();
+}
+
+void EngineAccess::flushEvents() const
+{
+    if (m_local)
+        m_local->flushEvents();
+}
+
+EngineOptions workspaceOptions(const CommandLine &line)
+{
+    EngineOptions options;
+    options.dataDir = line.dataDir;
+    options.database = line.value(u"--database"_s);
+    options.keyFile = line.value(u"--key-file"_s);
+    options.keyring = line.keyring;
+    return options;
+}
+
+Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name)
+{
+    const ChannelId id = channelService.channelIdByName(name);
+    if (id.isEmpty())
+        return Error{ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)};
+    return id;
+}
+
+Result<QString> enginePath(const CommandLine &line, const QString &path)
+{
+    if (line.has(u"--ssh"_s) && QFileInfo(path).isRelative())
+        return Error{
+            ErrorCode::Invalid,
+            u"with --ssh, \"%1\" must be an absolute path on the engine's machine"_s.arg(path)};
+    return QFileInfo(path).absoluteFilePath();
+}
+
+} // namespace millrace::commands
