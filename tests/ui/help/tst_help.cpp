@@ -73,7 +73,7 @@ private Q_SLOTS:
         const HelpLibrary library;
         for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             const auto link = library.findHeading(type.transportName);
-            QVERIFY2(link && link->file.startsWith(u"connectors/"_s),
+            QVERIFY2(link && link->file.startsWith(u"reference/connectors/"_s),
                      qPrintable(type.transportName));
         }
     }
