@@ -238,12 +238,16 @@ void TransfersTab::cancel()
 void TransfersTab::remove()
 {
     const as4::Transfer transfer = selected();
-    confirm(tr("Remove %1?").arg(transfer.messageId),
-            tr("The partner has not confirmed this message. Its payload is deleted, so it cannot "
-               "be resubmitted."),
-            tr("Remove"), [this, id = transfer.id] {
-                await(m_context.service.remove(id), tr("The transfer was not removed."));
-            });
+    confirm(
+        tr("Remove %1?").arg(transfer.messageId),
+        transfer.direction == as4::Direction::Inbound
+            ? tr("The channel has not received this message, and the partner will not send it "
+                 "again. Its payload is deleted, so the message is lost.")
+            : tr("The partner has not confirmed this message. Its payload is deleted, so it cannot "
+                 "be resubmitted."),
+        tr("Remove"), [this, id = transfer.id] {
+            await(m_context.service.remove(id), tr("The transfer was not removed."));
+        });
 }
 
 } // namespace millrace::ui
