@@ -220,13 +220,15 @@ Result<ExitCode> publish(const CommandLine &line, EngineAccess &engine)
         return misused({ErrorCode::Invalid, u"publish needs --type NAME"_s});
     if (line.has(u"--to"_s) && line.value(u"--to"_s).isEmpty())
         return misused({ErrorCode::Invalid, u"--to is empty"_s});
-    ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::Publish, rpc::Subscription::Status));
+    bool isOpen = false;
     for (const QString &file : line.files) {
         const Result<QByteArray> content = readInput(file);
         if (!content)
             return failed(content.error());
-        const auto receipt = awaitResult(services.publisher.publish(
+        if (!isOpen) // Only now, so that waiting for input does not lock the workspace.
+            RETURN_IF_ERROR(engine.open(Need::Publish, rpc::Subscription::Status));
+        isOpen = true;
+        const auto receipt = awaitResult(engine.services().publisher.publish(
             {line.value(u"--type"_s), *content, line.value(u"--to"_s), u"Command line"_s}));
         if (!receipt) // Later files must not overtake this one.
             return failed({receipt.error().code, u"%1: %2"_s.arg(file, receipt.error().message)});
