@@ -25,8 +25,6 @@ std::optional<qint64> retriesAfter(const Error &error, const Policy &policy)
     constexpr qint64 maxRetriesOfRefusal = 3;
     if (error.code == ErrorCode::Invalid || error.code == ErrorCode::Script)
         return std::min(policy.retry.count, maxRetriesOfRefusal);
-    if (error.code == ErrorCode::Exhausted) // The message's budget, or space that may become free.
-        return policy.retry.count;
     return std::nullopt;
 }
 

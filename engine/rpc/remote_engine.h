@@ -12,8 +12,7 @@ namespace millrace::rpc {
 /// The services of an engine in another process, which follow the rules in EngineServices.
 ///
 /// It reconnects by itself. Meanwhile, getters return the last known state and other methods fail
-/// with Io. A save fails with Busy if it would overwrite a change by someone else that the services
-/// have not announced yet. Destroying it leaves the engine running, and drops the calls
+/// with Io. Destroying it leaves the engine running, and drops the calls
 /// that have not been sent yet.
 ///
 /// Create and destroy it on one thread, where it emits its own and the services' signals.

@@ -165,6 +165,9 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     DeleteRequest request{*selection, unlessEmpty(*destinations)};
     request.messages.query.channelId = channel;
+    // A running channel keeps its unfinished messages, and so must one whose engine is down.
+    if (!engine.isAttached() && !all && !request.messages.query.isProcessed)
+        request.messages.query.isProcessed = true;
     if (line.has(u"--dry-run"_s)) {
         ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
         printJson(dryRunJson(request, counts));

@@ -36,6 +36,8 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
         engine.refresh();
         return ExitCode::Done;
     }
+    // Opening a mistyped folder for writing would create a workspace, and prune nothing.
+    RETURN_IF_ERROR(engine.open(Need::Inspect, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Write, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const auto reports, awaitResult(services.messages.prune()));
