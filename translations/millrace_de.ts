@@ -17487,6 +17487,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Not all transfers were resubmitted.</source>
         <translation>Nicht alle Übertragungen wurden erneut eingereicht.</translation>
     </message>
+    <message>
+        <source>The channel has not received this message, and the partner will not send it again. Its payload is deleted, so the message is lost.</source>
+        <translation>Der Kanal hat diese Nachricht nicht erhalten, und der Partner sendet sie nicht erneut. Ihre Nutzdaten werden gelöscht, sodass die Nachricht verloren ist.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TreePage</name>
