@@ -7,13 +7,19 @@
 
 namespace millrace {
 
+/// Returns whether `response` to a request for `url` has a Location on another host. Thread-safe.
+inline bool namesOtherHost(const QByteArray &url, const HttpResponse &response)
+{
+    const QUrl from = QUrl::fromEncoded(url);
+    const QUrl to = from.resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
+    return to.host() != from.host();
+}
+
 /// Returns whether `response` to a request for `url` is a login page or a 302 to another host.
 /// Gateways answer so during maintenance, or when a session has ended. Thread-safe.
 inline bool isGatewayResponse(const QByteArray &url, const HttpResponse &response)
 {
-    const QUrl from = QUrl::fromEncoded(url);
-    const QUrl to = from.resolved(QUrl::fromEncoded(headerValue(response.headers, "Location")));
-    return (response.statusCode == 302 && to.host() != from.host())
+    return (response.statusCode == 302 && namesOtherHost(url, response))
         || hasPasswordField(response.body);
 }
 

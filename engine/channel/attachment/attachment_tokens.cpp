@@ -18,7 +18,9 @@ namespace {
 
 Error missingAttachment()
 {
-    return {ErrorCode::Corrupt, u"An attachment of the message is missing from the database"_s};
+    return {
+        ErrorCode::Corrupt,
+        u"An attachment of the message is missing from the database, or belongs to a message that its token does not name"_s};
 }
 
 // Pixel data leaves no token, but the header of an image still describes it (PS3.3, C.7.6.3).

@@ -444,6 +444,10 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     } else if (initial.statusCode == 303 && hasPasswordField(answer->body)) {
         setHttpFailure(response,
                        u"The server redirects the request with status 303 to a login page."_s);
+    } else if (initial.statusCode == 303 && request->body && namesOtherHost(request->url, initial)
+               && startsLikeHtml(answer->body)) {
+        message.message->addWarning(
+            u"The server answered with status 303 and a web page on another host, which may be a gateway's."_s);
     }
     // Forms confirm a request with these, and login gateways turn it away with them.
     const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
