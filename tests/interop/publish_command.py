@@ -79,6 +79,9 @@ def kills_during_a_drain_lose_and_repeat_nothing(box):
         with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
             return database.execute("SELECT count(*) FROM outbound_document").fetchone()[0]
 
+    lines(box, "prune")
+    expect(stored(), len(texts))  # A command without an engine sends nothing.
+
     left = [len(texts)]
     for _ in range(5):
         engine = subprocess.Popen([box.options.millrace, "serve", "--data-dir", box.data], stdout=subprocess.DEVNULL)

@@ -56,7 +56,7 @@ def check_malformed_requests(engine):
                        (b'{"command": "status"}', -32600), (b'{"jsonrpc": "2.0", "id": {}, "method": "x"}', -32600),
                        (request("monitor.queues", 7), -32600), (request("nothing", []), -32601),
                        (request("monitor.queues", [1]), -32602), (request("monitor.queues", {}), -32602),
-                       (request("deployment.apply", ["Explode", "x"]), -32602), (request("command", []), -32602),
+                       (request("deployment.apply", ["Explode", "x"]), -32602), (request("command", []), -32601),
                        (request("channels.saveChannel", [{"id": "x"}]), 1)]:
         response = client.exchange(line)
         assert response["error"]["code"] == code and response["error"]["message"], (line[:80], response)
@@ -71,6 +71,50 @@ def check_relay(engine):
         assert json.loads(relay.stdout.readline()) == {"jsonrpc": "2.0", "id": "first", "result": None}
     assert relay.returncode == 0
     assert subprocess.run([engine.binary, "relay", "--data-dir", engine.data / "none"], capture_output=True).returncode == 5
+
+
+def command_output(binary, data, *arguments, code=0, env=None):
+    result = subprocess.run([binary, *arguments, "--data-dir", data], capture_output=True, text=True, timeout=120, env=env)
+    assert result.returncode == code, (arguments, result.returncode, result.stderr)
+    return result.stdout
+
+
+def check_commands_without_engine(binary, data, path, name):
+    command_output(binary, data, "import", path)
+    command_output(binary, data, "pruner-settings", "--block-size", "77")
+    assert json.loads(command_output(binary, data, "pruner-settings"))["blockSize"] == 77
+    command_output(binary, data, "prune")
+    command_output(binary, data, "clear-statistics", "--channel", name)
+    assert json.loads(command_output(binary, data, "delete-messages", "--channel", name, "--since", "1")) == {"done": 0}
+    for arguments in ["status"], ["deploy", "--channel", name], ["prune", "--halt"]:
+        command_output(binary, data, *arguments, code=5)
+
+
+def check_commands_through_ssh(binary, folder, name):
+    """This ssh runs its last argument in `folder`. Only there does the relative path name the workspace."""
+    (folder / "ssh").write_text(f'#!/bin/sh\nfor last; do :; done\ncd "{folder}" && exec sh -c "$last"\n')
+    (folder / "ssh").chmod(0o700)
+    env = os.environ | {"PATH": f"{folder}:{os.environ['PATH']}"}
+    ssh = ["--ssh", "host", "--remote-program", f"'{os.path.abspath(binary)}'"]
+    assert name in command_output(binary, "data", "status", *ssh, env=env)
+    command_output(binary, "data", "settings", "--set", "smtpHost=remote", *ssh, env=env)
+    assert json.loads(command_output(binary, "data", "settings", *ssh, env=env))["smtpHost"] == "remote"
+    command_output(binary, "data", "backup", "relative", *ssh, env=env, code=2)
+    command_output(binary, "none", "settings", *ssh, env=env, code=5)
+
+
+def check_concurrent_commands(binary, folder):
+    data = folder / "data"
+    for trial in range(5):
+        values = {"smtpHost": f"host{trial}", "smtpFrom": f"from{trial}@example.org"}
+        names = {f"first{trial}", f"second{trial}"}
+        commands = [["settings", "--set", f"{key}={value}"] for key, value in values.items()]
+        commands += [["add-resource", "--name", name, "--directory", folder / "run"] for name in names]
+        running = [subprocess.Popen([binary, *each, "--data-dir", data]) for each in commands]
+        assert [each.wait(120) for each in running] == [0] * 4
+        assert values.items() <= json.loads(command_output(binary, data, "settings")).items()
+        assert names <= {json.loads(line)["name"] for line in command_output(binary, data, "resources").splitlines()}
+    command_output(binary, data, "settings", "--set", "smtpHost=", "--set", "smtpFrom=")
 
 
 def check_other_user(engine):
@@ -247,6 +291,9 @@ def main():
         try:
             check_malformed_requests(engine)
             check_relay(engine)
+            check_commands_without_engine(options.millrace, folder / "stopped", path, name)
+            check_commands_through_ssh(options.millrace, folder, name)
+            check_concurrent_commands(options.millrace, folder)
             check_other_user(engine)
             check_killed_clients(engine, name, port)
             fuzz(engine, name, port, options.fuzz_seconds, options.seed)

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that the program ignores no channel setting, argument or member of a control request."""
+"""Checks that the program ignores no channel setting, argument or member of a request."""
 import argparse, json, os, pathlib, socket, subprocess, sys, tempfile, threading
 
 from rig import PROTOCOL, Millrace, Tally, adt, load_channel, reserve_port
@@ -31,10 +31,10 @@ class Session:
         self.file.write_text(self.xml.replace(old, new, 1))
         return self.run("import", "--replace", self.file), self.run("deploy", "--channel", self.name)
 
-    def request(self, **members):
+    def request(self, name, *arguments):
         with socket.socket(socket.AF_UNIX) as connection:
             connection.connect(str(next(p for p in self.folder.rglob("*") if p.is_socket())))
-            for method, params in ("session.open", [PROTOCOL]), ("command", {"channel": self.name, **members}):
+            for method, params in ("session.open", [PROTOCOL]), (name, arguments):
                 connection.sendall(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode() + b"\n")
                 response = json.loads(connection.makefile().readline())
             return response.get("error", {})
@@ -78,11 +78,13 @@ def check_deletions(session):
                              ("--text absent --text MSH", "only once"), ("--id 1 --destination 4294967297", "--destination")]:
         result = session.run("delete-messages", "--channel", session.name, *arguments.split())
         session.expect(arguments, result.returncode == 2 and named in result.stderr, result.stderr)
-    filters = [{}, [], {"status": ["ERROR"]}, {"statuses": ["EROR"]}, {"statuses": "ERROR"}, {"statuses": []}, {"ids": 7},
-               {"before": "2020-01-01"}, {"since": 7.5}, {"text": 7}, {"ids": [1], "statuses": ["ERROR"]}]
-    for members in [{}, {"messages": {"ids": [1]}, "destinations": 1}, {"all": True, "restart": True, "messages": {"ids": [7]}},
-                    *({"messages": each} for each in filters)]:
-        response = session.request(command="delete-messages", **members)
+    channel = json.loads(session.run("status").stdout)["channels"][0]["id"]
+    query = {"channelId": channel}
+    filters = [{"status": ["Error"]}, {"statuses": ["EROR"]}, {"statuses": "Error"}, {"ids": 7},
+               {"receivedBefore": "2020-01-01"}, {"since": 7.5}, {"contents": [{"text": 7}]}]
+    for members in [{"messages": []}, {"messages": {"query": query, "ids": [1]}, "connectors": 1},
+                    *({"messages": {"query": query | each}} for each in filters)]:
+        response = session.request("messages.deleteMessages", members)
         session.expect(members, response.get("data") == "Invalid", response)
     result = session.run("delete-messages", "--channel", session.name, "--id", "1")
     session.expect("the message was still there", result.stdout.strip() == '{"done":1}', result.stdout + result.stderr)
@@ -95,7 +97,7 @@ def check_other_commands(session):
                                  ('settings --set newChannelColumns=[{"name":"A","maping":"a"}]', 1)]:
         result = session.run(*arguments.split())
         session.expect(arguments, result.returncode == exit_code, result.stderr)
-    response = session.request(command="stop", destination="1")
+    response = session.request("deployment.stopConnector", "id", "1")
     session.expect("a destination as text", response.get("data") == "Invalid", response)
 
 

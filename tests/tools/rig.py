@@ -4,7 +4,7 @@ import json, os, pathlib, re, socket, subprocess, threading, time
 
 HERE = pathlib.Path(__file__).resolve().parent
 NOT_DEPLOYED = 3    # exit code of `millrace serve`
-PROTOCOL = 3        # the version for session.open
+PROTOCOL = 4        # the version for session.open
 _reservations = []
 
 
