@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 include(Testing)
+include(schedule.cmake)
 # Qt Test defines macros with each target's folders for QFINDTESTDATA. The tests do not use it, and
 # targets with different macros cannot share a precompiled header.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
@@ -60,7 +61,8 @@ add_subdirectory(ui/as4)
 add_subdirectory(ui/shell/attached)
 add_subdirectory(stories)
 
-millrace_add_test(format TIMEOUT 600 COMMAND "${PROJECT_SOURCE_DIR}/packaging/format.sh" --check)
+millrace_add_test(format COMMAND "${PROJECT_SOURCE_DIR}/packaging/format.sh" --check)
 millrace_add_test(translations COMMAND "${PROJECT_SOURCE_DIR}/packaging/translations.sh" --check)
 
 include(end_to_end.cmake)
+millrace_check_test_schedule()

@@ -1,19 +1,37 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# millrace_add_test(<name> [TIMEOUT <seconds>] [LABEL <label>] COMMAND <argument>...)
+# millrace_add_test(<name> [LABEL <label>] COMMAND <argument>...)
 #
-# Adds a CTest entry that runs without a display, in a fixed locale and time zone. CTest enforces
-# the timeout (120 s by default) in place of Qt Test.
+# Adds a CTest entry that runs without a display, in a fixed locale and time zone, as
+# tests/schedule.cmake specifies. CTest enforces the timeout in place of Qt Test. It only serves to
+# end a test that hangs, and is generous because several tests share each core.
 function(millrace_add_test name)
-    cmake_parse_arguments(ARG "" "TIMEOUT;LABEL" "COMMAND" ${ARGN})
-    if(NOT ARG_TIMEOUT)
-        set(ARG_TIMEOUT 120)
+    cmake_parse_arguments(ARG "" "LABEL" "COMMAND" ${ARGN})
+    if(name IN_LIST MILLRACE_QUICK_TESTS)
+        list(APPEND ARG_LABEL quick)
     endif()
     add_test(NAME ${name} COMMAND ${ARG_COMMAND})
+    set_property(GLOBAL APPEND PROPERTY MILLRACE_TEST_NAMES ${name})
     set_tests_properties(${name} PROPERTIES
-        TIMEOUT ${ARG_TIMEOUT}
+        TIMEOUT 900
         LABELS "${ARG_LABEL}"
         ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=3600000;LC_ALL=C.UTF-8;TZ=UTC")
+    if(name IN_LIST MILLRACE_HEAVY_TESTS)
+        # Once smaller tests have started, they take each job that becomes free.
+        set_tests_properties(${name} PROPERTIES TIMEOUT 1500 COST 2000 PROCESSORS 3)
+    elseif(name IN_LIST MILLRACE_LONG_TESTS)
+        set_tests_properties(${name} PROPERTIES TIMEOUT 1500 COST 1000)
+    endif()
+endfunction()
+
+# Fails if tests/schedule.cmake names a test that has not been added.
+function(millrace_check_test_schedule)
+    get_property(known GLOBAL PROPERTY MILLRACE_TEST_NAMES)
+    set(unknown ${MILLRACE_QUICK_TESTS} ${MILLRACE_HEAVY_TESTS} ${MILLRACE_LONG_TESTS})
+    list(REMOVE_ITEM unknown ${known})
+    if(unknown)
+        message(FATAL_ERROR "tests/schedule.cmake names unknown tests: ${unknown}")
+    endif()
 endfunction()
 
 # millrace_add_test_tool(<target> [DEPENDS <library>...] SOURCES <file>...)

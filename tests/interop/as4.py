@@ -177,7 +177,7 @@ def asx_joins(box):
             pass
 
     server = box.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Collector))
-    threading.Thread(target=server.serve_forever).start()
+    threading.Thread(target=server.serve_forever, args=(0.05,)).start()
     box.callback(server.shutdown)
     millrace = Partner(box, "millrace")
     millrace.trust("peer", millrace.certificate.cert)

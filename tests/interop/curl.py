@@ -211,7 +211,7 @@ def token_authentication(box):
             self.send_header("Location", "/login")
             self.end_headers()
     server = http.server.HTTPServer(("127.0.0.1", 0), Verifier)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
     url = f"<verificationURL>http://127.0.0.1:{server.server_port}/</verificationURL>"
     header = Listener(box, xml=plugin("OAuth2", url.replace("/<", "/$!{path}<")))
     query = Listener(box, "query", xml=plugin("OAuth2", url + "<tokenLocation>QUERY</tokenLocation><locationKey>t</locationKey>"))

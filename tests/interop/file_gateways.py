@@ -41,7 +41,7 @@ class Gateway(files.FileServer):
         self.settings |= {"secure": False, "anonymous": True, "username": "anonymous"}
         server = self.box.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", self.port), Handler))
         server.gateway = self
-        threading.Thread(target=server.serve_forever).start()
+        threading.Thread(target=server.serve_forever, args=(0.05,)).start()
         self.box.callback(server.shutdown)
 
     def serve(self, method):

@@ -79,7 +79,7 @@ def sender_reaches_pythons_http_server(box):
             pass
 
     server = box.enter_context(http.server.HTTPServer(("127.0.0.1", 0), Handler))
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
     box.callback(server.shutdown)
     to = ("test-send", "--to", f"http://127.0.0.1:{server.server_port}/")
     reply = run(box, *to, "--method", "PUT", "--header", "X-Ward: 7", "-", stdin=b"hello")["reply"]

@@ -96,7 +96,7 @@ class Service(http.server.ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.url, self.seen = f"http://127.0.0.1:{self.server_port}", []
         self.routes = {"/wsdl": (200, {}, WSDL.replace("@URL@", self.url)), "/xsd": (200, {}, SCHEMA), "/soap": (200, {}, envelope(""))}
-        threading.Thread(target=self.serve_forever, daemon=True).start()
+        threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
         box.callback(self.shutdown)
 
 

@@ -9,7 +9,7 @@ import subprocess, sys, tempfile, threading, time
 import xml.etree.ElementTree as ET
 
 from kill_under_load import Sender, stored
-from rig import HERE, Tally, reserve_port
+from rig import HERE, Tally, desktop_program, reserve_port
 
 PATIENCE = 30   # seconds
 HANG = "java.lang.Thread.sleep(3600000);"
@@ -251,7 +251,7 @@ def relay(path):
 
     server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler)
     server.daemon_threads = True
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
     return server.server_address[1]
 
 
@@ -444,7 +444,8 @@ def only_an_unclean_exit_is_reported(w):
 
 @check
 def the_ui_stops_on_a_signal(w):
-    w.engine = w.spawn(env=os.environ | {"QT_QPA_PLATFORM": "offscreen", "XDG_CONFIG_HOME": str(w.folder),
+    w.engine = w.spawn(executable=desktop_program(w.options.millrace),
+                       env=os.environ | {"QT_QPA_PLATFORM": "offscreen", "XDG_CONFIG_HOME": str(w.folder),
                                          "DBUS_SESSION_BUS_ADDRESS": "disabled:"})
     until(lambda: w.spawn("status").wait(PATIENCE) == 0, "the UI")
     assert w.end() == 0, "it was killed"

@@ -66,7 +66,7 @@ class OutgoingSettings(unittest.TestCase):
     def serve(self, port):
         server = http.server.HTTPServer(("127.0.0.1", port), Recorder)
         server.requests = queue.Queue()
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(server.shutdown)
         return server.requests
 

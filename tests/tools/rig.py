@@ -5,6 +5,7 @@ import json, os, pathlib, re, socket, subprocess, threading, time
 HERE = pathlib.Path(__file__).resolve().parent
 NOT_DEPLOYED = 3    # exit code of `millrace serve`
 PROTOCOL = 4        # the version for session.open
+PATIENCE = 90       # seconds
 _reservations = []
 
 
@@ -21,13 +22,27 @@ def reserve_port():
     return reservation.getsockname()[1]
 
 
-def until(condition, what="a condition", seconds=60, pause=0.1):
-    """Polls `condition` and returns its first true result."""
-    deadline = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(pause)
+def poll(condition, seconds=PATIENCE, pause=0.2):
+    """Returns the first true result of `condition`, or its last result after `seconds`.
+
+    The pauses between the calls grow to `pause`.
+    """
+    start = time.monotonic()
+    while not (result := condition()) and (elapsed := time.monotonic() - start) < seconds:
+        time.sleep(min(pause, 0.05 + elapsed / 4, seconds - elapsed))
     return result
+
+
+def until(condition, what="a condition", seconds=PATIENCE, pause=0.2):
+    """Like poll(), but fails if the time runs out."""
+    result = poll(condition, seconds, pause)
+    assert result, f"timed out waiting for {what}"
+    return result
+
+
+def desktop_program(binary):
+    """Returns the program with the UI, given either it or millrace-server."""
+    return str(binary).removesuffix("-server")
 
 
 class StartupError(RuntimeError):
@@ -50,7 +65,7 @@ class Millrace:
         self.process = subprocess.Popen(args, stdout=subprocess.PIPE, stderr=self.log)
         self.ready = threading.Event()
         threading.Thread(target=self._watch, daemon=True).start()
-        deadline = time.monotonic() + 30
+        deadline = time.monotonic() + PATIENCE
         while not self.ready.wait(0.05):
             if self.process.poll() is None and time.monotonic() < deadline:
                 continue
@@ -90,7 +105,7 @@ class Window:
     """Runs the UI on the workspace `data`, without a display and with the new home folder `home`."""
 
     def __init__(self, binary, data, home):
-        self.command, self.home = [binary, "--data-dir", data], home
+        self.command, self.home = [desktop_program(binary), "--data-dir", data], home
         home.mkdir()
         self.start()
 

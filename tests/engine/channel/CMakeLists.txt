@@ -6,9 +6,3 @@ millrace_add_module_tests(channel_tests
     SOURCES
         crash_harness.cpp
 )
-set_tests_properties(
-    tst_destination_queue
-    PROPERTIES TIMEOUT 300)
-set_tests_properties(
-    tst_crashes
-    PROPERTIES TIMEOUT 900)

@@ -5,4 +5,3 @@ millrace_add_module_tests(publisher_tests
         millrace_broker_server
         millrace_services
 )
-set_tests_properties(tst_outbound_store PROPERTIES TIMEOUT 300)

@@ -20,7 +20,7 @@ target_compile_options(rpc_tests PRIVATE -UQT_NETWORK_LIB)
 # does that for all of them.
 function(millrace_add_attached_tests target)
     foreach(name IN LISTS ARGN)
-        millrace_add_test(attached_${name} LABEL rpc TIMEOUT 300 COMMAND ${target} ${name})
+        millrace_add_test(attached_${name} LABEL rpc COMMAND ${target} ${name})
         set_property(TEST attached_${name} APPEND PROPERTY ENVIRONMENT MILLRACE_TEST_ATTACH=socket)
     endforeach()
 endfunction()

@@ -13,15 +13,6 @@ millrace_add_module_tests(services_tests
         millrace_services
         Qt6::Network
 )
-set_tests_properties(
-    tst_message_jobs
-    tst_power_loss_engine
-    tst_pruner
-    PROPERTIES TIMEOUT 300)
-set_tests_properties(
-    tst_disk_trouble
-    tst_random_walk
-    PROPERTIES TIMEOUT 600)
 # <QTest> checks this macro, and the precompiled header was built without it.
 target_compile_options(services_tests PRIVATE -UQT_NETWORK_LIB)
 millrace_add_attached_tests(services_tests tst_engine tst_history tst_monitoring tst_preview)

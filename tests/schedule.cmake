@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Lists of test names that millrace_add_test() reads. An unknown name fails the configuration.
+
+# The label `quick`: a few tests of every module, for about two minutes on two cores.
+set(MILLRACE_QUICK_TESTS
+    # Engine
+    tst_alert_queue tst_amqp_client tst_as4_configuration tst_as4_connectors tst_as4_push
+    tst_as4_transport tst_attach tst_channel_config tst_channel_connectors tst_channel_reader
+    tst_charset tst_concurrency tst_content_codec tst_data_types tst_delivery tst_document_types
+    tst_e4x_reading tst_ebms_package tst_engine tst_er7 tst_event_bus tst_field_comparison
+    tst_file_writer tst_history tst_http_server tst_journal tst_line_diff tst_message_path
+    tst_message_search tst_plain_files tst_preview tst_registry tst_script_database tst_script_host
+    tst_spool tst_stored_messages tst_tcp_listener tst_test_peer tst_velocity_template
+    tst_write_batch tst_writer_pool tst_xml_syntax
+    # UI
+    tst_as4_page tst_broker_page tst_channel_document tst_channel_editor_summary tst_dashboard
+    tst_deploying tst_first_channel tst_frame_commands tst_help tst_hl7_names tst_message_table
+    tst_preview_session tst_problems tst_property_form tst_script_editor_text tst_scripts
+    tst_settings_pages tst_step_edits tst_theme tst_translations
+    # The program and the rules
+    cases_adt_mllp_basic cases_db_writer_sql cases_document_writer cases_http_listener_request
+    cases_smtp_sender cases_ws_sender index_command operations
+    tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules)
+
+# These keep several cores busy. They count as three jobs, and are otherwise treated as long tests.
+set(MILLRACE_HEAVY_TESTS accounting tst_crashes)
+
+# These start first, so that the run does not end with one of them alone, and have more time.
+set(MILLRACE_LONG_TESTS
+    attach bad_input durability durability_on_postgres failover key_rotation
+    key_rotation_on_postgres large_backlog lifecycle queue_order stored_data
+    cases_prepost_metadata cases_resp_d2 cases_resp_dest_completed
+    interop_as4_command interop_broker_proton interop_destination_faults interop_doubtful_deliveries
+    interop_ftp interop_postgresql interop_sftp interop_stalled_file_servers interop_tcp_tls
+    interop_webdav
+    tst_conformance tst_contact_sheet tst_disk_trouble tst_message_store tst_monkey tst_random_walk
+    tst_search_index)
