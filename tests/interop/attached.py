@@ -44,8 +44,9 @@ def add_check(module, name):
     check(run)
 
 
-for module in "services", "stories":
-    for source in sorted((TESTS / module).glob("tst_*.cpp")):
+SERVICES = "messages preview runtime services test_peer workspace workspace_files".split()
+for module, folder in [*(("services", "engine/" + name) for name in SERVICES), ("stories", "stories")]:
+    for source in sorted((TESTS / folder).glob("tst_*.cpp")):
         if re.search(os.environ.get("TESTS", ""), source.stem):
             add_check(module, source.stem)
 

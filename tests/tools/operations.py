@@ -163,7 +163,7 @@ def serves_metrics(binary, folder):
             assert value("millrace_publisher_stored_documents", connection="local") == 0
             assert 3 < value("process_threads") < 200 and 3 < value("process_open_fds") < 200
             assert 1e6 < value("process_resident_memory_bytes") < value("process_virtual_memory_bytes")
-            documented = (pathlib.Path(__file__).parents[2] / "docs" / "operations.md").read_text()
+            documented = (pathlib.Path(__file__).parents[2] / "docs/reference/operations.md").read_text()
             assert not [name for name, _, _ in samples if f"`{name}`" not in documented]
             if shutil.which("promtool"):
                 subprocess.run(["promtool", "check", "metrics"], input=text.encode(), check=True)
