@@ -5,7 +5,7 @@
 #   packaging/test.sh                 everything, including the format check
 #   packaging/test.sh -L quick        a few tests of every module, in about two minutes
 #   packaging/test.sh -L store        the tests of one module
-#   packaging/test.sh -LE 'cases|rig' all but the slow end-to-end ones
+#   packaging/test.sh -L e2e          the tests of the built program; also: cases, interop
 #
 # MILLRACE_PRESET=asan (or tsan) runs them under a sanitizer, and CTEST_PARALLEL_LEVEL sets how many
 # run at once. Exits non-zero if a test fails.

@@ -6,7 +6,7 @@ set(MILLRACE_QUICK_TESTS
     # Engine
     tst_alert_queue tst_amqp_client tst_as4_configuration tst_as4_connectors tst_as4_push
     tst_as4_transport tst_attach tst_channel_config tst_channel_connectors tst_channel_reader
-    tst_charset tst_concurrency tst_content_codec tst_data_types tst_delivery tst_document_types
+    tst_charset tst_concurrency tst_content_codec tst_data_types tst_selector tst_document_types
     tst_e4x_reading tst_ebms_package tst_engine tst_er7 tst_event_bus tst_field_comparison
     tst_file_writer tst_history tst_http_server tst_journal tst_line_diff tst_message_path
     tst_message_search tst_plain_files tst_preview tst_registry tst_script_database tst_script_host
@@ -14,7 +14,7 @@ set(MILLRACE_QUICK_TESTS
     tst_write_batch tst_writer_pool tst_xml_syntax
     # UI
     tst_as4_page tst_broker_page tst_channel_document tst_channel_editor_summary tst_dashboard
-    tst_deploying tst_first_channel tst_frame_commands tst_help tst_hl7_names tst_message_table
+    tst_deploying tst_first_channel tst_workspace_pane tst_help tst_hl7_names tst_message_table
     tst_preview_session tst_problems tst_property_form tst_script_editor_text tst_scripts
     tst_settings_pages tst_step_edits tst_theme tst_translations
     # The program and the rules
@@ -27,11 +27,9 @@ set(MILLRACE_HEAVY_TESTS accounting tst_crashes)
 
 # These start first, so that the run does not end with one of them alone, and have more time.
 set(MILLRACE_LONG_TESTS
-    attach bad_input durability durability_on_postgres failover key_rotation
-    key_rotation_on_postgres large_backlog lifecycle queue_order stored_data
-    cases_prepost_metadata cases_resp_d2 cases_resp_dest_completed
-    interop_as4_command interop_broker_proton interop_destination_faults interop_doubtful_deliveries
-    interop_ftp interop_postgresql interop_sftp interop_stalled_file_servers interop_tcp_tls
-    interop_webdav
-    tst_conformance tst_contact_sheet tst_disk_trouble tst_message_store tst_monkey tst_random_walk
-    tst_search_index)
+    as4_command attach bad_input cases_prepost_metadata cases_resp_d2 cases_resp_dest_completed
+    destination_faults doubtful_deliveries durability durability_on_postgres failover
+    interop_broker_proton interop_ftp interop_postgresql interop_sftp interop_tcp_tls
+    interop_webdav key_rotation key_rotation_on_postgres large_backlog lifecycle queue_order
+    stalled_file_servers stored_data tst_conformance tst_contact_sheet tst_disk_trouble
+    tst_message_store tst_monkey tst_random_walk tst_search_index)

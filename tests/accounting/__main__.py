@@ -2,8 +2,8 @@
 """Checks that senders, peers and Millrace agree on what became of each message; see tests/accounting/README.md."""
 import argparse, collections, concurrent.futures, contextlib, functools, os, pathlib, pprint, shutil, subprocess, sys, tempfile
 
-import on_postgres
-from rig import Tally
+from postgres_server import Server, programs
+from driver import Tally
 
 from .generator import Generator
 from .model import Rule
@@ -32,7 +32,7 @@ def parse_options():
 def postgres_server():
     """Yields the folder of its socket."""
     with tempfile.TemporaryDirectory(prefix="mr-pg-") as top:
-        server = on_postgres.Server(pathlib.Path(top))
+        server = Server(pathlib.Path(top))
         server.start()
         try:
             yield server.home
@@ -72,7 +72,7 @@ def main():
     with contextlib.ExitStack() as stack:
         seeds = options.seeds
         needing_postgres = [seed for seed in seeds if Generator(seed).scenario().on_postgres]
-        if needing_postgres and on_postgres.programs():
+        if needing_postgres and programs():
             options.postgres = stack.enter_context(postgres_server())
         elif needing_postgres:
             print(f"skipping the seeds {needing_postgres}: no PostgreSQL server is installed")

@@ -3,7 +3,7 @@
 import copy, json
 import xml.etree.ElementTree as ET
 
-from lifecycle import use_connector
+from harness import use_connector
 
 from . import TESTS
 from .peers import CREDENTIAL, END_OF_RECORD

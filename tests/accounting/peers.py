@@ -2,7 +2,7 @@
 """The systems around the engine: senders, and receivers that record every byte."""
 import collections, contextlib, http.client, http.server, re, select, socket, socketserver, threading
 
-from rig import Mllp, until
+from driver import Mllp, until
 
 from .scenario import Answer, Transport, id_in
 

@@ -2,7 +2,7 @@
 """Plays a scenario and collects the findings."""
 import concurrent.futures, time
 
-from rig import until
+from driver import until
 
 from . import checks
 from .faults import INJECTORS

@@ -3,9 +3,9 @@
 import base64, contextlib, datetime, json, os, pathlib, subprocess, tempfile
 from unittest import mock
 
-from on_postgres import programs
-from operations import parse_metrics
-from rig import Millrace, reserve_port
+from postgres_server import programs
+from metrics import parse_metrics
+from driver import Millrace, reserve_port
 
 from .configuration import as4_json, channel_xml, login_xml
 from .peers import FolderPeer, NetworkPeer, Sender, http_request

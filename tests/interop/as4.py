@@ -7,10 +7,12 @@ They are fetched from Maven Central and crates.io. asx-rs needs a `cargo` with R
 """
 import email, functools, hashlib, http.server, pathlib, random, shutil, subprocess, sys, threading, urllib.error, urllib.request
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import TESTS, check, expect, main, program, until
 from as4_partner import Partner, rsa_certificate
 from certificates import openssl
-from rig import reserve_port
+from driver import reserve_port
 
 DATA = TESTS / "interop/data"
 CACHE = pathlib.Path.home() / ".cache/millrace-interop"

@@ -8,8 +8,10 @@ Set TESTS to a regular expression to select some.
 """
 import os, pathlib, re, shlex, subprocess, sys
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import TESTS, check, main, program
-from rig import reserve_port
+from driver import reserve_port
 
 
 def start_sshd(box):

@@ -5,11 +5,13 @@
 
 It runs `millrace serve`, or with --standalone 1, tests/broker_host from the same build folder.
 """
-import os, subprocess, sys
+import os, pathlib, subprocess, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import TESTS, check, expect, main, maven_classpath, program
 from amqp_peer import BrokerHost
-from rig import reserve_port
+from driver import reserve_port
 
 RHEA = "rhea@3.0.5"
 QPID_JMS = ["org.apache.qpid:qpid-jms-client:2.6.1", "org.apache.qpid:proton-j:0.34.1",

@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
 """Tests `millrace broker` and `serve --broker-port`, with Qpid Proton as the client."""
-import contextlib, json, sqlite3, socket, subprocess, sys
+import contextlib, json, pathlib, socket, sqlite3, subprocess, sys
 
 import proton
 from proton.utils import BlockingConnection
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main
 from amqp_peer import Client

@@ -4,9 +4,11 @@
 
 It runs tests/broker_host from the build folder of --millrace.
 """
-import collections, contextlib, random, signal, socket, sys
+import collections, contextlib, pathlib, random, signal, socket, sys
 
 from proton import Condition, Delivery, Described, Message, symbol, uint, ulong
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main
 from amqp_peer import PATIENCE, BrokerHost, Refused, frame, talk

@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: curl openssl
 """Tests the HTTP Listener with curl, and with requests that no real client would send."""
-import gzip, hashlib, http.server, json, re, socket, subprocess, sys, threading
+import gzip, hashlib, http.server, json, pathlib, re, socket, subprocess, sys, threading
 import xml.etree.ElementTree as ET
 from xml.sax.saxutils import escape
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import TESTS, check, expect, main, program
 from certificates import Authority, tls_plugin
-from rig import reserve_port
+from driver import reserve_port
 
 ECHO = "responseMap.put('answer', String(connectorMessage.getRawData()));"
 TEXT = ("-H", "Content-Type: text/plain; charset=UTF-8", "--data-binary")

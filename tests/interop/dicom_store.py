@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: dcmtk iproute2 openssl
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
-import base64, json, random, re, socket, subprocess, sys
+import base64, json, pathlib, random, re, socket, subprocess, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main, program
 import dicom_wire as wire
 from certificates import Authority
-from rig import reserve_port
+from driver import reserve_port
 
 IDENTITY = {0x00080016: wire.CAPTURE, 0x00080018: b"1.2.3.4"}
 SMALL = wire.elements(IDENTITY)

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: poppler-utils unrtf
 """Reads the Document Writer's output with Poppler and UnRTF."""
-import base64, os, re, shutil, subprocess, sys
+import base64, os, pathlib, re, shutil, subprocess, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, program, until
-from rig import StartupError
+from driver import StartupError
 
 PIXEL = "R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs="
 

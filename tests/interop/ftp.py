@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-pyftpdlib python3-openssl openssl
 """Tests the file connectors against pyftpdlib, with and without TLS."""
-import sys
+import pathlib, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 from harness import expect, main, until

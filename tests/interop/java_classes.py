@@ -14,6 +14,8 @@ A class passes if it has only the first two.
 """
 import argparse, collections, contextlib, importlib, json, os, pathlib, random, re, subprocess, sys
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import Sandbox, Tally, maven_classpath, program
 
 HERE = pathlib.Path(__file__).resolve().parent

@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: maven openjdk-17-jre-headless openssl python3-qpid-proton rabbitmq-server
 """Tests the JMS Listener, the JMS Sender and the publisher against RabbitMQ and Artemis."""
-import concurrent.futures, json, sys
+import concurrent.futures, json, pathlib, sys
 import xml.etree.ElementTree as ET
 
 from proton import Message
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, Sandbox, check, expect, main, until
 from amqp_brokers import PASSWORD, USER, Artemis, RabbitMq

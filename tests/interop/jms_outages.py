@@ -5,7 +5,9 @@
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.
 """
-import contextlib, resource, shlex, sys, time
+import contextlib, pathlib, resource, shlex, sys, time
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, until
 from amqp_brokers import PASSWORD, USER, ActiveMqClassic, RabbitMq4

@@ -5,16 +5,18 @@
 
 jms_outages.py has the products themselves.
 """
-import json, sys, threading
+import json, pathlib, sys, threading
 
 from proton import Message, symbol, ulong
 from proton.handlers import MessagingHandler, Release
 from proton.reactor import Container
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import check, expect, main, until
 from amqp_brokers import Broker
 from jms_channels import contents, lines, listener, outcome, sender
-from rig import reserve_port
+from driver import reserve_port
 
 
 class ScriptedBroker(Broker, MessagingHandler):

@@ -2,15 +2,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl python3-aiosmtpd
 """Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
-import asyncio, email, email.policy, json, logging, sys, threading, types, warnings
+import asyncio, email, email.policy, json, logging, pathlib, sys, threading, types, warnings
 import xml.etree.ElementTree as ET
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
-from rig import reserve_port
+from driver import reserve_port
 
 PASSWORD = "marked-s3cret"
 LOGIN = {"authentication": True, "username": "ann", "password": PASSWORD}

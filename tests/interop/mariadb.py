@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: mariadb-server-core mariadb-client-core openssl
 """Tests the Database Reader and Writer on MariaDB."""
-import getpass, sys
+import getpass, pathlib, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main, program
 from database_checks import ONE_POLL, PASSWORD, Database, last_destination, output, reconnects, register, rows, verifies_tls
-from rig import reserve_port
+from driver import reserve_port
 
 
 class MariaDb(Database):

@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: nginx curl openssl
 """Tests the HTTP Sender against nginx, and the HTTP Listener behind it."""
-import json, subprocess, sys
+import json, pathlib, subprocess, sys
 import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import CHECKS, QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
 from curl import TEXT, Listener, curl
-from rig import reserve_port
+from driver import reserve_port
 
 CHECKS.clear()      # Importing curl registered its checks.
 

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssh-server
 """Tests the file connectors against OpenSSH, with an encrypted key. Try --megabytes 1024."""
-import getpass, os, subprocess, sys
+import getpass, os, pathlib, subprocess, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 from harness import main, program

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: postgresql odbc-postgresql openssl
 """Tests the Database Reader and Writer on PostgreSQL, directly and through ODBC."""
-import functools, os, shutil, signal, subprocess, sys, tempfile
+import functools, os, pathlib, shutil, signal, subprocess, sys, tempfile
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main, until
 from database_checks import PASSWORD, Database, output, reconnects, register, verifies_tls
-from on_postgres import programs
-from rig import reserve_port
+from postgres_server import programs
+from driver import reserve_port
 
 IS_ROOT = os.geteuid() == 0    # The server refuses to run as root.
 OWNER = ["setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"] if IS_ROOT else []

@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
 """Tests `millrace publish` and the publisher's other commands, with Qpid Proton as the recipient."""
-import contextlib, json, sqlite3, subprocess, sys
+import contextlib, json, pathlib, sqlite3, subprocess, sys
 
 from proton.utils import BlockingConnection
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main, until
 from amqp_peer import Client

@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-venv python3-boto3
 """Tests the file connectors against Moto, which is installed from PyPI into build/moto."""
-import os, subprocess, sys
+import os, pathlib, subprocess, sys
 
 import boto3
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 from harness import TESTS, expect, main

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-asyncssh openssh-client
 """Tests the file connectors against AsyncSSH, with a password."""
-import subprocess, sys
+import pathlib, subprocess, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 from harness import expect, main, until

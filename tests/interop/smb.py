@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: samba
 """Tests the file connectors against Samba."""
-import getpass, subprocess, sys
+import getpass, pathlib, subprocess, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 from harness import main

@@ -5,9 +5,11 @@
 import contextlib, json, pathlib, socket, ssl, subprocess, sys, threading
 import xml.etree.ElementTree as ET
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import QUEUED, TESTS, check, expect, main, until
 from certificates import Authority, openssl, tls_plugin
-from rig import reserve_port
+from driver import reserve_port
 
 # Made by keytool, with the self-signed keys "first" and "second".
 JKS, JKS_PASSWORDS = TESTS / "interop/data/two_keys.jks", "store-pass\nkey-pass\n"

@@ -3,12 +3,14 @@
 # packages: curl python3-hl7
 """Tests test-send and test-listen with curl, python-hl7 and Python's HTTP server, and uses them to
 check the commands for queues, traces and events."""
-import base64, csv, http.server, json, subprocess, sys, threading
+import base64, csv, http.server, json, pathlib, subprocess, sys, threading
 
 import hl7, hl7.client
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
 from harness import check, expect, main, program, until
-from rig import reserve_port
+from driver import reserve_port
 
 ADT = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|ID7|P|2.5\rPID|1||7\r"
 

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-zeep openssl
 """Tests the Web Service Listener with zeep, and the Sender with Python's HTTP and MIME modules."""
-import base64, email, http.server, os, sys, threading
+import base64, email, http.server, os, pathlib, sys, threading
 import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
-from rig import reserve_port
+from driver import reserve_port
 
 import requests, zeep
 from lxml import etree

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: apache2-bin openssl
 """Tests the file connectors against Apache's mod_dav, over HTTPS."""
-import base64, hashlib, os, sys
+import base64, hashlib, os, pathlib, sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 from harness import main

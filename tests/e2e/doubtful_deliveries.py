@@ -1,0 +1,240 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks stored warnings, and the statuses that result from peers that answer oddly."""
+import gzip, json, pathlib, socket, socketserver, sys, zlib
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from harness import QUEUED, check, expect, main, until
+from certificates import Authority, tls_plugin
+from scripted_peers import ENVELOPE, Http, Peer, cli, http_sender, make_strict, outcomes, reply, serve_with_response_step, soap_sender
+from driver import Mllp, adt, reserve_port
+
+DOSE, LATIN = "5 μg ≥3".encode(), "ISO-8859-1"
+RETRIES = {"retryCount": 2, "retryIntervalMillis": 1}
+ALERT = """<alertModel version="4.5.2"><id>{0}</id><name>{0}</name><enabled>true</enabled>
+<trigger class="defaultTrigger"><alertChannels><newChannelSource>true</newChannelSource>
+<newChannelDestination>true</newChannelDestination></alertChannels>
+<errorEventTypes><errorEventType>{0}</errorEventType></errorEventTypes></trigger>
+<actionGroups><alertActionGroup><actions><alertAction><protocol>Channel</protocol><recipient>alerts</recipient>
+</alertAction></actions><template>{0} $errorType</template></alertActionGroup></actionGroups></alertModel>"""
+
+
+class HastyHttp(socketserver.StreamRequestHandler):
+    """Gives its `answer` to the head of a request, and hangs up in the middle of the body."""
+
+    def handle(self):
+        self.server.received.append(self.rfile.readline())
+        self.wfile.write(self.server.answer)
+        self.rfile.read(1 << 18)
+
+
+class Smtp(socketserver.StreamRequestHandler):
+    """Hangs up after its `answer` to the content."""
+
+    def handle(self):
+        self.wfile.write(b"220 a\r\n")
+        while self.rfile.readline() not in (b"DATA\r\n", b""):
+            self.wfile.write(b"250 ok\r\n")
+        self.wfile.write(b"354 go\r\n")
+        self.server.received.append(b"".join(iter(lambda: self.rfile.readline() or b".\r\n", b".\r\n")))
+        self.wfile.write(self.server.answer)
+
+
+class Frames(socketserver.StreamRequestHandler):
+    """Gives every MLLP frame the same `answer`."""
+
+    def handle(self):
+        for byte in iter(lambda: self.rfile.read(1), b""):
+            if byte == b"\x1c":
+                self.server.received.append(byte)
+                self.wfile.write(b"\x0b" + self.server.answer + b"\x1c\r")
+
+
+def smtp_sender(peer, **settings):
+    return "SMTP Sender", "SmtpDispatcher", {"smtpHost": "127.0.0.1", "smtpPort": peer.port, "to": "a@b.test",
+                                             "from": "c@d.test", "body": "${message.rawData}"} | settings
+
+
+def tcp_sender(peer, **settings):
+    return "TCP Sender", "TcpDispatcher", {"remotePort": peer.port} | settings
+
+
+def listener(box, name, kind=("TCP Listener", "TcpReceiver"), step="1;", **settings):
+    port = reserve_port()
+    return box.channel(name, (*kind, {"host": "127.0.0.1", "port": port} | settings), step=step), port
+
+
+@check
+def replaced_characters_warn_or_fail(box):
+    web, mail, tcp = Peer(box, Http, reply(200)), Peer(box, Smtp, b"250 ok\r\n"), Peer(box, Frames, b"ok")
+    query = ET.fromstring("<parameters><entry><string>a</string><list><string>${message.rawData}</string></list></entry></parameters>")
+    senders = {"body": http_sender(web, charset=LATIN, **RETRIES),
+               "query": http_sender(web, charset=LATIN, method="get", parameters=query),
+               "mail": smtp_sender(mail, charsetEncoding=LATIN), "tcp": tcp_sender(tcp, charsetEncoding=LATIN, **QUEUED),
+               "file": ("File Writer", "FileDispatcher", {"host": box.folder, "outputPattern": "out", "charsetEncoding": LATIN,
+                                                          "template": "${message.rawData}"})}
+    box.serve(*(box.channel(name, destination=sender) for name, sender in senders.items()))
+    for name in senders:
+        box.send(name, DOSE)
+    box.wait_for("tcp", sent=1)
+    expect(outcomes(box, "file"), [("SENT", 1)])
+    make_strict(box)
+    for name in senders:
+        box.send(name, DOSE)
+        box.send(name, b"plain")
+        box.wait_for(name, sent=2)
+        expect((name, outcomes(box, name)), (name, [("SENT", 1), ("ERROR", 1), ("SENT", 0)]))
+    expect([len(peer.received) for peer in (web, mail, tcp)], [4, 2, 2])
+    expect((box.folder / "out").read_bytes(), b"5 ?g ?3plain")
+    found = cli(box, "messages", "--channel", "file", "--warnings").splitlines()
+    expect(sorted(json.loads(line)["messageId"] for line in found), [m["messageId"] for m in box.engine.messages("file")[:2]])
+
+
+@check
+def doubtful_input_warns_or_fails(box):
+    def post(port, content_type, body, method="POST", path="/"):
+        length = "" if body is None else f"Content-Length: {len(body)}\r\n"
+        with socket.create_connection(("127.0.0.1", port), 60) as connection:
+            connection.sendall(f"{method} {path} HTTP/1.1\r\nHost: a\r\nContent-Type: {content_type}\r\n{length}\r\n".encode() + (body or b""))
+            connection.shutdown(socket.SHUT_WR)
+            connection.makefile("rb").read()
+
+    def send_all():
+        post(web_port, "application/x-www-form-urlencoded", b"a=1")
+        post(web_port, "application/json", None)
+        post(web_port, "text/plain; charset=US-ASCII", b"Jos\xe9")
+        post(web_port, "text/plain", None, "GET")
+        call = ENVELOPE % '<acceptMessage xmlns="http://ws.connectors.connect.mirth.com/"/>'
+        post(soap_port, "text/xml", call.encode(), path="/services/Mirth")
+
+    web, web_port = listener(box, "web", ("HTTP Listener", "HttpReceiver"), respondAfterProcessing=False)
+    soap, soap_port = listener(box, "soap", ("Web Service Listener", "WebServiceReceiver"))
+    box.serve(web, soap)
+    send_all()
+    expect(outcomes(box, "soap", 0), [("TRANSFORMED", 1)])
+    box.wait_for("web", sent=4)
+    make_strict(box)
+    send_all()
+    box.wait_for("web", sent=5, error=3, queued=0)
+    expect(outcomes(box, "web", 0), [("TRANSFORMED", 1)] * 3 + [("TRANSFORMED", 0)] + [("ERROR", 1)] * 3 + [("TRANSFORMED", 0)])
+    expect(outcomes(box, "soap", 0)[1], ("ERROR", 1))
+
+
+@check
+def only_alerts_for_warnings_get_them(box):
+    file, port = listener(box, "in", step="$r('dose', '5 μg'); if (msg == 'bad') throw 'no';", responseVariable="dose", charsetEncoding=LATIN)
+    box.serve(file, box.channel("alerts"))
+    for kind in "ANY", "MESSAGE_WARNING":
+        cli(box, "import", *box.files([ALERT.format(kind)]))
+        cli(box, "alerts", "--enable", kind)
+    expect(Mllp(port).send(b"a"), b"5 ?g")
+    until(lambda: outcomes(box, "in", 0) == [("TRANSFORMED", 1)], "the warning about the reply")
+    box.send("in", b"bad")
+    box.wait_for("alerts", sent=2)
+    expect(sorted(message["connectorMessages"][0]["content"]["raw"]["text"] for message in box.engine.messages("alerts")),
+           ["ANY TRANSFORMER", "MESSAGE_WARNING MESSAGE_WARNING"])
+
+
+def expect_one_attempt_each(box, peer, sender, cases):
+    """Sends one message for each (answer, page, status, number of warnings)."""
+    box.serve(box.channel("out", destination=sender))
+    for peer.answer, peer.page, *_ in cases:
+        box.send("out", b"a")
+    expect((outcomes(box, "out"), len(peer.received)), ([case[2:] for case in cases], len(cases)))
+
+
+@check
+def accepted_http_requests_are_not_repeated(box):
+    peer, see_other = Peer(box, Http), reply(303, b"", "Location: /page")
+    expect_one_attempt_each(box, peer, http_sender(peer, **RETRIES), [
+        (reply(200, b"ok", "Content-Encoding: UTF-8"), b"", "SENT", 0),
+        (reply(200, gzip.compress(zlib.compress(b"ok")), "Content-Encoding: deflate, gzip"), b"", "SENT", 0),
+        (reply(200, b"plain", "Content-Encoding: gzip"), b"", "SENT", 1),
+        (reply(200, b"half", missing=4), b"", "SENT", 1),
+        (reply(302, b"", "Location: /page"), b"", "ERROR", 0),
+        (see_other, reply(200, b"Saved. <input name=password-hint>"), "SENT", 0),
+        (see_other, reply(503), "ERROR", 0),
+        (see_other, b"", "ERROR", 0)])
+
+
+@check
+def an_interrupted_upload_is_not_sent(box):
+    peer = Peer(box, HastyHttp, reply(200, missing=4))
+    box.serve(box.channel("out", destination=http_sender(peer, content="${message.rawData}" * 16)))
+    box.send("out", b"a" * (1 << 20))  # In all, more than the sockets can buffer.
+    box.wait_for("out", sent=0, error=1)
+
+
+@check
+def a_doubtful_response_does_not_end_retries(box):
+    peer = Peer(box, Http, reply(200, b"half", missing=4))
+    serve_with_response_step(box, http_sender(peer, **QUEUED),
+                             "if ($('responseStatusCode') == 200 && !$gc('tried')) { $gc('tried', true); responseStatus = QUEUED; }")
+    make_strict(box)
+    box.send("out", b"a")
+    until(lambda: outcomes(box, "out")[0][0] in ("SENT", "ERROR"), "the second attempt")
+    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 1)], 2))
+
+
+@check
+def a_response_transformer_can_accept_a_302(box):
+    peer = Peer(box, Http, reply(302, b"", "Location: /page"))
+    serve_with_response_step(box, http_sender(peer), "if ($('responseStatusCode') == 302) responseStatus = SENT;")
+    box.send("out", b"a")
+    expect(outcomes(box, "out"), [("SENT", 0)])
+
+
+@check
+def accepted_soap_calls_are_not_repeated(box):
+    peer = Peer(box, Http)
+    expect_one_attempt_each(box, peer, soap_sender(box, peer, oneWay=True, **RETRIES), [
+        (reply(200, (ENVELOPE % "").encode(), "Content-Encoding: UTF-8"), b"", "SENT", 0),
+        (reply(200, b'{"error": "sign in"}'), b"", "ERROR", 0),
+        (reply(200, b"<e:", missing=4), b"", "ERROR", 0),
+        (reply(302, b"", "Location: /page"), reply(200), "ERROR", 0)])
+
+
+@check
+def accepted_mail_is_not_repeated(box):
+    peer = Peer(box, Smtp)
+    expect_one_attempt_each(box, peer, smtp_sender(peer, **RETRIES),
+                            [(answer, b"", "SENT", 0) for answer in (b"250 ok\r\n", b"250-queued\r\n", b"251 forwarded\r\n")])
+
+
+@check
+def a_constant_acknowledgment_repeats_nothing(box):
+    peer = Peer(box, Frames, b"MSH|^~\\&|\rMSA|AA|1\r")
+    box.serve(box.channel("out", destination=tcp_sender(peer, keepConnectionOpen=True, sendTimeout=0, responseTimeout=2000, **RETRIES)))
+    for control in b"1", b"2", b"3":
+        box.send("out", adt(control))
+    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 0), ("ERROR", 0), ("SENT", 0)], 3))
+
+
+@check
+def a_cut_frame_does_not_join_the_next(box):
+    file, port = listener(box, "in", step="$r('ok', 'ok');", responseVariable="ok")
+    box.serve(file)
+    whole = b"MSH#^~\\&#\rNTE#\x0bFHS: normal"
+    expect(Mllp(port).send(b"MSH|^~\\&|\rPID|1\x0b" + whole), b"ok")
+    expect(box.engine.messages("in")[0]["connectorMessages"][0]["content"]["raw"]["text"], whole.decode())
+
+
+@check
+def truncated_tls_is_an_error(box):
+    ca = Authority(box.folder)
+    ca.issue("own").install(box.options.millrace, box.data)
+    file, port = listener(box, "in", pluginPointName="Basic", startOfMessageBytes="", endOfMessageBytes="", responseVariable="None",
+                          pluginProperties=ET.fromstring(f"<pluginProperties>{tls_plugin('own')}</pluginProperties>"))
+    box.serve(file)
+    for end in lambda client: client.unwrap(), lambda client: client.shutdown(socket.SHUT_WR):
+        with ca.client_context().wrap_socket(socket.create_connection(("127.0.0.1", port), 60), server_hostname="localhost") as client:
+            client.sendall(b"part")
+            end(client)
+            client.makefile("rb").read()
+    expect(outcomes(box, "in", 0), [("TRANSFORMED", 0), ("ERROR", 0)])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))

@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that deleting messages and changing metadata columns destroy no more than was chosen.
+
+    kept_data.py --millrace BIN
+"""
+import argparse, copy, json, os, pathlib, sys, tempfile
+import xml.etree.ElementTree as xml
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from driver import TESTS, until
+from stored_data import CHANNEL, COLUMN, Workspace
+
+
+def deletes_only_what_matches(w):
+    # Destinations 1 and 2 queue, and 3 sends.
+    path = w.channel()
+    channel = xml.parse(path)
+    destinations = channel.find("destinationConnectors")
+    for number in 2, 3:
+        destinations.append(copy.deepcopy(destinations[0]))
+        destinations[-1].find("metaDataId").text = str(number)
+        destinations[-1].find("name").text = f"d{number}"
+    destinations[1].find("properties/template").text = "OnlyInSecond"
+    destinations[1].find("properties/destinationConnectorProperties/sendFirst").text = "true"
+    w.configure(destinations[2], "Channel Writer", "VmDispatcherProperties", {})
+    channel.find("nextMetaDataId").text = "4"
+    channel.write(path)
+
+    def delete(options):
+        return w.run("delete-messages", "--channel", CHANNEL, *options.split())
+
+    def counted(options):
+        answer = json.loads(delete(options + " --dry-run").stdout)
+        return {row["metaDataId"]: row["count"] for row in answer["undelivered"]}, answer["exact"]
+
+    def stored():
+        return {m["messageId"]: [c["metaDataId"] for c in m["connectorMessages"]] for m in engine.messages(CHANNEL)}
+
+    with w.engine(path) as engine:
+        w.send(9)
+        until(lambda: counted("--since 1") == ({1: 9, 2: 9}, True), "the messages to be finished")
+        assert counted("--all") == ({1: 9, 2: 9}, True)
+        assert counted("--id 1 --destination 2") == ({2: 1}, True)
+        assert counted("--text GIVEN^M1") == ({1: 1, 2: 1}, False)
+        expected = {number: [0, 1, 2, 3] for number in range(1, 10)}
+        assert stored() == expected
+        for options, remaining, warning in (
+                ("--since 9", {9: None}, "1 of destination 1, 1 of destination 2"),
+                ("--since 8 --status SENT --destination 0", {8: None}, "1 of destination 1, 1 of destination 2"),
+                ("--text GIVEN^M7", {7: None}, "up to 1 of destination 1, 1 of destination 2"),
+                ("--since 6 --text OnlyInSecond", {6: [0, 1, 3]}, "up to 1 of destination 1, 1 of destination 2"),
+                ("--since 6 --status SENT", {6: [0, 1]}, ""),
+                ("--since 5 --status QUEUED", {5: [0, 3], 6: [0]}, "2 of destination 1, 1 of destination 2"),
+                ("--text GIVEN^M4 --status QUEUED", {4: [0, 3]}, "up to 1 of destination 1, 1 of destination 2"),
+                ("--status QUEUED --connector 2", dict.fromkeys((1, 2, 3), [0, 1, 3]), "3 of destination 2"),
+                ("--id 3", {3: None}, "1 of destination 1")):
+            result = delete(options)
+            expected = {number: parts for number, parts in (expected | remaining).items() if parts}
+            assert stored() == expected, (options, stored())
+            assert json.loads(result.stdout) == {"done": len(remaining)}, (options, result.stdout)
+            assert result.stderr.decode().strip().split("undelivered messages: ")[-1] == warning, (options, result.stderr)
+        w.out.unlink()
+        until(lambda: engine.statistics(CHANNEL)["queued"] == 0, "the other queue to drain")
+        assert {"1", "2"} == {file.name for file in w.out.iterdir()}
+
+
+def columns_keep_their_values(w, encrypted=()):
+    def deployed(name, kind):
+        path = w.channel(encrypted)
+        path.write_text(path.read_text().replace("MRN</name><type>STRING", f"{name}</name><type>{kind}"))
+        return w.engine(path)
+
+    def values():
+        return [m["connectorMessages"][0]["metaData"] for m in w.json("messages", "--channel", CHANNEL)]
+
+    # Each variant of the column gets one message.
+    variants = ("MRN", "STRING", COLUMN.decode()), ("MRN", "NUMBER", int(COLUMN)), ("P" * 63, "STRING", COLUMN.decode())
+    for name, kind, _ in variants:
+        with deployed(name, kind):
+            w.send(1)
+    w.run("backup", w.top / "backup")
+    if not (w.data / "database").exists():  # On PostgreSQL, restoring would need a second database.
+        w.data = w.top / "restored"
+        w.run("restore", w.top / "backup")
+    for index, (name, kind, value) in enumerate(variants):
+        with deployed(name, kind):
+            assert values() == [{name: value if each == index else None} for each in range(3)], values()
+
+
+def encrypted_columns_keep_their_values(w):
+    columns_keep_their_values(w, ["encryptCustomMetaData"])
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--millrace", required=True, type=os.path.abspath)
+    parser.set_defaults(flips=0)
+    options = parser.parse_args()
+    for test in deletes_only_what_matches, columns_keep_their_values, encrypted_columns_keep_their_values:
+        with tempfile.TemporaryDirectory(prefix="millrace-kept-") as top:
+            os.chdir(top)
+            test(Workspace(options))
+            os.chdir(TESTS)
+        print("passed:", test.__name__)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,225 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Follows a marked value through the engine to check the promises of docs/security.md.
+
+    privacy.py --millrace BIN
+"""
+import argparse, contextlib, json, os, pathlib, pwd, sqlite3, sys, tempfile, time, traceback
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from driver import TESTS, Millrace, Tally
+
+MARK = "Qz7Marked"
+CHANNEL = (TESTS / "cases/raw_raw/channel.xml").read_text()
+STEP = "channelMap.put('len', msg.length); msg = msg.toUpperCase();"
+
+
+class Workspace:
+    """A workspace whose only channel evaluates each message as a script."""
+
+    def __init__(self, binary, folder):
+        self.binary, self.folder, self.data, self.engine = binary, folder, folder / "data", None
+        self.data.mkdir(0o700)
+
+    def start(self, *replacements):
+        xml = CHANNEL.replace(STEP, "channelMap.put('result', String(eval(String(msg))));")
+        for old, new in replacements:
+            assert old in xml, old
+            xml = xml.replace(old, new)
+        (self.folder / "channel.xml").write_text(xml)
+        self.engine = Millrace(self.binary, self.data, [self.folder / "channel.xml"])
+
+    def run(self, *words, stdin=None):
+        return self.engine.cli(*map(str, words), "--data-dir", str(self.data), stdin=stdin)
+
+    def on_channel(self, *words, stdin=None):
+        return self.run(*words, "--channel", "raw_raw", stdin=stdin)
+
+    def send(self, script, *options):
+        return json.loads(self.on_channel("send", *options, "-", stdin=script.encode()))["messageId"]
+
+    def attempt(self, scripts):
+        """Returns the result or exception of each script, as text."""
+        number = self.send("JSON.stringify(%s.map(function (s) { try { return String(eval(s)); } "
+                           "catch (e) { return 'threw ' + e; } }))" % json.dumps(scripts))
+        message = json.loads(self.on_channel("messages", "--id", number))
+        return zip(scripts, json.loads(message["connectorMessages"][0]["maps"]["channel"]["result"]))
+
+    def marked_files(self):
+        return [f.name for f in self.data.rglob("*") if f.is_file() and MARK.encode() in f.read_bytes()]
+
+    def wait_until_erased(self):
+        deadline = time.monotonic() + 20
+        while files := self.marked_files():
+            assert time.monotonic() < deadline, f"still in {files}"
+            time.sleep(0.1)
+
+
+def own_files_are_private(w):
+    w.start()
+    w.send(f"FileUtil.write('{w.folder}/output', false, 'x')")
+    w.on_channel("export-messages", "--all", w.data / "export")
+    w.on_channel("export-messages", "--all", "--content", "raw", w.data / "contents")
+    w.engine.cli("import", "--data-dir", str(w.data / "new"), str(w.folder / "channel.xml"))
+    shared = [f.name for f in w.data.rglob("*") if f.stat().st_mode & 0o077 and f.name != "serve.log"]
+    assert not shared, shared
+    assert (w.folder / "output").stat().st_mode & 0o777 == 0o644
+    assert "other users" not in (w.data / "serve.log").read_text()
+
+
+def a_shared_workspace_is_reported(w):
+    w.data.chmod(0o755)
+    w.start()
+    assert "other users" in (w.data / "serve.log").read_text()
+
+
+def errors_do_not_quote_messages(w):
+    w.start(("return message;", "if (message.indexOf('early') == 0) throw message; return message;"))
+    w.send(f"new java.text.SimpleDateFormat('yyyy').parse('{MARK}')")
+    w.send(f"early {MARK}")
+    w.send(f"logger.error('jdbc:postgresql://a:{MARK}@host/db?password={MARK}')")
+    w.engine.stop()
+    assert "A message failed" in (w.data / "millrace.log").read_text()
+    assert w.marked_files() == ["millrace.db"], w.marked_files()
+    events = w.run("events")
+    assert "Error executing preprocessor script" in events and MARK not in events
+
+
+def values_cannot_forge_log_lines(w):
+    w.start()
+    w.send(r"logger.error('a\nforged\rforged\u2028forged\u001b[2J')")
+    for name in "millrace.log", "serve.log":
+        assert r"a\nforged\rforged\u2028forged\u001b[2J" in (w.data / name).read_text()
+
+
+def deleted_content_is_gone(w):
+    w.start(("</channel>", "<exportData><metadata><enabled>true</enabled><pruningSettings><pruneMetaDataDays>0"
+             "</pruneMetaDataDays></pruningSettings></metadata></exportData></channel>"))
+    for delete in (lambda: w.on_channel("delete-messages", "--text", MARK),
+                   lambda: w.on_channel("delete-messages", "--all", "--restart"),
+                   lambda: w.run("prune")):
+        w.send("'another patient'")
+        w.send(f"'{MARK}'")
+        assert w.marked_files()
+        delete()
+        w.wait_until_erased()
+
+
+def content_removed_on_completion_is_gone(w):
+    w.start(("<removeContentOnCompletion>false", "<removeContentOnCompletion>true"))
+    w.send(f"'{MARK}'")
+    w.wait_until_erased()
+
+
+def events_say_who_did_what(w):
+    w.start()
+    for _ in range(3):
+        w.send(f"'{MARK}'")
+    w.on_channel("messages")
+    w.on_channel("reprocess", "--id", 2)
+    w.on_channel("delete-messages", "--id", 1, "--id", 3)
+    w.run("settings", "--set", "scriptSeconds=7")
+    w.engine.stop()
+    w.on_channel("export-messages", "--text", MARK, w.folder / "export")
+    output = w.run("events")
+    assert MARK not in output
+    events = [json.loads(line) for line in output.splitlines()]
+    for name, wanted in {"View messages": {"messageIds": "1-3", "count": "3"},
+                         "Reprocess messages": {"messageIds": "2", "count": "1"},
+                         "Remove messages": {"messageIds": "1,3", "count": "2"},
+                         "Export messages": {"messageIds": "2,4", "count": "2", "criteria": "content"},
+                         "Save settings": {"changes": "scriptSeconds: 0 -> 7"}}.items():
+        found = [e["attributes"] for e in events if e["name"] == name]
+        assert len(found) == 1 and wanted.items() <= found[0].items(), (name, found)
+        assert found[0]["user"] == pwd.getpwuid(os.geteuid()).pw_name
+        assert found[0]["process"] != str(w.engine.process.pid), "attributed to the engine"
+
+
+def exports_mask_credentials(w):
+    w.start()
+    w.send("sourceMap.get('Authorization')", "--source-map", f"Authorization=Bearer {MARK}",
+           "--source-map", f"headers=Host: lab\nCookie: id={MARK}")
+    w.on_channel("export-messages", "--all", w.folder / "masked")
+    text = (w.folder / "masked").read_text()
+    assert MARK not in text and "Host: lab" in text
+    w.on_channel("export-messages", "--all", "--include-credentials", w.folder / "complete")
+    assert MARK in (w.folder / "complete").read_text()
+
+
+def file_scripts(folder):
+    """Puts marked files into `folder`. Returns scripts that read or write there in various ways."""
+    sheet = "<x:stylesheet version='1.0' xmlns:x='http://www.w3.org/1999/XSL/Transform'>%s</x:stylesheet>"
+    (folder / "a.xsl").write_text(sheet % f"<x:template match='/'><a>{MARK}</a></x:template>")
+    with contextlib.closing(sqlite3.connect(folder / "a.db")) as database:
+        database.execute(f"CREATE TABLE {MARK} (a)")
+    link = folder.with_suffix(".link")
+    link.symlink_to(folder)
+    entity = folder.with_suffix(".xml")
+    entity.write_text(f"<!DOCTYPE a [<!ENTITY e SYSTEM '{folder}/a.xsl'>]><a>&e;</a>")
+
+    def xslt(body):
+        return f"if (__steps.xslt('<a/>', {json.dumps(sheet % body)}).indexOf('{MARK}') < 0) throw 'empty'"
+
+    def document(url):
+        return xslt(f"<x:template match='/'><a><x:value-of select=\"document('{url}')\"/></a></x:template>")
+
+    def sql(name, statement="CREATE TABLE IF NOT EXISTS b (a)"):
+        return (f"DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite:{name}')"
+                f".executeUpdate({json.dumps(statement)})")
+
+    return [f"FileUtil.read('{folder}/a.xsl')", f"FileUtil.read('{link}/a.xsl')",
+            f"FileUtil.read('/proc/self/root{folder}/a.xsl')", f"FileUtil.write('{folder}/b', false, 'x')",
+            f"new java.net.URL('file://{folder}/a.xsl').openStream()",
+            document(f"{folder}/a.xsl"), document(f"file://{folder}/%61.xsl"), document(entity),
+            xslt(f"<x:include href='{folder}/a.xsl'/>"),
+            sql(f"{folder}/a.db"), sql(":memory:", f"ATTACH '{folder}/a.db' AS a"),
+            sql(":memory:", f"VACUUM INTO '{folder}/b.db'")], sql
+
+
+def sandboxed_scripts_reach_no_secrets(w):
+    w.start()
+    w.run("settings", "--set", "scriptsMayRunPrograms=false")
+    w.on_channel("deploy")
+    (w.folder / "data2").mkdir()
+    allowed, _ = file_scripts(w.folder / "data2")
+    broken = [(script, result) for script, result in w.attempt(allowed) if result.startswith("threw")]
+    assert not broken, broken
+
+    refused, sql = file_scripts(w.data)
+    refused += ["java.lang.System.getenv('SECRET')", "java.lang.System.getenv().get('SECRET').trim()",
+                "FileUtil.read('/proc/self/environ')", sql(f"file:file:{w.folder}/%64ata/a.db"),
+                sql(":memory:", f"ATTACH '{w.data}' || '/a.db' AS a"),
+                sql(":memory:", f"ATTACH 'file:{w.data}/a.db' AS a"),
+                f"var a = new java.io.File('{w.folder}'), b = new java.io.File('{w.folder}.moved');"
+                "a.renameTo(b); b.renameTo(a)"]
+    leaks = [script for script, result in w.attempt(refused) if not result.startswith("threw") or MARK in result]
+    assert not leaks, f"{len(leaks)} of {len(refused)}: {leaks}"
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--millrace", required=True)
+    binary = parser.parse_args().millrace
+    os.umask(0o022)
+    os.environ["SECRET"] = MARK
+    tally = Tally()
+    for check in (own_files_are_private, a_shared_workspace_is_reported, errors_do_not_quote_messages,
+                  values_cannot_forge_log_lines, deleted_content_is_gone, content_removed_on_completion_is_gone,
+                  events_say_who_did_what, exports_mask_credentials, sandboxed_scripts_reach_no_secrets):
+        with tempfile.TemporaryDirectory() as folder:
+            workspace = Workspace(binary, pathlib.Path(folder))
+            try:
+                check(workspace)
+                tally.add(True)
+            except (AssertionError, RuntimeError):
+                print(f"FAIL {check.__name__}\n{traceback.format_exc()}")
+                tally.add(False)
+            finally:
+                if workspace.engine:
+                    workspace.engine.stop()
+    return tally.close()
+
+
+if __name__ == "__main__":
+    sys.exit(main())

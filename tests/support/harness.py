@@ -1,0 +1,182 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The harness of the tests in tests/e2e and tests/interop.
+
+A test script adds this folder to sys.path, marks functions that take a Sandbox with @check, and ends
+with sys.exit(main(__doc__)). One in tests/interop also lists its Debian packages for
+packaging/interop.sh, in a comment line that starts with "packages:".
+"""
+import argparse, contextlib, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
+import xml.etree.ElementTree as ET
+
+import driver
+from driver import TESTS, Millrace, Tally
+
+SOURCE = "sourceConnector/"
+DESTINATION = "destinationConnectors/connector/"
+QUEUED = {"queueEnabled": True, "retryIntervalMillis": 200}
+FAST_POLLING = {"pollOnStart": True, "pollingFrequency": 200}
+CHECKS = []
+
+
+def check(function):
+    """Registers a test. It receives a new Sandbox and fails by raising."""
+    CHECKS.append(function)
+    return function
+
+
+def until(condition, what, seconds=90, pause=0.2):
+    """Like driver.until(), with more time for other programs."""
+    return driver.until(condition, what, seconds, pause)
+
+
+def expect(actual, expected):
+    assert actual == expected, f"expected {expected!r:.2000}, got {actual!r:.2000}"
+
+
+def program(name):
+    """Returns the path of a program, also of a server that is not on an ordinary user's PATH."""
+    path = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin")
+    assert path, f"{name} is not installed; run this test through packaging/interop.sh"
+    return path
+
+
+def maven_classpath(artifacts):
+    """Returns the JARs of these "group:name:version", which Maven fetches into its local repository."""
+    jars = []
+    for artifact in artifacts:
+        group, name, version = artifact.split(":")
+        jars.append(pathlib.Path.home().joinpath(".m2/repository", *group.split("."), name, version, f"{name}-{version}.jar"))
+        if not jars[-1].exists():
+            subprocess.run([program("mvn"), "-q", "-B", "dependency:get", "-Dtransitive=false", "-Dartifact=" + artifact], check=True)
+    return ":".join(map(str, jars))
+
+
+def use_connector(channel, path, name, properties):
+    connector = channel.find(path + ".")
+    connector.find("transportName").text = name
+    connector.remove(connector.find("properties"))
+    defaults = ET.parse(TESTS / f"engine/connectors/data/{properties}Properties.xml").getroot()
+    if defaults.tag != "properties":
+        defaults.set("class", defaults.tag)
+        defaults.tag = "properties"
+    connector.append(defaults)
+
+
+def apply_settings(parent, settings):
+    """Sets the text of the elements named by the keys, preferring children to deeper descendants.
+
+    An Element as the value is added to `parent` instead, replacing the child of that name.
+    """
+    for key, value in settings.items():
+        if isinstance(value, ET.Element):
+            parent[:] = [child for child in parent if child.tag != key] + [value]
+            continue
+        found = parent.findall(key) or parent.findall(".//" + key)
+        assert found, f"there is no setting {key}"
+        found[0].text = str(value).lower() if isinstance(value, bool) else str(value)
+
+
+class Sandbox(contextlib.ExitStack):
+    """A temporary folder with a workspace. Stops the engine and the peers when it is closed."""
+
+    def __init__(self, options):
+        super().__init__()
+        self.options, self.engine = options, None
+        self.folder = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="millrace-")))
+        self.folder.chmod(0o755)    # Peers that start as root switch to another user.
+        self.data = self.folder / "data"
+        self.data.mkdir(mode=0o700)
+
+    def peer(self, command, port, **options):
+        """Starts a server in the foreground and waits until `port` accepts. `options` go to Popen."""
+        with open(self.folder / f"peer-{port}.log", "ab") as log:
+            options = {"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log, "cwd": self.folder} | options
+            process = subprocess.Popen([program(str(command[0])), *map(str, command[1:])], start_new_session=True, **options)
+        self.callback(self.stop_peer, process)
+
+        def accepts():
+            assert process.poll() is None, f"{command[0]} exited with {process.returncode}"
+            with socket.socket() as probe:
+                return probe.connect_ex(("127.0.0.1", port)) == 0
+        until(accepts, f"{command[0]} to listen")
+        return process
+
+    def stop_peer(self, process):
+        """Kills a peer and its process group."""
+        if process.poll() is None:
+            os.killpg(process.pid, signal.SIGKILL)
+            process.wait()
+
+    def channel(self, name, source=None, destination=None, step="1;", settings=None):
+        """Writes a channel of raw messages whose ID is its name, and returns the file.
+
+        A connector is given as ("File Writer", "FileDispatcher", settings), which starts from the
+        defaults in tests/engine/connectors/data. Without one, a Channel Reader or Writer is used.
+        """
+        channel = ET.parse(TESTS / "cases/raw_raw/channel.xml").getroot()
+        for path, connector in (SOURCE, source), (DESTINATION, destination):
+            if connector:
+                use_connector(channel, path, *connector[:2])
+                apply_settings(channel.find(path + "properties"), connector[2])
+        apply_settings(channel, {"id": name, "name": name, SOURCE + "transformer//script": step} | (settings or {}))
+        file = self.folder / f"{name}.xml"
+        file.write_bytes(ET.tostring(channel))
+        return file
+
+    def files(self, texts):
+        """Writes each text to a new file, and returns the paths."""
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.folder))
+        for number, text in enumerate(texts):
+            (folder / str(number)).write_text(text)
+        return [folder / str(number) for number in range(len(texts))]
+
+    def serve(self, *channels, options=()):
+        """Starts or restarts the engine, deploying these files and what was deployed before."""
+        if self.engine:
+            self.engine.stop()
+        self.engine = Millrace(self.options.millrace, self.data, channels, options)
+        self.callback(self.engine.stop)
+        return self.engine
+
+    def kill(self):
+        """Ends the engine with SIGKILL."""
+        self.engine.process.kill()
+        self.engine.process.wait()
+
+    def send(self, channel, content):
+        """Sends bytes through a channel and returns the output of `millrace send`."""
+        return self.engine.cli("send", "--data-dir", str(self.data), "--channel", channel, "-", stdin=content)
+
+    def wait_for(self, channel, **counts):
+        """Waits until a channel's statistics have these values, as in sent=2, queued=0."""
+        until(lambda: counts.items() <= self.engine.statistics(channel).items(), f"{counts} in {channel}")
+
+    def peak_megabytes(self):
+        """Returns the engine's peak resident memory."""
+        status = pathlib.Path(f"/proc/{self.engine.process.pid}/status").read_text()
+        return int(re.search(r"VmHWM:\s*(\d+)", status).group(1)) / 1024
+
+
+def main(description, **counts):
+    """Runs the checks and returns the exit code. Each of `counts` is an integer option's default."""
+    parser = argparse.ArgumentParser(description=description)
+    parser.add_argument("--millrace", required=True, type=os.path.abspath)
+    parser.add_argument("--only", default="", help="run the checks whose name contains this")
+    for name, default in counts.items():
+        parser.add_argument("--" + name, type=int, default=default)
+    options, tally = parser.parse_args(), Tally()
+    for function in CHECKS:
+        if options.only not in function.__name__:
+            continue
+        with Sandbox(options) as box:
+            try:
+                function(box)
+                ok = True
+            except Exception:
+                ok = False
+                traceback.print_exc(file=sys.stdout)
+                for log in [*box.folder.glob("*.log"), *box.data.glob("serve.log")]:
+                    print(f"--- {log.name}\n{log.read_text(errors='replace')[-1500:]}")
+        print("ok  " if ok else "FAIL", function.__name__, flush=True)
+        tally.add(ok)
+    return tally.close()
