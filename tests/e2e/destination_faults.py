@@ -1,14 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a missing credential or a gateway's page holds a queue, and fails no message."""
-import base64, http.client, json, pathlib, re, socketserver, sys
+import base64, http.client, pathlib, re, socketserver, sys
 import xml.etree.ElementTree as ET
 from datetime import datetime, timedelta
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, until
-from scripted_peers import (ENVELOPE, Http, Peer, cli, http_sender, make_strict, outcomes, reply,
+from scripted_peers import (ENVELOPE, Http, Peer, http_sender, make_strict, outcomes, reply,
                                  serve_with_response_step, soap_sender)
 
 SUCCESS = reply(200, (ENVELOPE % "").encode())
@@ -40,7 +40,7 @@ def token_channel(box):
 
 
 def wait_for_queues(box, count, reason):
-    until(lambda: cli(box, "queues").count(reason) >= count, f'"{reason}" in {count} queues')
+    until(lambda: box.output("queues").count(reason) >= count, f'"{reason}" in {count} queues')
 
 
 @check
@@ -125,12 +125,12 @@ def a_gateway_holds_the_queue(box):
         for content in b"m1", b"m2", b"m3":
             box.send(name, content)
     wait_for_queues(box, len(peers), "may have the message")
-    due = until(lambda: re.search(r'"nextAttempt": ?"(.+?)"', cli(box, "queues")), "the next attempt")[1]
+    due = until(lambda: re.search(r'"nextAttempt": ?"(.+?)"', box.output("queues")), "the next attempt")[1]
     first_attempt = min(box.engine.messages(name)[0]["connectorMessages"][1]["sendDate"] for name in peers)
     assert datetime.fromisoformat(due) >= datetime.fromisoformat(first_attempt) + timedelta(minutes=10), "the interval was not doubled"
     for name, peer in peers.items():
         peer.answer = SUCCESS
-        cli(box, "retry", "--channel", name, "--destination", 1)
+        box.output("retry", "--channel", name, "--destination", 1)
         box.wait_for(name, sent=3)
         expect(numbers(peer), [1, 1, 2, 3])
 

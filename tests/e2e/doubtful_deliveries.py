@@ -8,7 +8,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
-from scripted_peers import ENVELOPE, Http, Peer, cli, http_sender, make_strict, outcomes, reply, serve_with_response_step, soap_sender
+from scripted_peers import ENVELOPE, Http, Peer, http_sender, make_strict, outcomes, reply, serve_with_response_step, soap_sender
 from driver import Mllp, adt, reserve_port
 
 DOSE, LATIN = "5 μg ≥3".encode(), "ISO-8859-1"
@@ -88,7 +88,7 @@ def replaced_characters_warn_or_fail(box):
         expect((name, outcomes(box, name)), (name, [("SENT", 1), ("ERROR", 1), ("SENT", 0)]))
     expect([len(peer.received) for peer in (web, mail, tcp)], [4, 2, 2])
     expect((box.folder / "out").read_bytes(), b"5 ?g ?3plain")
-    found = cli(box, "messages", "--channel", "file", "--warnings").splitlines()
+    found = box.output("messages", "--channel", "file", "--warnings").splitlines()
     expect(sorted(json.loads(line)["messageId"] for line in found), [m["messageId"] for m in box.engine.messages("file")[:2]])
 
 
@@ -127,8 +127,8 @@ def only_alerts_for_warnings_get_them(box):
     file, port = listener(box, "in", step="$r('dose', '5 μg'); if (msg == 'bad') throw 'no';", responseVariable="dose", charsetEncoding=LATIN)
     box.serve(file, box.channel("alerts"))
     for kind in "ANY", "MESSAGE_WARNING":
-        cli(box, "import", *box.files([ALERT.format(kind)]))
-        cli(box, "alerts", "--enable", kind)
+        box.output("import", *box.files([ALERT.format(kind)]))
+        box.output("alerts", "--enable", kind)
     expect(Mllp(port).send(b"a"), b"5 ?g")
     until(lambda: outcomes(box, "in", 0) == [("TRANSFORMED", 1)], "the warning about the reply")
     box.send("in", b"bad")

@@ -15,6 +15,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from postgres_server import programs
 from driver import TESTS, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port, until
+from harness import expect
 
 CLASSES = {"TCP Listener": "TcpReceiver", "HTTP Listener": "HttpReceiver", "Web Service Listener": "WebServiceReceiver",
            "File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP Sender": "TcpDispatcher",
@@ -152,10 +153,6 @@ class Site(contextlib.ExitStack):
         names = {pathlib.Path(name) for name in re.findall(r"name (.*)", journal)}
         return sum(file.read_bytes()[:sizes.get(file.stat().st_ino, 0)].count(b"\rNTE|")
                    for file in self.top.glob("out/*/*.hl7") if {file, file.parent, file.parent.parent} <= names)
-
-
-def expect(actual, expected):
-    assert actual == expected, f"{str(actual)[:300]} instead of {str(expected)[:300]}"
 
 
 def sent_files_survive_power_loss(site, mode, queued, count):

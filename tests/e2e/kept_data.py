@@ -4,18 +4,20 @@
 
     kept_data.py --millrace BIN
 """
-import argparse, copy, json, os, pathlib, sys, tempfile
+import copy, json, pathlib, sys
 import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, until
-from stored_data import CHANNEL, COLUMN, Workspace
+from driver import until
+from harness import check, configure, main
+from queue_sandbox import CHANNEL, COLUMN, QueueSandbox
 
 
+@check
 def deletes_only_what_matches(w):
     # Destinations 1 and 2 queue, and 3 sends.
-    path = w.channel()
+    path = w.queue_channel()
     channel = xml.parse(path)
     destinations = channel.find("destinationConnectors")
     for number in 2, 3:
@@ -24,7 +26,7 @@ def deletes_only_what_matches(w):
         destinations[-1].find("name").text = f"d{number}"
     destinations[1].find("properties/template").text = "OnlyInSecond"
     destinations[1].find("properties/destinationConnectorProperties/sendFirst").text = "true"
-    w.configure(destinations[2], "Channel Writer", "VmDispatcherProperties", {})
+    configure(destinations[2], "Channel Writer", "VmDispatcher", {})
     channel.find("nextMetaDataId").text = "4"
     channel.write(path)
 
@@ -38,8 +40,8 @@ def deletes_only_what_matches(w):
     def stored():
         return {m["messageId"]: [c["metaDataId"] for c in m["connectorMessages"]] for m in engine.messages(CHANNEL)}
 
-    with w.engine(path) as engine:
-        w.send(9)
+    with w.running(path) as engine:
+        w.send_messages(9)
         until(lambda: counted("--since 1") == ({1: 9, 2: 9}, True), "the messages to be finished")
         assert counted("--all") == ({1: 9, 2: 9}, True)
         assert counted("--id 1 --destination 2") == ({2: 1}, True)
@@ -66,11 +68,12 @@ def deletes_only_what_matches(w):
         assert {"1", "2"} == {file.name for file in w.out.iterdir()}
 
 
+@check
 def columns_keep_their_values(w, encrypted=()):
     def deployed(name, kind):
-        path = w.channel(encrypted)
+        path = w.queue_channel(encrypted)
         path.write_text(path.read_text().replace("MRN</name><type>STRING", f"{name}</name><type>{kind}"))
-        return w.engine(path)
+        return w.running(path)
 
     def values():
         return [m["connectorMessages"][0]["metaData"] for m in w.json("messages", "--channel", CHANNEL)]
@@ -79,32 +82,20 @@ def columns_keep_their_values(w, encrypted=()):
     variants = ("MRN", "STRING", COLUMN.decode()), ("MRN", "NUMBER", int(COLUMN)), ("P" * 63, "STRING", COLUMN.decode())
     for name, kind, _ in variants:
         with deployed(name, kind):
-            w.send(1)
-    w.run("backup", w.top / "backup")
+            w.send_messages(1)
+    w.run("backup", w.folder / "backup")
     if not (w.data / "database").exists():  # On PostgreSQL, restoring would need a second database.
-        w.data = w.top / "restored"
-        w.run("restore", w.top / "backup")
+        w.data = w.folder / "restored"
+        w.run("restore", w.folder / "backup")
     for index, (name, kind, value) in enumerate(variants):
         with deployed(name, kind):
             assert values() == [{name: value if each == index else None} for each in range(3)], values()
 
 
+@check
 def encrypted_columns_keep_their_values(w):
     columns_keep_their_values(w, ["encryptCustomMetaData"])
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--millrace", required=True, type=os.path.abspath)
-    parser.set_defaults(flips=0)
-    options = parser.parse_args()
-    for test in deletes_only_what_matches, columns_keep_their_values, encrypted_columns_keep_their_values:
-        with tempfile.TemporaryDirectory(prefix="millrace-kept-") as top:
-            os.chdir(top)
-            test(Workspace(options))
-            os.chdir(TESTS)
-        print("passed:", test.__name__)
-
-
 if __name__ == "__main__":
-    main()
+    sys.exit(main(__doc__, QueueSandbox))

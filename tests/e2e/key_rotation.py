@@ -6,42 +6,44 @@
 
 The tests of the broker, publisher and AS4 commands cover their tables.
 """
-import argparse, itertools, os, pathlib, shutil, signal, subprocess, sys, tempfile, traceback
+import itertools, os, pathlib, shutil, signal, subprocess, sys
 import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Tally
-from stored_data import CHANNEL, COLUMN, ENCRYPTION, Workspace, wait_until
+from driver import until
+from harness import check, configure, option_parser, run_checks
+from queue_sandbox import CHANNEL, COLUMN, ENCRYPTION, QueueSandbox
 
 
 def queue_streamed_file(w, content):
     """Leaves one message in the queue, whose attachment is in the spool."""
-    (w.top / "in").mkdir()
-    (w.top / "in" / "scan").write_bytes(content)
-    path = w.channel(ENCRYPTION)
+    (w.folder / "in").mkdir()
+    (w.folder / "in" / "scan").write_bytes(content)
+    path = w.queue_channel(ENCRYPTION)
     channel = xml.parse(path).getroot()
-    w.configure(channel.find("sourceConnector"), "File Reader", "FileReceiverProperties", {
+    configure(channel.find("sourceConnector"), "File Reader", "FileReceiver", {
         "host": "in", "afterProcessingAction": "DELETE", "checkFileAge": "false", "pollConnectorProperties/pollOnStart": "true"})
     channel.find("sourceConnector/properties").append(xml.fromstring("<streaming><enabled>true</enabled></streaming>"))
     channel.find("preprocessingScript").text = "return message;"
     channel.find("properties/attachmentProperties/type").text = "None"
     path.write_bytes(xml.tostring(channel))
-    with w.engine(path):
-        wait_until(lambda: not (w.top / "in" / "scan").exists())
+    with w.running(path):
+        until(lambda: not (w.folder / "in" / "scan").exists(), seconds=240)
 
 
-def a_kill_at_any_step_loses_nothing(w, options):
+@check
+def a_kill_at_any_step_loses_nothing(w):
     content = os.urandom(300_000)
     queue_streamed_file(w, content)
     files = sorted((w.data / "spool").rglob("*"))
     assert any(file.name.endswith("@0") for file in files), files
     if not w.database.exists():  # On PostgreSQL, a standby's folder can lack the spool.
-        spool = (w.data / "spool").rename(w.top / "spool")
+        spool = (w.data / "spool").rename(w.folder / "spool")
         assert b"engine's spool" in w.run("rotate-key", code=1).stderr
         shutil.rmtree(w.data / "spool", ignore_errors=True)
         spool.rename(w.data / "spool")
-    shim = {"LD_PRELOAD": options.shim, "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
+    shim = {"LD_PRELOAD": w.options.shim, "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
     for sync in itertools.count(1):
         done = subprocess.run([w.binary, "rotate-key", "--data-dir", w.data], capture_output=True, timeout=120,
                               env=os.environ | shim | {"KILL_AT_SYNC": str(sync)})
@@ -53,16 +55,17 @@ def a_kill_at_any_step_loses_nothing(w, options):
     assert len(list(w.data.glob("millrace.key.old-" + "?" * 16))) > 1, "no kill came after the commit"
     assert set((w.data / "spool").rglob("*")) <= set(files)
     w.out.unlink()
-    with w.engine() as engine:
-        wait_until(lambda: engine.statistics(CHANNEL)["queued"] == 0)
+    with w.running() as engine:
+        until(lambda: engine.statistics(CHANNEL)["queued"] == 0, seconds=240)
     assert (w.out / "1").read_bytes() == content
 
 
-def queues_and_archives_outlive_the_key(w, _):
-    key = w.top / "key"
+@check
+def queues_and_archives_outlive_the_key(w):
+    key = w.folder / "key"
     w.use_key_file(key)
-    with w.engine(w.channel(ENCRYPTION)):
-        w.send(3)
+    with w.running(w.queue_channel(ENCRYPTION)):
+        w.send_messages(3)
         old = key.read_text()
         assert subprocess.run([w.binary, "rotate-key", "--data-dir", w.data], capture_output=True).returncode != 0
         assert key.read_text() == old
@@ -76,17 +79,18 @@ def queues_and_archives_outlive_the_key(w, _):
     assert b"Rotate key" in w.run("events").stdout
     assert w.deliver() == ({1, 2, 3}, 0)
 
-    with w.engine():
-        w.run("pruner-settings", "--archive", w.top / "archive")
+    with w.running():
+        w.run("pruner-settings", "--archive", w.folder / "archive")
         w.run("prune")
     w.run("rotate-key")
     w.run("rotate-key")
-    with w.engine() as engine:
-        w.run("import-messages", "--channel", CHANNEL, *(w.top / "archive").rglob("*.jsonl"))
+    with w.running() as engine:
+        w.run("import-messages", "--channel", CHANNEL, *(w.folder / "archive").rglob("*.jsonl"))
         assert [m["connectorMessages"][0]["metaData"] for m in engine.messages(CHANNEL)] == [{"MRN": COLUMN.decode()}] * 3
 
 
-def the_index_is_built_again(w, _):
+@check
+def the_index_is_built_again(w):
     w.queue(2)
     w.run("index", "enable", CHANNEL)
     w.run("rotate-key")
@@ -94,7 +98,8 @@ def the_index_is_built_again(w, _):
     assert len(w.json("messages", "--channel", CHANNEL, "--field", "PID-3.1=" + COLUMN.decode())) == 2
 
 
-def damage_is_refused_and_no_old_value_remains(w, _):
+@check
+def damage_is_refused_and_no_old_value_remains(w):
     w.queue(20, ENCRYPTION)
     if not w.database.exists():  # The files of PostgreSQL are out of reach.
         return
@@ -113,25 +118,9 @@ def damage_is_refused_and_no_old_value_remains(w, _):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--millrace", required=True, type=os.path.abspath)
+    parser = option_parser(__doc__)
     parser.add_argument("--shim", required=True, type=os.path.abspath)
-    parser.set_defaults(flips=0)
-    options = parser.parse_args()
-    tally = Tally()
-    for test in (a_kill_at_any_step_loses_nothing, queues_and_archives_outlive_the_key, the_index_is_built_again,
-                 damage_is_refused_and_no_old_value_remains):
-        print(test.__name__, flush=True)
-        with tempfile.TemporaryDirectory(prefix="millrace-rotation-") as top:
-            os.chdir(top)
-            try:
-                test(Workspace(options), options)
-                tally.add(True)
-            except Exception:
-                traceback.print_exc()
-                tally.add(False)
-            os.chdir(TESTS)
-    return tally.close()
+    return run_checks(parser.parse_args(), QueueSandbox)
 
 
 if __name__ == "__main__":

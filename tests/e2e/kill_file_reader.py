@@ -16,6 +16,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from mllp_traffic import stored
 from driver import TESTS, Millrace, Tally, adt, load_channel
+from driver import poll
 
 
 def file_channel(mode, top):
@@ -32,15 +33,6 @@ def file_channel(mode, top):
     source.find("transportName").text = "File Reader"
     channel.write(path)
     return path, name
-
-
-def wait_for(condition, seconds=60):
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
-        if condition():
-            return True
-        time.sleep(0.005)
-    return False
 
 
 def one_run(binary, mode, kills, count, chance):
@@ -71,7 +63,7 @@ def one_run(binary, mode, kills, count, chance):
         for kill in range(kills):
             engine, before = Millrace(binary, top / "data", deploy), len(moved())
             deploy = []
-            if not wait_for(lambda: len(moved()) > before or len(moved()) == count):
+            if not poll(lambda: len(moved()) > before or len(moved()) == count, pause=0.005):
                 problems.append(f"start {kill + 1}: no file was moved")
             time.sleep(chance.uniform(0, 0.15))
             engine.process.kill()
@@ -81,7 +73,7 @@ def one_run(binary, mode, kills, count, chance):
         at_kill = len(moved())
 
         engine = Millrace(binary, top / "data", [])
-        if not wait_for(lambda: len(moved()) == count):
+        if not poll(lambda: len(moved()) == count, pause=0.005):
             problems.append(f"{count - len(moved())} files were never moved")
         engine.stop()
         raw, times, _ = stored(binary, top / "data", channel)

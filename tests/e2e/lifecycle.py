@@ -4,44 +4,33 @@
 
     lifecycle.py --millrace BIN [--restarts 50] [--only NAME]
 """
-import argparse, fcntl, json, os, pathlib, resource, select, signal, socket, socketserver
-import subprocess, sys, tempfile, threading, time
+import fcntl, json, os, pathlib, resource, select, signal, socket, socketserver
+import subprocess, sys, threading
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from mllp_traffic import Sender, stored
 from harness import DESTINATION, SOURCE, use_connector
-from driver import TESTS, Tally, desktop_program, reserve_port
+from driver import TESTS, desktop_program, reserve_port
+from driver import until
+from harness import Sandbox
+from harness import check, main
 
-PATIENCE = 30   # seconds
+PATIENCE = 30   # seconds; a halt must not pass by waiting for a longer timeout
 HANG = "java.lang.Thread.sleep(3600000);"
 SOURCE_QUEUE = {SOURCE + "/respondAfterProcessing": "false"}
 DESTINATION_QUEUE = {DESTINATION + "/queueEnabled": "true"}
-CHECKS = []
 
 
-def check(function):
-    CHECKS.append(function)
-    return function
+class ProcessSandbox(Sandbox):
+    """Gives direct control of the engine's process, also before it is ready."""
 
+    def __init__(self, options):
+        super().__init__(options)
+        self.channel_files, self.process = [], None
 
-def until(condition, what):
-    deadline = time.monotonic() + PATIENCE
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.1)
-
-
-class Workspace:
-    """A scratch workspace, its channel files and the processes started on it."""
-
-    def __init__(self, options, folder):
-        self.options, self.folder, self.data = options, folder, folder / "data"
-        self.data.mkdir(mode=0o700)
-        self.files, self.processes = [], []
-
-    def channel(self, name, step="1;", to="none", port=None, sender=None, settings=None):
+    def add_channel(self, name, step="1;", to="none", port=None, sender=None, settings=None):
         """Adds a channel whose ID is its name. `settings` maps element paths to texts."""
         channel = ET.parse(TESTS / "cases/raw_raw/channel.xml").getroot()
         texts = {"id": name, "name": name, SOURCE + "transformer//script": step}
@@ -60,45 +49,37 @@ class Workspace:
         self.add_file(name, ET.tostring(channel))
 
     def add_file(self, name, content):
-        self.files.append(self.folder / f"{name}.xml")
-        self.files[-1].write_bytes(content)
-
-    def spawn(self, *words, **options):
-        options = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL} | options
-        self.processes.append(subprocess.Popen([self.options.millrace, *words, "--data-dir", self.data], **options))
-        return self.processes[-1]
+        self.channel_files.append(self.folder / f"{name}.xml")
+        self.channel_files[-1].write_bytes(content)
 
     def launch(self, **options):
-        self.engine = self.spawn("serve", *(f"--deploy={file}" for file in self.files), **options)
+        self.process = self.spawn("serve", *(f"--deploy={file}" for file in self.channel_files), **options)
 
     def start(self, **options):
         self.launch(**options)
-        assert select.select([self.engine.stdout], [], [], PATIENCE)[0], "timed out waiting for ready"
-        assert self.engine.stdout.readline() == b"ready\n", "the engine did not start"
+        assert select.select([self.process.stdout], [], [], PATIENCE)[0], "timed out waiting for ready"
+        assert self.process.stdout.readline() == b"ready\n", "the engine did not start"
 
     def end(self, number=signal.SIGTERM):
-        self.engine.send_signal(number)
-        return self.engine.wait(PATIENCE)
+        self.process.send_signal(number)
+        return self.process.wait(PATIENCE)
 
     def run(self, *words, **options):
-        process = self.spawn(*words, stderr=subprocess.PIPE, **options)
-        output, errors = process.communicate(timeout=PATIENCE)
-        assert process.returncode == 0, errors.decode()
-        return output.decode()
+        return super().run(*words, timeout=PATIENCE, **options)
 
-    def send(self, channel, text="x"):
+    def start_send(self, channel, text="x"):
         process = self.spawn("send", "--channel", channel, "-", stdin=subprocess.PIPE)
         process.stdin.write(text.encode())
         process.stdin.close()
         return process
 
     def status(self, channel):
-        row = next(c for c in json.loads(self.run("status"))["channels"] if c["name"] == channel)
+        row = next(c for c in json.loads(self.output("status"))["channels"] if c["name"] == channel)
         return row | row["statistics"]
 
     def halt(self, channel):
-        self.run("halt", "--channel", channel)
-        until(lambda: self.status(channel)["state"] == "STOPPED", f"{channel} to stop")
+        self.output("halt", "--channel", channel)
+        until(lambda: self.status(channel)["state"] == "STOPPED", f"{channel} to stop", PATIENCE)
         assert self.status(channel)["error"] == 0, "the halt failed a message"
 
     def mark(self, name):
@@ -132,9 +113,9 @@ class Load:
 def chain(w):
     """Adds a -> b -> c, with a Channel Writer, a source queue and a router call. Returns a's port."""
     port = reserve_port()
-    w.channel("a", "java.lang.Thread.sleep(10);", to="b", port=port)
-    w.channel("b", "java.lang.Thread.sleep(10); router.routeMessage('c', String(msg));", settings=SOURCE_QUEUE)
-    w.channel("c")
+    w.add_channel("a", "java.lang.Thread.sleep(10);", to="b", port=port)
+    w.add_channel("b", "java.lang.Thread.sleep(10); router.routeMessage('c', String(msg));", settings=SOURCE_QUEUE)
+    w.add_channel("c")
     return port
 
 
@@ -173,19 +154,19 @@ def a_chain_survives_redeployment(w):
     w.start()
     with Load(port, 0, acknowledged):
         for channel in "bc":
-            w.run("deploy", "--channel", channel)
-        w.run("redeploy")
+            w.output("deploy", "--channel", channel)
+        w.output("redeploy")
     assert_all_arrived(w, acknowledged)
 
 
 def crossing_pair(w):
     """Starts two channels, each holding a message that goes to the other once `go` exists."""
     for name, other in "ab", "ba":
-        w.channel(name, f"if (msg == 'routed') destinationSet.removeAll(); else {{ {w.mark(name)}"
+        w.add_channel(name, f"if (msg == 'routed') destinationSet.removeAll(); else {{ {w.mark(name)}"
                   f"while (!new java.io.File('{w.folder}/go').exists()) java.lang.Thread.sleep(10);"
                   "msg = 'routed'; }", to=other)
     w.start()
-    clients = [w.send(name) for name in "ab"]
+    clients = [w.start_send(name) for name in "ab"]
     for name in "ab":
         w.reached(name)
         until(lambda: w.status(name)["received"] == 1, "the message to be stored")
@@ -198,7 +179,7 @@ def a_deadlock_fails_one_message(w):
     (w.folder / "go").touch()
     for client in clients:
         client.wait(PATIENCE)
-    assert sorted("would deadlock" in w.run("messages", "--channel", name) for name in "ab") == [False, True]
+    assert sorted("would deadlock" in w.output("messages", "--channel", name) for name in "ab") == [False, True]
     assert w.end() == 0
 
 
@@ -215,13 +196,13 @@ def channels_recover_into_each_other(w):
 
 @check
 def halt_leaves_a_routed_message_to_its_target(w):
-    w.channel("target", w.mark("inside") + HANG)
-    w.channel("writer", to="target")
-    w.channel("script", w.mark("routing") + "router.routeMessage('target', 'x');")
+    w.add_channel("target", w.mark("inside") + HANG)
+    w.add_channel("writer", to="target")
+    w.add_channel("script", w.mark("routing") + "router.routeMessage('target', 'x');")
     w.start()
-    w.send("writer")
+    w.start_send("writer")
     w.reached("inside")
-    w.send("script")
+    w.start_send("script")
     w.reached("routing")
     for name in "script", "writer":
         w.halt(name)
@@ -257,35 +238,35 @@ def halt_cancels_a_query(w):
     if (w.data / "database").exists():  # Written by on_postgres.py.
         port = relay((w.data / "database").read_text().split("host=")[1].strip() + "/.s.PGSQL.5432")
         url, query = f"jdbc:postgresql://127.0.0.1:{port}/postgres", "SELECT pg_sleep(3600)"
-    w.channel("a", connect(url) + w.mark("inside") + f"try {{ db.executeCachedQuery('{query}'); }} catch (e) {{}}")
+    w.add_channel("a", connect(url) + w.mark("inside") + f"try {{ db.executeCachedQuery('{query}'); }} catch (e) {{}}")
     w.start()
-    w.send("a")
+    w.start_send("a")
     w.reached("inside")
     w.halt("a")
     assert w.status("a")["sent"] == 0
-    until(lambda: "Script Database" not in w.run("status", "--threads"), "the query to end")
+    until(lambda: "Script Database" not in w.output("status", "--threads"), "the query to end", PATIENCE)
 
 
 @check
 def halt_leaves_a_silent_database_behind(w):
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(PATIENCE)
-        w.channel("a", connect(f"jdbc:postgresql://127.0.0.1:{server.getsockname()[1]}/db"))
+        w.add_channel("a", connect(f"jdbc:postgresql://127.0.0.1:{server.getsockname()[1]}/db"))
         w.start()
-        w.send("a")
+        w.start_send("a")
         with server.accept()[0]:
             w.halt("a")
-            assert "Script Database" in w.run("status", "--threads")
+            assert "Script Database" in w.output("status", "--threads")
             assert w.end() == 0
 
 
 @check
 def a_fifo_without_a_reader_is_an_error(w):
     os.mkfifo(w.folder / "fifo")
-    w.channel("a", sender=("File Writer", "FileDispatcher"), settings={
+    w.add_channel("a", sender=("File Writer", "FileDispatcher"), settings={
         DESTINATION + "/host": w.folder, DESTINATION + "/outputPattern": "fifo", DESTINATION + "/template": "x"})
     w.start()
-    w.send("a").wait(PATIENCE)
+    w.start_send("a").wait(PATIENCE)
     assert w.status("a")["error"] == 1
 
 
@@ -294,21 +275,21 @@ def halt_names_what_it_cannot_wake(w):
     # Halting one channel does not interrupt a global script.
     script = w.mark("inside") + HANG
     w.add_file("global", f"<map><entry><string>Undeploy</string><string>{script}</string></entry></map>".encode())
-    w.channel("a")
+    w.add_channel("a")
     w.start()
     w.spawn("undeploy", "--channel", "a")
     w.reached("inside")
-    w.run("halt", "--channel", "a")
-    until(lambda: "UndeployTask Thread" in w.run("events"), "the event")
+    w.output("halt", "--channel", "a")
+    until(lambda: "UndeployTask Thread" in w.output("events"), "the event", PATIENCE)
 
 
 @check
 def the_second_signal_always_ends_the_process(w):
     # No halt interrupts a built-in function. Its first read sets the mark.
     stuck = f"[].indexOf.call({{length: 9e15, get 0() {{ {w.mark('inside')} }}}}, 1);"
-    w.channel("a", settings={"undeployScript": stuck})
+    w.add_channel("a", settings={"undeployScript": stuck})
     w.start()
-    w.engine.send_signal(signal.SIGINT)
+    w.process.send_signal(signal.SIGINT)
     w.reached("inside")
     assert w.end() == 1
     assert "UndeployTask Thread" in (w.data / "millrace.log").read_text()
@@ -317,13 +298,13 @@ def the_second_signal_always_ends_the_process(w):
 @check
 def exports_and_connectors_spare_the_key(w):
     key = w.data / "millrace.key"
-    w.channel("a", sender=("File Writer", "FileDispatcher"), settings={
+    w.add_channel("a", sender=("File Writer", "FileDispatcher"), settings={
         DESTINATION + "/host": w.folder, DESTINATION + "/outputPattern": "soft", DESTINATION + "properties/template": "x"})
     w.start()
     before = key.read_bytes()
     (w.folder / "soft").symlink_to(key)
     os.link(key, w.folder / "hard")
-    w.send("a").wait(PATIENCE)
+    w.start_send("a").wait(PATIENCE)
     for path in (key, w.folder / "soft", w.folder / "hard", w.data / "millrace.db", w.data / "millrace.db-journal"):
         assert w.spawn("export-messages", "--channel", "a", "--all", path).wait(PATIENCE) != 0, path
     assert key.read_bytes() == before and w.status("a")["error"] == 1
@@ -332,24 +313,24 @@ def exports_and_connectors_spare_the_key(w):
 @check
 def start_does_not_deploy_an_import(w):
     w.start()
-    w.channel("a")
-    w.run("import", w.files[0])
+    w.add_channel("a")
+    w.output("import", w.channel_files[0])
     assert w.spawn("start", "--channel", "a").wait(PATIENCE) != 0, "it was deployed"
-    w.run("deploy", "--channel", "a")
+    w.output("deploy", "--channel", "a")
 
 
 @check
 def a_backup_has_no_lock_file(w):
     w.start()
-    w.run("backup", w.folder / "backup")
+    w.output("backup", w.folder / "backup")
     assert not (w.folder / "backup/millrace.lock").exists(), "the lock was left"
 
 
 def poison(w, **channel):
     """Kills the engine during the first attempt at a message and the three that are counted."""
-    w.channel("a", **channel)
+    w.add_channel("a", **channel)
     w.start()
-    w.send("a", "poison")
+    w.start_send("a", "poison")
     until(lambda: w.status("a")["received"] == 1, "the message to be stored")
     for attempt in range(4):
         if attempt:
@@ -357,9 +338,9 @@ def poison(w, **channel):
         w.reached("inside")
         w.end(signal.SIGKILL)
     w.start()
-    w.send("a").wait(PATIENCE)
+    w.start_send("a").wait(PATIENCE)
     until(lambda: w.status("a")["sent"] == 1, "the next message")
-    assert w.status("a")["error"] == 1 and "set aside" in w.run("messages", "--channel", "a")
+    assert w.status("a")["error"] == 1 and "set aside" in w.output("messages", "--channel", "a")
 
 
 def hang_on_poison(w):
@@ -386,10 +367,10 @@ def a_destination_queue_sets_aside_a_fatal_message(w):
 def a_message_that_waits_for_its_peer_is_not_set_aside(w):
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(PATIENCE)
-        w.channel("a", sender=("TCP Sender", "TcpDispatcher"), settings={
+        w.add_channel("a", sender=("TCP Sender", "TcpDispatcher"), settings={
             DESTINATION + "/remotePort": server.getsockname()[1], DESTINATION + "/responseTimeout": 600000})
         w.start()
-        w.send("a")
+        w.start_send("a")
         for attempt in range(5):
             if attempt:
                 w.launch()
@@ -399,10 +380,10 @@ def a_message_that_waits_for_its_peer_is_not_set_aside(w):
 
 @check
 def a_stuck_recovery_delays_neither_ready_nor_shutdown(w):
-    w.channel("a", HANG)
-    w.channel("b")
+    w.add_channel("a", HANG)
+    w.add_channel("b")
     w.start()
-    w.send("a")
+    w.start_send("a")
     until(lambda: w.status("a")["received"] == 1, "the message to be stored")
     w.end(signal.SIGKILL)
     w.start()
@@ -412,74 +393,52 @@ def a_stuck_recovery_delays_neither_ready_nor_shutdown(w):
 
 @check
 def nobody_has_to_read_the_errors(w):
-    w.channel("a", "for (var i = 0; i < 100; i++) logger.error('x');")
+    w.add_channel("a", "for (var i = 0; i < 100; i++) logger.error('x');")
     w.start(stderr=subprocess.PIPE)
-    fcntl.fcntl(w.engine.stderr, fcntl.F_SETPIPE_SZ, 4096)
-    assert w.send("a").wait(PATIENCE) == 0
-    w.engine.stderr.close()
-    assert w.send("a").wait(PATIENCE) == 0
+    fcntl.fcntl(w.process.stderr, fcntl.F_SETPIPE_SZ, 4096)
+    assert w.start_send("a").wait(PATIENCE) == 0
+    w.process.stderr.close()
+    assert w.start_send("a").wait(PATIENCE) == 0
 
 
 @check
 def only_an_unclean_exit_is_reported(w):
-    w.channel("a")
+    w.add_channel("a")
     w.start()
     w.end(signal.SIGKILL)
     assert "Channel deployed" in (w.data / "millrace.log").read_text(), "the log was not flushed"
     for _ in range(2):
         w.start(preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL))
         assert w.end(signal.SIGHUP) == 0
-        assert w.run("events").count("Unclean shutdown") == 1
+        assert w.output("events").count("Unclean shutdown") == 1
 
 
 @check
 def the_ui_stops_on_a_signal(w):
-    w.engine = w.spawn(executable=desktop_program(w.options.millrace),
+    w.process = w.spawn(executable=desktop_program(w.options.millrace),
                        env=os.environ | {"QT_QPA_PLATFORM": "offscreen", "XDG_CONFIG_HOME": str(w.folder),
                                          "DBUS_SESSION_BUS_ADDRESS": "disabled:"})
     until(lambda: w.spawn("status").wait(PATIENCE) == 0, "the UI")
     assert w.end() == 0, "it was killed"
-    assert "Server shutdown" in w.run("events")
+    assert "Server shutdown" in w.output("events")
 
 
 @check
 def commands_find_an_engine_with_another_environment(w):
     w.start(env=os.environ | {"XDG_RUNTIME_DIR": str(w.folder)})
-    w.run("status")
+    w.output("status")
 
 
 @check
 def the_control_socket_survives_a_lack_of_descriptors(w):
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     w.start(preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (256, hard)))
-    limit = resource.prlimit(w.engine.pid, resource.RLIMIT_NOFILE, (4, hard))
+    limit = resource.prlimit(w.process.pid, resource.RLIMIT_NOFILE, (4, hard))
     assert w.spawn("status").wait(PATIENCE) != 0
-    resource.prlimit(w.engine.pid, resource.RLIMIT_NOFILE, limit)
+    resource.prlimit(w.process.pid, resource.RLIMIT_NOFILE, limit)
     until(lambda: w.spawn("status").wait(PATIENCE) == 0, "the socket")
     assert limit == (hard, hard), "the limit was not raised"
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--millrace", required=True)
-    parser.add_argument("--restarts", type=int, default=50)
-    parser.add_argument("--only", default="", help="run the checks whose name contains this")
-    options, tally = parser.parse_args(), Tally()
-    for function in (f for f in CHECKS if options.only in f.__name__):
-        with tempfile.TemporaryDirectory(prefix="millrace-life-") as folder:
-            workspace, problem = Workspace(options, pathlib.Path(folder)), None
-            try:
-                function(workspace)
-            except (AssertionError, OSError, subprocess.TimeoutExpired) as e:
-                problem = repr(e)
-            finally:
-                for process in workspace.processes:
-                    process.kill()
-                    process.wait()
-            print(f"FAIL {function.__name__}: {problem}" if problem else f"ok   {function.__name__}", flush=True)
-            tally.add(not problem)
-    return tally.close()
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, ProcessSandbox, restarts=50))

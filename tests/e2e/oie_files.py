@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Imports each kind of file that OIE exports, in old and current formats."""
-import argparse, pathlib, sys, tempfile, traceback
+import pathlib, sys
 import xml.etree.ElementTree as ET
 from xml.sax.saxutils import escape
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Mllp, Tally, adt, reserve_port
-from untrusted_imports import Workspace, channel, libraries
+from driver import TESTS, Mllp, adt, reserve_port
+from harness import check, main
+from import_sandbox import ImportSandbox, channel, libraries
 
 
 def properties(tag="properties", **values):
@@ -53,6 +54,7 @@ def exported(w, name):
     return ET.fromstring(w.run("export", "--channel", name).stdout)
 
 
+@check
 def a_version_2_backup_runs(w):
     port = reserve_port()
     control = "msg['MSH']['MSH.10']['MSH.10.1'].toString()"
@@ -63,7 +65,7 @@ def a_version_2_backup_runs(w):
     rule = old_step("Rule Builder", "rule", Field=control, Equals="0", Values="<list>" + strings("'drop'") + "</list>")
     source = old_connector("LLP Listener", steps, rule, host="127.0.0.1", port=port, messageStart="0x0B", ackCodeSuccessful="CA")
     writer = old_connector("File Writer", host=w.marks, outputPattern="${id}.${suffix}", template="${MESSAGEATTACH}")
-    with w.serve(f"<serverConfiguration><channels>{old_channel('old', source, writer)}</channels><codeTemplates>"
+    with w.running_xml(f"<serverConfiguration><channels>{old_channel('old', source, writer)}</channels><codeTemplates>"
                  + old_template("shout", "function shout(s) { return s.toUpperCase(); }") + "</codeTemplates>"
                  f"<globalScripts><entry>{strings('Shutdown', w.mark('shutdown'))}</entry></globalScripts></serverConfiguration>"):
         client = Mllp(port)
@@ -75,6 +77,7 @@ def a_version_2_backup_runs(w):
     assert w.take_marks() == {"kEEP.txt", "shutdown"}
 
 
+@check
 def every_version_2_connector_is_converted(w):
     sources = {"Channel Reader": "HL7V3", "File Reader": "DELIMITED", "Database Reader": "XML", "JavaScript Reader": "X12",
                "TCP Listener": "EDI", "LLP Listener": "HL7V2", "HTTP Listener": "NCPDP", "Web Service Listener": "XML",
@@ -89,6 +92,7 @@ def every_version_2_connector_is_converted(w):
     assert "migrated" not in w.imports(w.run("export", "--channel", "all").stdout, "--replace")
 
 
+@check
 def old_settings_keep_their_meaning(w):
     listener = old_connector("Web Service Listener", receiverResponseValue="HTTP Sender",
                              receiverUsernames=f"<list>{strings('ann')}</list>", receiverPasswords=f"<list>{strings('a&b')}</list>")
@@ -109,19 +113,22 @@ def old_settings_keep_their_meaning(w):
     assert "can't be deployed" in w.imports(old_channel("c", old_connector("LLP Listener", useSsl=1)))
 
 
+@check
 def metadata_names_are_literal(w):
     document = ET.fromstring(channel("lab"))
     ET.SubElement(document.find(".//mapVariables"), "string").text = "${unset}"
-    with w.serve(ET.tostring(document, encoding="unicode")):
+    with w.running_xml(ET.tostring(document, encoding="unicode")):
         assert w.states()["lab"].upper() == "STARTED"
 
 
+@check
 def a_partial_import_fails(w):
     ancient = old_channel("ancient", old_connector("Channel Reader"), version="1.8.2")
     assert "version 1.8.2" in w.run("import", w.file(f"<list>{ancient}{channel('new')}</list>"), code=1).stderr
     assert exported(w, "new").findtext("id") == "new"
 
 
+@check
 def an_export_equals_the_import(w):
     library = ("<codeTemplateLibraries><codeTemplateLibrary><id>l</id><name>l</name><revision>1</revision>"
                f"<includeNewChannels>false</includeNewChannels><enabledChannelIds>{strings('z', 'a', 'b')}</enabledChannelIds>"
@@ -139,6 +146,7 @@ def an_export_equals_the_import(w):
         assert ET.canonicalize(w.run("export", "--channel", name).stdout, strip_text=True) == ET.canonicalize(text, strip_text=True)
 
 
+@check
 def single_templates_are_reviewed(w):
     w.restart(channel("lab", "var mine;", libraries("common", "var original;")))
     assert "Imported code templates" in w.imports(f"<list>{old_template('other', 'var other;')}</list>")
@@ -149,12 +157,14 @@ def single_templates_are_reviewed(w):
     assert exported(w, "lab").findtext(".//code").endswith("var changed;")
 
 
+@check
 def a_properties_file_is_a_configuration_map(w):
-    (w.top / "map.properties").write_text("Deploy = yes\n")
-    w.run("import", w.top / "map.properties")
+    (w.folder / "map.properties").write_text("Deploy = yes\n")
+    w.run("import", w.folder / "map.properties")
     assert w.restart(channel("lab", "if (configurationMap.get('Deploy') == 'yes') " + w.mark("read"))) == {"read"}
 
 
+@check
 def parts_go_into_a_channel(w):
     w.imports(old_channel("lab", old_connector("Channel Reader"), old_connector("JavaScript Writer")))
     connector = w.file(old_connector("JavaScript Writer", protocol="XML"))
@@ -162,7 +172,7 @@ def parts_go_into_a_channel(w):
     rules = w.file(f"<filter><rules>{old_step('JavaScript', 'rule', Script='return true;')}</rules></filter>")
     assert "--into" in w.run("import", connector, code=1).stderr
     w.run("import", "--destination", "1", steps, code=2)
-    with w.serve():
+    with w.running_xml():
         w.run("import", "--into", "lab", connector, rules)
     w.run("import", "--into", "lab", "--destination", "2", "--response", steps)
     assert "--replace" in w.run("import", "--into", "lab", rules, code=1).stderr
@@ -174,10 +184,11 @@ def parts_go_into_a_channel(w):
     assert [added.findtext(path) for path in paths] == ["JavaScript Writer 2", "HL7V2", "var step;"]
 
 
+@check
 def messages_are_imported(w):
     message = (TESTS / "engine/channel_xml" / "data" / "message.xml").read_text()
     encrypted = message.replace("<encrypted>false", "<encrypted>true")
-    with w.serve(channel("lab")) as engine:
+    with w.running_xml(channel("lab")) as engine:
         said = w.run("import-messages", "--channel", "lab", w.file("\ufeff" + message + message[:300] + "\n" + encrypted + message), code=1).stdout
         assert f"line {len(message.splitlines()) + 1}:" in said and "encrypted" in said, said
         odd = message.replace("&lt;status>SENT", "&lt;status>LOST")
@@ -191,6 +202,7 @@ def messages_are_imported(w):
     assert "lab.test" in str(destination) and "hunter2" not in str(destination)
 
 
+@check
 def an_export_warns_about_what_oie_lacks(w):
     document = ET.parse(TESTS / "cases/raw_raw/channel.xml").getroot()
     document.find("deployScript").text = "\nvar a = null ?? 1;"
@@ -202,24 +214,5 @@ def an_export_warns_about_what_oie_lacks(w):
     assert (silent.stdout, silent.stderr) == (warned.stdout, "")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--millrace", required=True)
-    binary = parser.parse_args().millrace
-    tally = Tally()
-    for test in (a_version_2_backup_runs, every_version_2_connector_is_converted, old_settings_keep_their_meaning,
-                 a_partial_import_fails, an_export_equals_the_import, single_templates_are_reviewed,
-                 a_properties_file_is_a_configuration_map, parts_go_into_a_channel, messages_are_imported,
-                 metadata_names_are_literal, an_export_warns_about_what_oie_lacks):
-        with tempfile.TemporaryDirectory(prefix="millrace-files-") as top:
-            try:
-                test(Workspace(binary, pathlib.Path(top)))
-                tally.add(True)
-            except Exception:
-                traceback.print_exc()
-                tally.add(False)
-    return tally.close()
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, ImportSandbox))

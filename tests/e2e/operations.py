@@ -15,7 +15,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from metrics import parse_metrics
 from driver import NOT_DEPLOYED, Millrace, Mllp, accepted, adt, load_channel, reserve_port, until
-from stored_data import Workspace
+from harness import configure
 
 NAME = "load_development_8"
 CONTROLS = "\x1b]0;title\x07\u009b2J\u202e"
@@ -198,7 +198,7 @@ def shows_failing_sources(binary, folder):
     for name, (transport, prefix, settings) in sources.items():
         channel = xml.parse(load_channel("development", folder, 0)[0])
         channel.find("id").text = channel.find("name").text = name
-        Workspace.configure(channel.find("sourceConnector"), transport, prefix + "ReceiverProperties", settings)
+        configure(channel.find("sourceConnector"), transport, prefix + "Receiver", settings)
         channel.write(folder / f"{name}.xml")
         options += "--deploy", folder / f"{name}.xml"
 

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks hostile message data, passwords and changed addresses in a destination's settings."""
-import argparse, base64, http.server, json, pathlib, queue, socket, sys, tempfile, threading, time, unittest
+import argparse, base64, http.server, json, pathlib, queue, socket, sys, tempfile, threading, unittest
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import TESTS, Millrace, Mllp, adt, load_channel, reserve_port
+from driver import until
 
 CLASSES = {"File Writer": "File", "HTTP Sender": "Http", "TCP Sender": "Tcp"}
 
@@ -72,14 +73,8 @@ class OutgoingSettings(unittest.TestCase):
         self.addCleanup(server.shutdown)
         return server.requests
 
-    def wait_for(self, condition):
-        deadline = time.monotonic() + 30
-        while not condition():
-            self.assertLess(time.monotonic(), deadline, "timed out")
-            time.sleep(0.2)
-
     def assert_outcome(self, sent, error):
-        self.wait_for(lambda: self.engine.statistics(self.name)["queued"] == 0)
+        until(lambda: self.engine.statistics(self.name)["queued"] == 0)
         statistics = self.engine.statistics(self.name)
         self.assertEqual((statistics["sent"], statistics["error"]), (sent, error))
 
@@ -108,7 +103,7 @@ class OutgoingSettings(unittest.TestCase):
         host = f"http://127.0.0.1:{self.peer}/"
         self.deploy("HTTP Sender", host=host, content=envelope % ("hunter1", "${id}"))
         self.send(b"1")
-        self.wait_for(lambda: "UsernameToken" in self.stored())
+        until(lambda: "UsernameToken" in self.stored())
         self.assertNotIn("hunter", self.stored())
         self.deploy("HTTP Sender", host=host, content=envelope % ("hünter2", "other"))
         self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope % ("hünter2", "1"))
@@ -120,7 +115,7 @@ class OutgoingSettings(unittest.TestCase):
         envelope = f"<E><!-- {token % 'hunter'} -->{token % 'hunter22222'}</E>"
         self.deploy("HTTP Sender", host=f"http://127.0.0.1:{self.peer}/", content=envelope)
         self.send(b"1")
-        self.wait_for(lambda: "UsernameToken" in self.stored())
+        until(lambda: "UsernameToken" in self.stored())
         self.assertNotIn("hunter", self.stored())
         self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope)
 
@@ -128,11 +123,11 @@ class OutgoingSettings(unittest.TestCase):
         token = "<UsernameToken><Password>hunter2</Password></UsernameToken>"
         self.deploy("File Writer", scheme="FTP", host=f"127.0.0.1:{self.peer}/in", outputPattern="f", template=token)
         self.send(b"1")
-        self.wait_for(lambda: "UsernameToken" in self.stored())
+        until(lambda: "UsernameToken" in self.stored())
         file = self.folder / "out" / "f"
         self.deploy("File Writer", host=file.parent, outputPattern="f", template="other")
         self.assertEqual(self.readdress("--destination", "1")["done"], 1)
-        self.wait_for(lambda: file.exists() or "WS-Security" in self.stored())
+        until(lambda: file.exists() or "WS-Security" in self.stored())
         self.deploy("File Writer", host=file.parent, outputPattern="f", template=token)
         self.assert_outcome(sent=1, error=0)
         self.assertEqual(file.read_text(), token)
@@ -173,7 +168,7 @@ class OutgoingSettings(unittest.TestCase):
         self.deploy_with_password(port, "marked-new")
         old, new = self.serve(self.peer), self.serve(port)
         self.send(b"3")
-        self.wait_for(lambda: "another server" in self.stored())
+        until(lambda: "another server" in self.stored())
         [outdated] = self.readdress()["queues"]
         self.assertEqual(outdated["oldAddress"], f"POST http://127.0.0.1:{self.peer}/1?token=********")
         self.assertEqual(self.readdress("--destination", "1")["done"], 2)

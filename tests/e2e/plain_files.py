@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the history and folder commands with git. With --survey, checks instead that every channel
 in the given folders comes back unchanged from a git clone of its files. That deploys nothing."""
-import argparse, json, os, pathlib, re, shutil, subprocess, sys, tempfile, traceback
+import json, os, pathlib, re, shutil, subprocess, sys
 from xml.etree import ElementTree
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Tally
-from untrusted_imports import Workspace
+from driver import TESTS
+from harness import check, option_parser, run_checks
+from import_sandbox import ImportSandbox
 
 STEP = "var sex = 'U';\nvar unused = 1;\nmsg['PID']['PID.8']['PID.8.1'] = sex;"
 CHANNEL = re.sub(r"<script>.*?</script>", f"<script>{STEP}</script>",
@@ -35,12 +36,13 @@ def commit(folder):
 def linked(w):
     """Imports the channel and commits its files. Returns the folder and the file of the step."""
     w.imports(CHANNEL)
-    folder = w.top / "files"
+    folder = w.folder / "files"
     w.run("folder", "--link", folder)
     commit(folder)
     return folder, next(folder.glob("channels/*/source/transformer/*.js"))
 
 
+@check
 def one_script_line_is_one_line_in_git(w):
     folder, step = linked(w)
     w.imports(CHANNEL.replace("unused = 1", "unused = 2"), "--replace")
@@ -56,6 +58,7 @@ def one_script_line_is_one_line_in_git(w):
     w.run("history", *NAME, "--diff", "9", code=1)
 
 
+@check
 def a_clone_passes_its_tests(w):
     folder, step = linked(w)
     test = step.parents[2] / "tests" / "admission"
@@ -69,17 +72,17 @@ def a_clone_passes_its_tests(w):
     w.run("folder")
     assert "1 passed" in w.run("test").stdout
     commit(folder)
-    git(w.top, "clone", folder, "clone")
-    clone = w.top / "clone"
+    git(w.folder, "clone", folder, "clone")
+    clone = w.folder / "clone"
 
     def run_tests(*args, cwd, code):
         done = subprocess.run([w.binary, "test", *args], cwd=cwd, capture_output=True, text=True, timeout=60,
-                              env={**os.environ, "XDG_DATA_HOME": str(w.top / "unused")})
+                              env={**os.environ, "XDG_DATA_HOME": str(w.folder / "unused")})
         assert done.returncode == code, (done.returncode, done.stdout, done.stderr)
         return done.stdout + done.stderr
 
     assert "1 passed, 0 failed" in run_tests(cwd=clone, code=0)
-    assert not git(clone, "status", "--porcelain") and not (w.top / "unused").exists()
+    assert not git(clone, "status", "--porcelain") and not (w.folder / "unused").exists()
     cloned = clone / step.relative_to(folder)
     other = clone / "channels" / "other"  # A copy of the channel, with the same test.
     shutil.copytree(cloned.parents[2], other)
@@ -88,18 +91,19 @@ def a_clone_passes_its_tests(w):
     (other / "channel.xml").write_text(re.sub("<name>.*?</name>", "<name>Other</name>", xml, count=1))
     assert "2 passed, 0 failed" in run_tests(cwd=clone / "channels", code=0)
     assert "PASS Other: Admission\n1 passed" in run_tests(cwd=other / "tests", code=0)
-    assert "PASS Other: Admission\n1 passed" in run_tests("--folder", other, cwd=w.top, code=0)
+    assert "PASS Other: Admission\n1 passed" in run_tests("--folder", other, cwd=w.folder, code=0)
     run_tests("--folder", "missing", cwd=clone, code=1)
     shutil.rmtree(other)
     cloned.write_text(STEP.replace("'U'", "'X'"))
-    assert "PID-8: expected 'U', got 'X'" in run_tests("--folder", clone, cwd=w.top, code=1)
+    assert "PID-8: expected 'U', got 'X'" in run_tests("--folder", clone, cwd=w.folder, code=1)
     cloned.write_text("<<<<<<< HEAD\n")
-    assert f"{cloned.name}: line 1 has a conflict marker" in run_tests("--junit", w.top / "junit.xml", cwd=clone, code=1)
-    suite = ElementTree.parse(w.top / "junit.xml").find("testsuite")
+    assert f"{cloned.name}: line 1 has a conflict marker" in run_tests("--junit", w.folder / "junit.xml", cwd=clone, code=1)
+    suite = ElementTree.parse(w.folder / "junit.xml").find("testsuite")
     assert suite.get("errors") == "1" and "conflict marker" in suite.find("testcase/error").get("message")
-    run_tests("--folder", clone, "--data-dir", w.data, cwd=w.top, code=2)
+    run_tests("--folder", clone, "--data-dir", w.data, cwd=w.folder, code=2)
 
 
+@check
 def a_password_in_a_script_is_reported_but_not_printed(w):
     folder, step = linked(w)
     step.write_text("var a;\nvar password = 'swordfish';")
@@ -109,12 +113,13 @@ def a_password_in_a_script_is_reported_but_not_printed(w):
     assert "swordfish" not in done.stdout + done.stderr
 
 
+@check
 def a_running_engine_shows_conflicts_and_runs_nothing(w):
     folder, step = linked(w)
     step.write_text("theirs();")
     (step.parents[2] / "deploy.js").write_text(w.mark("deployed"))
     w.imports(CHANNEL.replace("unused = 1", "unused = 2"), "--replace")
-    with w.serve():
+    with w.running_xml():
         issue, = json.loads(w.run("folder", code=1).stdout)["issues"]
         assert issue["kind"] == "conflict" and "+ 1  theirs();" in issue["differences"], issue
         w.run("folder", "--take", issue["item"])
@@ -134,12 +139,11 @@ def survives(w, file):
     names = [row["name"] for row in map(json.loads, w.run("history").stdout.splitlines()) if row["kind"] == "channel"]
     if not names:
         return 0, 0
-    w.run("folder", "--link", w.top / "files")
-    commit(w.top / "files")
-    git(w.top, "clone", "files", "clone")
-    (w.top / "other").mkdir()
-    other = Workspace(w.binary, w.top / "other")
-    status = subprocess.run([w.binary, "folder", "--data-dir", other.data, "--link", w.top / "clone"], capture_output=True)
+    w.run("folder", "--link", w.folder / "files")
+    commit(w.folder / "files")
+    git(w.folder, "clone", "files", "clone")
+    other = w.enter_context(ImportSandbox(w.options))
+    status = subprocess.run([w.binary, "folder", "--data-dir", other.data, "--link", w.folder / "clone"], capture_output=True)
     for issue in json.loads(status.stdout)["issues"]:
         subprocess.run([w.binary, "folder", "--data-dir", other.data, "--take", issue["item"]], capture_output=True)
     other.run("folder")
@@ -157,13 +161,13 @@ def survives(w, file):
     return len(names), sum(map(is_same, names))
 
 
-def survey(binary, folders):
+def survey(options):
     total = unchanged = 0
-    for file in sorted(path for folder in folders for path in folder.rglob("*.xml")):
+    for file in sorted(path for folder in options.survey for path in folder.rglob("*.xml")):
         if b"<sourceConnector" not in file.read_bytes():
             continue
-        with tempfile.TemporaryDirectory(prefix="millrace-files-") as top:
-            count, same = survives(Workspace(binary, pathlib.Path(top)), file)
+        with ImportSandbox(options) as w:
+            count, same = survives(w, file)
         total, unchanged = total + count, unchanged + same
         if same != count:
             print(f"{file}: {count - same} changed")
@@ -172,25 +176,10 @@ def survey(binary, folders):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--millrace", required=True)
+    parser = option_parser(__doc__)
     parser.add_argument("--survey", nargs="+", type=pathlib.Path, metavar="FOLDER")
     options = parser.parse_args()
-    binary = os.path.abspath(options.millrace)
-    if options.survey:
-        return survey(binary, options.survey)
-    tally = Tally()
-    for test in (one_script_line_is_one_line_in_git, a_clone_passes_its_tests,
-                 a_password_in_a_script_is_reported_but_not_printed,
-                 a_running_engine_shows_conflicts_and_runs_nothing):
-        with tempfile.TemporaryDirectory(prefix="millrace-files-") as top:
-            try:
-                test(Workspace(binary, pathlib.Path(top)))
-                tally.add(True)
-            except (AssertionError, RuntimeError):
-                traceback.print_exc()
-                tally.add(False)
-    return tally.close()
+    return survey(options) if options.survey else run_checks(options, ImportSandbox)
 
 
 if __name__ == "__main__":

@@ -4,23 +4,22 @@
 
     privacy.py --millrace BIN
 """
-import argparse, contextlib, json, os, pathlib, pwd, sqlite3, sys, tempfile, time, traceback
+import contextlib, json, os, pathlib, pwd, sqlite3, sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Millrace, Tally
+from driver import TESTS
+from driver import until
+from harness import Sandbox
+from harness import check, main
 
 MARK = "Qz7Marked"
 CHANNEL = (TESTS / "cases/raw_raw/channel.xml").read_text()
 STEP = "channelMap.put('len', msg.length); msg = msg.toUpperCase();"
 
 
-class Workspace:
+class ScriptSandbox(Sandbox):
     """A workspace whose only channel evaluates each message as a script."""
-
-    def __init__(self, binary, folder):
-        self.binary, self.folder, self.data, self.engine = binary, folder, folder / "data", None
-        self.data.mkdir(0o700)
 
     def start(self, *replacements):
         xml = CHANNEL.replace(STEP, "channelMap.put('result', String(eval(String(msg))));")
@@ -28,20 +27,17 @@ class Workspace:
             assert old in xml, old
             xml = xml.replace(old, new)
         (self.folder / "channel.xml").write_text(xml)
-        self.engine = Millrace(self.binary, self.data, [self.folder / "channel.xml"])
-
-    def run(self, *words, stdin=None):
-        return self.engine.cli(*map(str, words), "--data-dir", str(self.data), stdin=stdin)
+        self.serve(self.folder / "channel.xml")
 
     def on_channel(self, *words, stdin=None):
-        return self.run(*words, "--channel", "raw_raw", stdin=stdin)
+        return self.output(*words, "--channel", "raw_raw", stdin=stdin)
 
-    def send(self, script, *options):
+    def evaluate(self, script, *options):
         return json.loads(self.on_channel("send", *options, "-", stdin=script.encode()))["messageId"]
 
     def attempt(self, scripts):
         """Returns the result or exception of each script, as text."""
-        number = self.send("JSON.stringify(%s.map(function (s) { try { return String(eval(s)); } "
+        number = self.evaluate("JSON.stringify(%s.map(function (s) { try { return String(eval(s)); } "
                            "catch (e) { return 'threw ' + e; } }))" % json.dumps(scripts))
         message = json.loads(self.on_channel("messages", "--id", number))
         return zip(scripts, json.loads(message["connectorMessages"][0]["maps"]["channel"]["result"]))
@@ -50,15 +46,13 @@ class Workspace:
         return [f.name for f in self.data.rglob("*") if f.is_file() and MARK.encode() in f.read_bytes()]
 
     def wait_until_erased(self):
-        deadline = time.monotonic() + 20
-        while files := self.marked_files():
-            assert time.monotonic() < deadline, f"still in {files}"
-            time.sleep(0.1)
+        until(lambda: not self.marked_files(), "the value to be erased", seconds=20)
 
 
+@check
 def own_files_are_private(w):
     w.start()
-    w.send(f"FileUtil.write('{w.folder}/output', false, 'x')")
+    w.evaluate(f"FileUtil.write('{w.folder}/output', false, 'x')")
     w.on_channel("export-messages", "--all", w.data / "export")
     w.on_channel("export-messages", "--all", "--content", "raw", w.data / "contents")
     w.engine.cli("import", "--data-dir", str(w.data / "new"), str(w.folder / "channel.xml"))
@@ -68,61 +62,67 @@ def own_files_are_private(w):
     assert "other users" not in (w.data / "serve.log").read_text()
 
 
+@check
 def a_shared_workspace_is_reported(w):
     w.data.chmod(0o755)
     w.start()
     assert "other users" in (w.data / "serve.log").read_text()
 
 
+@check
 def errors_do_not_quote_messages(w):
     w.start(("return message;", "if (message.indexOf('early') == 0) throw message; return message;"))
-    w.send(f"new java.text.SimpleDateFormat('yyyy').parse('{MARK}')")
-    w.send(f"early {MARK}")
-    w.send(f"logger.error('jdbc:postgresql://a:{MARK}@host/db?password={MARK}')")
+    w.evaluate(f"new java.text.SimpleDateFormat('yyyy').parse('{MARK}')")
+    w.evaluate(f"early {MARK}")
+    w.evaluate(f"logger.error('jdbc:postgresql://a:{MARK}@host/db?password={MARK}')")
     w.engine.stop()
     assert "A message failed" in (w.data / "millrace.log").read_text()
     assert w.marked_files() == ["millrace.db"], w.marked_files()
-    events = w.run("events")
+    events = w.output("events")
     assert "Error executing preprocessor script" in events and MARK not in events
 
 
+@check
 def values_cannot_forge_log_lines(w):
     w.start()
-    w.send(r"logger.error('a\nforged\rforged\u2028forged\u001b[2J')")
+    w.evaluate(r"logger.error('a\nforged\rforged\u2028forged\u001b[2J')")
     for name in "millrace.log", "serve.log":
         assert r"a\nforged\rforged\u2028forged\u001b[2J" in (w.data / name).read_text()
 
 
+@check
 def deleted_content_is_gone(w):
     w.start(("</channel>", "<exportData><metadata><enabled>true</enabled><pruningSettings><pruneMetaDataDays>0"
              "</pruneMetaDataDays></pruningSettings></metadata></exportData></channel>"))
     for delete in (lambda: w.on_channel("delete-messages", "--text", MARK),
                    lambda: w.on_channel("delete-messages", "--all", "--restart"),
-                   lambda: w.run("prune")):
-        w.send("'another patient'")
-        w.send(f"'{MARK}'")
+                   lambda: w.output("prune")):
+        w.evaluate("'another patient'")
+        w.evaluate(f"'{MARK}'")
         assert w.marked_files()
         delete()
         w.wait_until_erased()
 
 
+@check
 def content_removed_on_completion_is_gone(w):
     w.start(("<removeContentOnCompletion>false", "<removeContentOnCompletion>true"))
-    w.send(f"'{MARK}'")
+    w.evaluate(f"'{MARK}'")
     w.wait_until_erased()
 
 
+@check
 def events_say_who_did_what(w):
     w.start()
     for _ in range(3):
-        w.send(f"'{MARK}'")
+        w.evaluate(f"'{MARK}'")
     w.on_channel("messages")
     w.on_channel("reprocess", "--id", 2)
     w.on_channel("delete-messages", "--id", 1, "--id", 3)
-    w.run("settings", "--set", "scriptSeconds=7")
+    w.output("settings", "--set", "scriptSeconds=7")
     w.engine.stop()
     w.on_channel("export-messages", "--text", MARK, w.folder / "export")
-    output = w.run("events")
+    output = w.output("events")
     assert MARK not in output
     events = [json.loads(line) for line in output.splitlines()]
     for name, wanted in {"View messages": {"messageIds": "1-3", "count": "3"},
@@ -136,9 +136,10 @@ def events_say_who_did_what(w):
         assert found[0]["process"] != str(w.engine.process.pid), "attributed to the engine"
 
 
+@check
 def exports_mask_credentials(w):
     w.start()
-    w.send("sourceMap.get('Authorization')", "--source-map", f"Authorization=Bearer {MARK}",
+    w.evaluate("sourceMap.get('Authorization')", "--source-map", f"Authorization=Bearer {MARK}",
            "--source-map", f"headers=Host: lab\nCookie: id={MARK}")
     w.on_channel("export-messages", "--all", w.folder / "masked")
     text = (w.folder / "masked").read_text()
@@ -177,9 +178,10 @@ def file_scripts(folder):
             sql(":memory:", f"VACUUM INTO '{folder}/b.db'")], sql
 
 
+@check
 def sandboxed_scripts_reach_no_secrets(w):
     w.start()
-    w.run("settings", "--set", "scriptsMayRunPrograms=false")
+    w.output("settings", "--set", "scriptsMayRunPrograms=false")
     w.on_channel("deploy")
     (w.folder / "data2").mkdir()
     allowed, _ = file_scripts(w.folder / "data2")
@@ -197,29 +199,7 @@ def sandboxed_scripts_reach_no_secrets(w):
     assert not leaks, f"{len(leaks)} of {len(refused)}: {leaks}"
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--millrace", required=True)
-    binary = parser.parse_args().millrace
+if __name__ == "__main__":
     os.umask(0o022)
     os.environ["SECRET"] = MARK
-    tally = Tally()
-    for check in (own_files_are_private, a_shared_workspace_is_reported, errors_do_not_quote_messages,
-                  values_cannot_forge_log_lines, deleted_content_is_gone, content_removed_on_completion_is_gone,
-                  events_say_who_did_what, exports_mask_credentials, sandboxed_scripts_reach_no_secrets):
-        with tempfile.TemporaryDirectory() as folder:
-            workspace = Workspace(binary, pathlib.Path(folder))
-            try:
-                check(workspace)
-                tally.add(True)
-            except (AssertionError, RuntimeError):
-                print(f"FAIL {check.__name__}\n{traceback.format_exc()}")
-                tally.add(False)
-            finally:
-                if workspace.engine:
-                    workspace.engine.stop()
-    return tally.close()
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, ScriptSandbox))

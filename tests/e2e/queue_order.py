@@ -15,6 +15,7 @@ import xml.etree.ElementTree as xml
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import TESTS, Millrace, Mllp, Tally, accepted, reserve_port, load_channel
+from driver import poll
 
 
 
@@ -152,9 +153,7 @@ def one_run(binary, end, keys, each, threads, chance):
             engine.stop()
         engine = Millrace(binary, data, [])
         try:
-            deadline = time.monotonic() + 600
-            while (sender.is_alive() or queued(engine, channel)) and time.monotonic() < deadline:
-                time.sleep(0.2)
+            poll(lambda: not (sender.is_alive() or queued(engine, channel)), 600)
         finally:
             engine.stop()
             peer.shutdown()

@@ -6,9 +6,13 @@
 
 Each check starts its own engine on a scratch folder. Closes with 'N passed, N failed'. Standard library only.
 """
-import argparse, pathlib, signal, subprocess, sys, tempfile, time
+import argparse, pathlib, signal, subprocess, sys, tempfile
 
-CHANNEL = (pathlib.Path(__file__).resolve().parent.parent / "cases/raw_raw/channel.xml").read_text()
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from driver import TESTS, until
+
+CHANNEL = (TESTS / "cases/raw_raw/channel.xml").read_text()
 STEP = "channelMap.put('len', msg.length); msg = msg.toUpperCase();"
 
 
@@ -33,10 +37,7 @@ class Serve:
         return client
 
     def wait_for(self, what):
-        deadline = time.monotonic() + 30
-        while what not in self.command("status").stdout:
-            assert time.monotonic() < deadline, f"no {what!r}"
-            time.sleep(0.05)
+        until(lambda: what in self.command("status").stdout, repr(what))
 
     def terminate(self):
         self.process.send_signal(signal.SIGTERM)

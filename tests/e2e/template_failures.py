@@ -6,7 +6,7 @@ import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, until
+from harness import QUEUED, check, expect, main
 from driver import reserve_port
 
 FAILING = "${message.rawData.substring(0,10)}"

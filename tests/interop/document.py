@@ -103,9 +103,8 @@ def blank_output_still_checks_the_file_name(box):
 @check
 def halt_ends_rendering(box):
     # The engine runs the renderer that is next to it. This one never finishes.
-    original, renderer, started = box.options.millrace, box.folder / "millrace-render", box.folder / "pid"
-    box.options.millrace = shutil.copy(original, box.folder)
-    box.callback(setattr, box.options, "millrace", original)
+    original, renderer, started = box.binary, box.folder / "millrace-render", box.folder / "pid"
+    box.binary = shutil.copy(original, box.folder)
     renderer.write_text(f"#!/bin/sh\necho $$ > {started}\nexec sleep 600\n")
     renderer.chmod(0o755)
     box.serve(writer(box, "pdf", **QUEUED))
@@ -121,7 +120,7 @@ def halt_ends_rendering(box):
 @check
 def tests_the_directory(box):
     box.serve(writer(box, "good"), writer(box, "bad", host="/dev/null/out"))
-    codes = [subprocess.run([box.options.millrace, "connector-action", "--data-dir", box.data, "--channel", name,
+    codes = [subprocess.run([box.binary, "connector-action", "--data-dir", box.data, "--channel", name,
                              "--connector", "1", "test-write"], capture_output=True).returncode for name in ("good", "bad")]
     expect(codes, [0, 1])
 

@@ -11,21 +11,21 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, until
 from amqp_brokers import PASSWORD, USER, ActiveMqClassic, RabbitMq4
-from jms_channels import contents, lines, listener, received, sender
+from jms_channels import contents, listener, received, sender
 
 TEXTS = ["1 Zoë", "2", "3"]
 
 
 def serve(box, *channels):
     """Starts an engine that gets an error, and no signal, when it exceeds its limit on file size."""
-    wrapper, program = box.folder / "millrace", box.options.millrace
+    wrapper, program = box.folder / "millrace", box.binary
     wrapper.write_text(f"#!/bin/sh\ntrap '' XFSZ\nexec {shlex.quote(program)} \"$@\"\n")
     wrapper.chmod(0o755)
-    box.options.millrace = wrapper
+    box.binary = wrapper
     try:
         box.serve(*channels)
     finally:
-        box.options.millrace = program
+        box.binary = program
 
 
 @contextlib.contextmanager
@@ -40,10 +40,10 @@ def store_outage(box, channel):
 
 
 def publish(box, broker, *arguments):
-    lines(box, "publish-connections", "--save", "hub", "--url", broker.url, "--user", USER,
+    box.json("publish-connections", "--save", "hub", "--url", broker.url, "--user", USER,
           "--password-file", "-", stdin=PASSWORD.encode())
-    lines(box, "document-types", "--save", "order", "--format", "text", "--connection", "hub")
-    lines(box, "publish", "--type", "order", *arguments)
+    box.json("document-types", "--save", "order", "--format", "text", "--connection", "hub")
+    box.json("publish", "--type", "order", *arguments)
 
 
 def take_through(broker, queue, last):
@@ -68,8 +68,8 @@ def rabbitmq4_quorum_queues(box):
     # A full queue holds the publisher back.
     texts = [str(n) for n in range(5)]
     publish(box, broker, "--to", "lab", *box.files(texts))
-    until(lambda: len(lines(box, "publish-audit", "--status", "FAILED")) >= 3, "the refusals")
-    expect({entry["attempt"] for entry in lines(box, "publish-audit")}, {0})
+    until(lambda: len(box.json("publish-audit", "--status", "FAILED")) >= 3, "the refusals")
+    expect({entry["attempt"] for entry in box.json("publish-audit")}, {0})
     expect(take_through(broker, "client.lab", texts[-1]), texts)
 
 
@@ -94,9 +94,9 @@ def activemq_classic_topics(box):
     with store_outage(box, "relay"):
         broker.put("topic://in", TEXTS)
     until(lambda: f"topic://news {TEXTS[-1]}" in broker.observed(), "the held messages")
-    lines(box, "stop", "--channel", "relay")
+    box.json("stop", "--channel", "relay")
     broker.put("topic://in", ["after"])
-    lines(box, "start", "--channel", "relay")
+    box.json("start", "--channel", "relay")
     until(lambda: "topic://news after" in broker.observed() and "after" in contents(box, "plain"), "the last message")
     texts = ["before", *TEXTS, "after"]
     expect([line for line in broker.observed()[2:] if line != "topic://news probe"], [f"topic://news {text}" for text in texts])

@@ -15,7 +15,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import check, expect, main, until
 from amqp_brokers import Broker
-from jms_channels import contents, lines, listener, outcome, sender
+from jms_channels import contents, listener, outcome, sender
 from driver import reserve_port
 
 
@@ -79,10 +79,10 @@ class BrieflyFullBroker(ScriptedBroker):
 def refused_document_is_not_overtaken(box):
     broker = BrieflyFullBroker(box, ["2"])
     box.serve()
-    lines(box, "publish-connections", "--save", "hub", "--url", f"amqp://127.0.0.1:{reserve_port()}")
-    lines(box, "document-types", "--save", "order", "--format", "text", "--connection", "hub")
-    lines(box, "publish", "--type", "order", *box.files("12345"))
-    lines(box, "publish-connections", "--save", "hub", "--url", broker.url)
+    box.json("publish-connections", "--save", "hub", "--url", f"amqp://127.0.0.1:{reserve_port()}")
+    box.json("document-types", "--save", "order", "--format", "text", "--connection", "hub")
+    box.json("publish", "--type", "order", *box.files("12345"))
+    box.json("publish-connections", "--save", "hub", "--url", broker.url)
     until(lambda: len(broker.taken) >= 5, "the drain")
     expect(broker.taken, list("12345"))
 

@@ -49,10 +49,6 @@ def sender(box, name, server, step="1;", **settings):
                        settings={"storeAttachments": True})
 
 
-def run(box, *arguments):
-    return box.engine.cli(*arguments, "--data-dir", str(box.data))
-
-
 def trusting(local=""):
     return ET.fromstring(f"<pluginProperties>{tls_plugin(local, ['ca'])}</pluginProperties>")
 
@@ -67,10 +63,10 @@ def queued_attachments_and_headers(box):
                 "attachmentsVariable": "files", "isUseHeadersVariable": True, "headersVariable": "more",
                 "overrideLocalBinding": True, "localAddress": "127.0.0.2"}
     box.serve(sender(box, "out", server, step, **QUEUED, **settings))
-    run(box, "stop", "--channel", "out", "--destination", "1")
+    box.output("stop", "--channel", "out", "--destination", "1")
     box.send("out", b"MSH|1\r.\rPID|2")
     box.serve()     # The maps now come from the database.
-    run(box, "start", "--channel", "out", "--destination", "1")
+    box.output("start", "--channel", "out", "--destination", "1")
     mail = until(lambda: server.mails, "the mail")[0]
     expect((mail.recipients, mail["bcc"], mail.peer), (["zoe@a.test", "hidden@a.test"], None, "127.0.0.2"))
     expect((mail["subject"], mail["to"].addresses[0].display_name), (subject, "Doe, Zoë"))
@@ -90,7 +86,7 @@ def encryption_and_actions(box):
                 for mode, server in servers.items()))
     for mode, server in servers.items():
         for action in "test-connection", "send-test-email":
-            run(box, "connector-action", "--channel", mode, "--connector", "1", action)
+            box.output("connector-action", "--channel", mode, "--connector", "1", action)
         box.send(mode, b"text")
         expect([mail["subject"] for mail in server.mails], ["Millrace Test Email", ""])
         expect(server.logins, [PASSWORD] * 3)
@@ -151,7 +147,7 @@ def connection_test_requires_the_login(box):
               sender(box, "wrong", Server(box), **LOGIN | {"password": "wrong"}))
     for channel, reason in ("none", "offers no login"), ("wrong", "replied: 535"):
         try:
-            outcome = run(box, "connector-action", "--channel", channel, "--connector", "1", "test-connection")
+            outcome = box.output("connector-action", "--channel", channel, "--connector", "1", "test-connection")
         except RuntimeError as error:
             outcome = str(error)
         assert reason in outcome, outcome
@@ -163,7 +159,7 @@ def halt_while_waiting_for_the_confirmation(box):
     box.serve(sender(box, "out", server, subject="stall", timeout=0, **QUEUED))
     box.send("out", b"text")
     until(server.stalls.is_set, "the mail")
-    run(box, "halt", "--channel", "out")
+    box.output("halt", "--channel", "out")
     expect(box.engine.messages("out")[0]["connectorMessages"][1]["status"], "QUEUED")
 
 
@@ -181,19 +177,19 @@ def alerts_and_scripts_use_the_server_of_a_backup(box):
         <smtpUsername>ann</smtpUsername><smtpPassword>{PASSWORD}</smtpPassword></serverSettings></serverConfiguration>""")
     box.serve(box.channel("lab", step="SMTPConnectionFactory.createSMTPConnection().send('b@a.test', '', 'Script', 'x');"
                                       "alerts.sendAlert('look');"))
-    run(box, "import", str(backup))
-    expect(json.loads(run(box, "settings"))["smtpHost"], "")
-    run(box, "import", str(backup), "--replace", "--accept", "all")
-    run(box, "settings", "--send-test-email")
+    box.output("import", str(backup))
+    expect(json.loads(box.output("settings"))["smtpHost"], "")
+    box.output("import", str(backup), "--replace", "--accept", "all")
+    box.output("settings", "--send-test-email")
     box.send("lab", b"text")
     until(lambda: len(server.mails) == 3, "the alert")
     expect([(mail["to"], mail["subject"]) for mail in server.mails],
            [("engine@a.test", "Millrace Test Email"), ("b@a.test", "Script"), ("admin@a.test", "In lab")])
     assert "look" in server.mails[2].get_content()
     expect(server.logins, [PASSWORD] * 3)
-    run(box, "settings", "--set", f"smtpPassword={PASSWORD}2")
-    until(lambda: "smtpPassword" in run(box, "events"), "the event")
-    assert PASSWORD not in run(box, "settings") + run(box, "events")
+    box.output("settings", "--set", f"smtpPassword={PASSWORD}2")
+    until(lambda: "smtpPassword" in box.output("events"), "the event")
+    assert PASSWORD not in box.output("settings") + box.output("events")
 
 
 if __name__ == "__main__":

@@ -5,11 +5,10 @@ A test script adds this folder to sys.path, marks functions that take a Sandbox 
 with sys.exit(main(__doc__)). One in tests/interop also lists its Debian packages for
 packaging/interop.sh, in a comment line that starts with "packages:".
 """
-import argparse, contextlib, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
+import argparse, contextlib, json, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
 import xml.etree.ElementTree as ET
 
-import driver
-from driver import TESTS, Millrace, Tally
+from driver import TESTS, Millrace, Tally, until
 
 SOURCE = "sourceConnector/"
 DESTINATION = "destinationConnectors/connector/"
@@ -22,11 +21,6 @@ def check(function):
     """Registers a test. It receives a new Sandbox and fails by raising."""
     CHECKS.append(function)
     return function
-
-
-def until(condition, what, seconds=90, pause=0.2):
-    """Like driver.until(), with more time for other programs."""
-    return driver.until(condition, what, seconds, pause)
 
 
 def expect(actual, expected):
@@ -52,6 +46,7 @@ def maven_classpath(artifacts):
 
 
 def use_connector(channel, path, name, properties):
+    """Gives the connector at `path` another type, with the default properties of that type."""
     connector = channel.find(path + ".")
     connector.find("transportName").text = name
     connector.remove(connector.find("properties"))
@@ -60,6 +55,12 @@ def use_connector(channel, path, name, properties):
         defaults.set("class", defaults.tag)
         defaults.tag = "properties"
     connector.append(defaults)
+
+
+def configure(connector, name, properties, settings):
+    """Like use_connector(), for a connector's element and with `settings` applied."""
+    use_connector(connector, "", name, properties)
+    apply_settings(connector.find("properties"), settings)
 
 
 def apply_settings(parent, settings):
@@ -81,7 +82,7 @@ class Sandbox(contextlib.ExitStack):
 
     def __init__(self, options):
         super().__init__()
-        self.options, self.engine = options, None
+        self.options, self.binary, self.engine = options, options.millrace, None
         self.folder = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="millrace-")))
         self.folder.chmod(0o755)    # Peers that start as root switch to another user.
         self.data = self.folder / "data"
@@ -134,9 +135,47 @@ class Sandbox(contextlib.ExitStack):
         """Starts or restarts the engine, deploying these files and what was deployed before."""
         if self.engine:
             self.engine.stop()
-        self.engine = Millrace(self.options.millrace, self.data, channels, options)
+        self.engine = Millrace(self.binary, self.data, channels, options)
         self.callback(self.engine.stop)
         return self.engine
+
+    @contextlib.contextmanager
+    def running(self, *channels, options=()):
+        """Runs the engine for the duration of a with block."""
+        engine = self.serve(*channels, options=options)
+        try:
+            yield engine
+        finally:
+            engine.stop()
+
+    def command(self, *arguments):
+        """Returns the command line for a command on the workspace."""
+        words = [word if isinstance(word, bytes) else str(word) for word in arguments]
+        return [self.binary, *words, "--data-dir", self.data]
+
+    def run(self, *arguments, code=0, stdin=None, timeout=120, **options):
+        """Runs a command with subprocess.run(). Raises RuntimeError unless it exits with `code`."""
+        done = subprocess.run(self.command(*arguments), input=stdin, capture_output=True, timeout=timeout, **options)
+        if done.returncode != code:
+            said = os.fsdecode(done.stdout[-600:] + done.stderr[-600:])
+            raise RuntimeError(f"{arguments}: exit {done.returncode}: {said}")
+        return done
+
+    def output(self, *arguments, **options):
+        """Like run(), but returns the standard output as text."""
+        return self.run(*arguments, text=False, **options).stdout.decode()
+
+    def json(self, *arguments, **options):
+        """Like run(), but returns the JSON value on each line of the output."""
+        return [json.loads(line) for line in self.run(*arguments, **options).stdout.splitlines()]
+
+    def spawn(self, *arguments, **options):
+        """Starts a command, which is killed when the sandbox closes. `options` go to Popen."""
+        options = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL} | options
+        process = subprocess.Popen(self.command(*arguments), **options)
+        self.callback(process.wait)
+        self.callback(process.kill)
+        return process
 
     def kill(self):
         """Ends the engine with SIGKILL."""
@@ -145,7 +184,7 @@ class Sandbox(contextlib.ExitStack):
 
     def send(self, channel, content):
         """Sends bytes through a channel and returns the output of `millrace send`."""
-        return self.engine.cli("send", "--data-dir", str(self.data), "--channel", channel, "-", stdin=content)
+        return self.output("send", "--channel", channel, "-", stdin=content)
 
     def wait_for(self, channel, **counts):
         """Waits until a channel's statistics have these values, as in sent=2, queued=0."""
@@ -157,18 +196,23 @@ class Sandbox(contextlib.ExitStack):
         return int(re.search(r"VmHWM:\s*(\d+)", status).group(1)) / 1024
 
 
-def main(description, **counts):
-    """Runs the checks and returns the exit code. Each of `counts` is an integer option's default."""
-    parser = argparse.ArgumentParser(description=description)
+def option_parser(description, **counts):
+    """Returns a parser of the common options. Each of `counts` is an integer option's default."""
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--millrace", required=True, type=os.path.abspath)
     parser.add_argument("--only", default="", help="run the checks whose name contains this")
     for name, default in counts.items():
         parser.add_argument("--" + name, type=int, default=default)
-    options, tally = parser.parse_args(), Tally()
+    return parser
+
+
+def run_checks(options, sandbox=Sandbox):
+    """Runs each check with a new instance of `sandbox`, and returns the exit code."""
+    tally = Tally()
     for function in CHECKS:
         if options.only not in function.__name__:
             continue
-        with Sandbox(options) as box:
+        with sandbox(options) as box:
             try:
                 function(box)
                 ok = True
@@ -180,3 +224,8 @@ def main(description, **counts):
         print("ok  " if ok else "FAIL", function.__name__, flush=True)
         tally.add(ok)
     return tally.close()
+
+
+def main(description, sandbox=Sandbox, **counts):
+    """Combines option_parser() and run_checks()."""
+    return run_checks(option_parser(description, **counts).parse_args(), sandbox)

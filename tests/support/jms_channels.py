@@ -1,11 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sets up and inspects channels whose JMS connectors use a broker of amqp_brokers.py."""
-import json
-
-
-def lines(box, *arguments, stdin=None):
-    output = box.engine.cli(*map(str, arguments), "--data-dir", str(box.data), stdin=stdin)
-    return [json.loads(line) for line in output.splitlines()]
 
 
 def listener(broker, destination, **settings):

@@ -48,12 +48,8 @@ def soap_sender(box, peer, **settings):
         "envelope": ENVELOPE % "<a>${message.rawData}</a>"} | settings
 
 
-def cli(box, *arguments):
-    return box.engine.cli(*map(str, arguments), "--data-dir", str(box.data))
-
-
 def make_strict(box):
-    cli(box, "settings", "--set", "warningsAsErrors=true")
+    box.output("settings", "--set", "warningsAsErrors=true")
     box.serve()
 
 

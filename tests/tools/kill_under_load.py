@@ -8,7 +8,7 @@ Several connections send messages until the engine is killed at a random time. E
 message must then be stored exactly once and unchanged. After a restart, the engine must process
 another message under a new ID. Power loss is covered by tests/engine/store.
 """
-import argparse, collections, json, os, pathlib, random, subprocess, sys, tempfile, threading, time
+import argparse, os, pathlib, random, subprocess, sys, tempfile, threading, time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 

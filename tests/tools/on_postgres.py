@@ -9,7 +9,7 @@ Starts a private server on a Unix socket and passes the tool a wrapper in place 
 wrapper creates a database for each new workspace, writes its URL to the file `database`, and runs
 BIN. Exits with 77 if PostgreSQL is not installed.
 """
-import os, pathlib, shutil, signal, stat, subprocess, sys, tempfile, time
+import pathlib, stat, subprocess, sys, tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
