@@ -6,7 +6,7 @@ from driver import until
 
 from . import checks
 from .faults import INJECTORS
-from .model import Model, Rule
+from .model import Model
 from .scenario import OUTAGES, Fault, Mode
 
 

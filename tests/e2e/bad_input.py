@@ -212,7 +212,9 @@ def folder_with_a_broken_database(folder):
 # --- the command line ---------------------------------------------------------------------------------------------------
 
 def command_line(folder):
-    millrace = lambda *arguments: run(folder.binary, *arguments)
+    def millrace(*arguments):
+        return run(folder.binary, *arguments)
+
     expect_exit(millrace("no-such-command"), USAGE, r"no-such-command")
     expect_exit(millrace("serve", "--no-such-option"), USAGE, r"no-such-option")
     expect_exit(millrace("messages", "--data-dir", folder.data), USAGE, r"channel")

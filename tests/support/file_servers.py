@@ -261,7 +261,9 @@ def trusts_host_keys_only_when_told(box, server):
     trust()
     box.wait_for("writer", sent=3)
     expect(len((box.data / "known_hosts").read_text().splitlines()), 1)
-    sockets = lambda: sum(path.is_socket() for path in pathlib.Path(f"/proc/{box.engine.process.pid}/fd").iterdir())
+    def sockets():
+        return sum(path.is_socket() for path in pathlib.Path(f"/proc/{box.engine.process.pid}/fd").iterdir())
+
     before = sockets()
     for _ in range(3):
         box.send("writer", b"d=4")
