@@ -1,9 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that senders, peers and Millrace agree on what became of each message; see tests/accounting/README.md."""
-import argparse, collections, concurrent.futures, contextlib, functools, os, pathlib, pprint, shutil, subprocess, sys, tempfile
+import argparse
+import collections
+import concurrent.futures
+import contextlib
+import functools
+import os
+import pathlib
+import pprint
+import shutil
+import subprocess
+import sys
+import tempfile
 
-from postgres_server import Server, programs
 from driver import Tally
+from postgres_server import Server, programs
 
 from .generator import Generator
 from .model import Rule
@@ -19,12 +30,27 @@ def seed_list(text):
 def parse_options():
     parser = argparse.ArgumentParser(prog="python3 -m tests.accounting", description=__doc__)
     parser.add_argument("--millrace", required=True, type=os.path.abspath)
-    parser.add_argument("--shim", required=True, type=os.path.abspath, help="the path of libdisk_shim.so")
-    parser.add_argument("--seeds", required=True, type=seed_list, help="such as 7, 1-500 or 3,10-12")
+    parser.add_argument(
+        "--shim", required=True, type=os.path.abspath, help="the path of libdisk_shim.so"
+    )
+    parser.add_argument(
+        "--seeds", required=True, type=seed_list, help="such as 7, 1-500 or 3,10-12"
+    )
     parser.add_argument("--jobs", type=int, default=4, help="how many seeds run at once")
-    parser.add_argument("--patience", type=float, default=30, help="how many seconds health and counters may lag behind")
-    parser.add_argument("--examples", type=int, default=3, help="how many findings to print for each rule")
-    parser.add_argument("--keep", type=pathlib.Path, help="a folder for the scenarios and workspaces of failed seeds")
+    parser.add_argument(
+        "--patience",
+        type=float,
+        default=30,
+        help="how many seconds health and counters may lag behind",
+    )
+    parser.add_argument(
+        "--examples", type=int, default=3, help="how many findings to print for each rule"
+    )
+    parser.add_argument(
+        "--keep",
+        type=pathlib.Path,
+        help="a folder for the scenarios and workspaces of failed seeds",
+    )
     return parser.parse_args()
 
 
@@ -54,7 +80,9 @@ def run_seed(options, seed):
             workspace.kill()
             kept = options.keep / str(seed)
             shutil.rmtree(kept, ignore_errors=True)
-            shutil.copytree(workspace.top, kept, ignore=shutil.ignore_patterns("*.reserve", "*.sock"))
+            shutil.copytree(
+                workspace.top, kept, ignore=shutil.ignore_patterns("*.reserve", "*.sock")
+            )
             (kept / "scenario.txt").write_text(pprint.pformat(workspace.scenario, width=160))
         return trial.findings
 
@@ -62,7 +90,9 @@ def run_seed(options, seed):
 def print_findings(by_rule, examples):
     for rule in filter(by_rule.get, Rule):
         seeds = dict.fromkeys(str(seed) for seed, _ in by_rule[rule])
-        print(f"\n{rule.name}: {rule.value}\n  violated {len(by_rule[rule])} times; --seeds {','.join(seeds)}")
+        print(
+            f"\n{rule.name}: {rule.value}\n  violated {len(by_rule[rule])} times; --seeds {','.join(seeds)}"
+        )
         for seed, text in by_rule[rule][:examples]:
             print(f"  seed {seed}: {text}")
 
@@ -80,7 +110,13 @@ def main():
         pool = stack.enter_context(concurrent.futures.ProcessPoolExecutor(options.jobs))
         for seed, findings in zip(seeds, pool.map(functools.partial(run_seed, options), seeds)):
             tally.add(not findings)
-            print("FAIL" if findings else "ok  ", "seed", seed, *sorted({rule.name for rule, _ in findings}), flush=True)
+            print(
+                "FAIL" if findings else "ok  ",
+                "seed",
+                seed,
+                *sorted({rule.name for rule, _ in findings}),
+                flush=True,
+            )
             for rule, text in findings:
                 by_rule[rule].append((seed, text))
     print_findings(by_rule, options.examples)

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the records with the model and with each other. Each check yields (Rule, text) for a violation."""
-import collections, os
+import collections
+import os
 
 from .model import Rule
 from .scenario import DURABLE, RECOVERING, TAKEN, UNREADABLE, Answer, Mode, Queue, Transport
 
-Copies = collections.namedtuple("Copies", "least most")     # how often a message may arrive somewhere
+Copies = collections.namedtuple("Copies", "least most")  # how often a message may arrive somewhere
 
 
 def difference(actual, expected):
@@ -35,10 +36,17 @@ class Audit:
             is_owed = "AA" in codes or not self.model.faults[message_id]
             rereads = entry.source is Transport.FILE and self.model.meets_kill(message_id)
             copies = Copies(int(is_owed), len(codes) + rereads)
-            findings = list(self._channel(entry, message_id, copies)) or self._response(entry, message_id, codes[-1])
+            findings = list(self._channel(entry, message_id, copies)) or self._response(
+                entry, message_id, codes[-1]
+            )
             yield from ((rule, f"{message_id}: {text}") for rule, text in findings)
             for row in self._rows(entry, message_id):
-                if self.model.has_invalid_bytes(message_id) and row.is_finished and not row.is_interrupted and not row.warnings(0):
+                if (
+                    self.model.has_invalid_bytes(message_id)
+                    and row.is_finished
+                    and not row.is_interrupted
+                    and not row.warnings(0)
+                ):
                     yield Rule.WARNING, f"{message_id}: the source replaced invalid bytes without a warning"
         for name, rows in self.stored.items():
             yield from check_order(f"channel {name}", [row.id for row in rows])
@@ -46,9 +54,13 @@ class Audit:
                 if not row.is_finished:
                     yield Rule.INTERRUPTED, f"{row.id}: channel {name} left it unfinished, with {row.statuses}"
         for name, requests in self.requests.items():
-            yield from check_order(f"the peer of {name}", [each.id for each in requests if each.answer in TAKEN])
+            yield from check_order(
+                f"the peer of {name}", [each.id for each in requests if each.answer in TAKEN]
+            )
             for content in dict.fromkeys(each.content for each in requests if each.id is None):
-                yield Rule.TEMPLATE if b"${message." in content else Rule.CONTENT, f"the peer of {name} got {content[:60]}"
+                yield (
+                    Rule.TEMPLATE if b"${message." in content else Rule.CONTENT
+                ), f"the peer of {name} got {content[:60]}"
 
     def _rows(self, channel, message_id):
         return [row for row in self.stored[channel.name] if row.id == message_id]
@@ -58,11 +70,16 @@ class Audit:
             return
         allowed = {"AA"}
         if entry.reports_destinations:
-            reached = [(each, outcome.statuses) for each in entry.destinations
-                       if (outcome := self.model.outcomes[each.name].get(message_id))]
+            reached = [
+                (each, outcome.statuses)
+                for each in entry.destinations
+                if (outcome := self.model.outcomes[each.name].get(message_id))
+            ]
             if all(statuses == {"FILTERED"} for _, statuses in reached):
                 allowed = {"AR"}
-            elif any(statuses == {"ERROR"} and each.queue is Queue.NEVER for each, statuses in reached):
+            elif any(
+                statuses == {"ERROR"} and each.queue is Queue.NEVER for each, statuses in reached
+            ):
                 allowed = {"AE"}
             elif any("ERROR" in statuses for _, statuses in reached):
                 allowed = {"AA", "AE"}
@@ -73,7 +90,9 @@ class Audit:
         rows, meets_kill = self._rows(channel, message_id), self.model.meets_kill(message_id)
         must_store = channel.mode in DURABLE or channel.mode is Mode.METADATA and not meets_kill
         if must_store and len(rows) < copies.least:
-            yield Rule.BATCH if channel.splits_batches else Rule.LOSS, f"channel {channel.name} took it but does not have it"
+            yield (
+                Rule.BATCH if channel.splits_batches else Rule.LOSS
+            ), f"channel {channel.name} took it but does not have it"
             return
         if len(rows) > copies.most:
             yield Rule.REPEAT, f"channel {channel.name} has it {len(rows)} times instead of at most {copies.most}"
@@ -98,7 +117,10 @@ class Audit:
             onward = Copies(0, 0)
             if outcome and outcome.content and copies.most:
                 is_owed = sent or copies.least and len(outcome.statuses) == 1
-                onward = Copies(int(bool(is_owed)), copies.most + self.model.repeats(destination.transport, message_id))
+                onward = Copies(
+                    int(bool(is_owed)),
+                    copies.most + self.model.repeats(destination.transport, message_id),
+                )
             if destination.target:
                 yield from self._channel(destination.target, message_id, onward)
             else:
@@ -108,16 +130,22 @@ class Audit:
         allowed = outcome.statuses if outcome else {"absent"}
         for row in rows:
             if (status := row.statuses.get(number, "absent")) not in allowed:
-                yield (outcome and outcome.rule or Rule.STATUS,
-                       f"{destination.name} ({destination.transport.name}) is {status} instead of {sorted(allowed)} {row.error(number)!r:.200}")
+                yield (
+                    outcome and outcome.rule or Rule.STATUS,
+                    f"{destination.name} ({destination.transport.name}) is {status} instead of {sorted(allowed)} {row.error(number)!r:.200}",
+                )
 
     def _warnings(self, destination, number, outcome, sent):
         for row in sent:
             warnings = row.warnings(number)
             if outcome.is_doubtful and not warnings:
                 yield Rule.WARNING, f"{destination.name} ({destination.transport.name}, {destination.template.name}, {destination.charset}) has none"
-            is_ordinary = not (outcome.is_doubtful or row.id in destination.answers
-                               or self.model.faults[row.id] or self.model.has_invalid_bytes(row.id))
+            is_ordinary = not (
+                outcome.is_doubtful
+                or row.id in destination.answers
+                or self.model.faults[row.id]
+                or self.model.has_invalid_bytes(row.id)
+            )
             if is_ordinary and warnings:
                 yield Rule.WARNING, f"{destination.name} warns without cause: {warnings}"
 
@@ -133,36 +161,54 @@ class Audit:
         elif copies.least and outcome.is_taken and not any(answer in TAKEN for answer in answers):
             yield rule or Rule.LOSS, f"{peer} never took it; it answered {history}"
         elif sum(answer in (*TAKEN, Answer.FOUND) for answer in answers) > copies.most:
-            yield Rule.UNREADABLE if set(answers) & set(UNREADABLE) else Rule.REPEAT, f"{peer} got it again; it answered {history}"
+            yield (
+                Rule.UNREADABLE if set(answers) & set(UNREADABLE) else Rule.REPEAT
+            ), f"{peer} got it again; it answered {history}"
 
 
 def expected_counters(model, channel, number, rows):
     """Returns what the statistics of a connector must contain once all queues are empty."""
     if channel.mode is not Mode.DISABLED:
         statuses = [row.statuses[number] for row in rows if number in row.statuses]
-    elif number == 0 or model.may_time_out or any(model.faults.values()) or any(map(model.has_invalid_bytes, model.messages)):
+    elif (
+        number == 0
+        or model.may_time_out
+        or any(model.faults.values())
+        or any(map(model.has_invalid_bytes, model.messages))
+    ):
         return {"queued": 0}
     else:
         outcomes = model.outcomes[channel.destinations[number - 1].name].values()
         if any(len(each.statuses) > 1 for each in outcomes):
             return {"queued": 0, "received": len(outcomes)}
         statuses = [status for each in outcomes for status in each.statuses]
-    return {"queued": 0, "received": len(statuses)} | {name: statuses.count(name.upper()) for name in ("sent", "filtered", "error")}
+    return {"queued": 0, "received": len(statuses)} | {
+        name: statuses.count(name.upper()) for name in ("sent", "filtered", "error")
+    }
 
 
 def check_counters(workspace, model, stored):
-    reported, metric = {each["name"]: each for each in workspace.status()["channels"]}, workspace.metrics()
+    reported, metric = {
+        each["name"]: each for each in workspace.status()["channels"]
+    }, workspace.metrics()
     for channel in workspace.scenario.entry.tree():
         for connector in reported[channel.name]["connectors"]:
             number = connector["metaDataId"]
             labels = dict(channel=channel.name, connector_id=str(number))
-            for name, expected in expected_counters(model, channel, number, stored[channel.name]).items():
+            for name, expected in expected_counters(
+                model, channel, number, stored[channel.name]
+            ).items():
                 counted = connector["statistics"][name]
-                measured = (metric("millrace_queue_messages", **labels) if name == "queued"
-                            else metric("millrace_connector_messages_total", status=name, **labels))
+                measured = (
+                    metric("millrace_queue_messages", **labels)
+                    if name == "queued"
+                    else metric("millrace_connector_messages_total", status=name, **labels)
+                )
                 if not expected == counted == measured:
-                    yield Rule.COUNTERS, (f"connector {number} of {channel.name} ({channel.mode.name}) has {expected} {name}; "
-                                          f"status says {counted}, metrics {measured}")
+                    yield Rule.COUNTERS, (
+                        f"connector {number} of {channel.name} ({channel.mode.name}) has {expected} {name}; "
+                        f"status says {counted}, metrics {measured}"
+                    )
 
 
 def check_undelivered(workspace, state, expected):
@@ -174,17 +220,27 @@ def check_undelivered(workspace, state, expected):
 
 def check_backlog(workspace, model, round_):
     """During a blockage, exactly the messages for the blocked destination wait."""
-    outcomes = [outcome for each in round_.messages if (outcome := model.outcomes[round_.blocked].get(each.id))]
+    outcomes = [
+        outcome
+        for each in round_.messages
+        if (outcome := model.outcomes[round_.blocked].get(each.id))
+    ]
     certain = sum(each.content is not None and len(each.statuses) == 1 for each in outcomes)
     # A queue may render a template or reattach only when it is the message's turn, and a stop can return the last marker to the broker.
-    possible = sum(each.content is not None or each.rule in (Rule.TEMPLATE, Rule.TOKEN) for each in outcomes) + (round_.blocked not in workspace.peers)
+    possible = sum(
+        each.content is not None or each.rule in (Rule.TEMPLATE, Rule.TOKEN) for each in outcomes
+    ) + (round_.blocked not in workspace.peers)
     yield from check_undelivered(workspace, "waiting", Copies(certain, possible))
 
 
 def check_leftovers(workspace):
     """In the end nothing waits, and only the transfers that an AS4 partner rejected have failed."""
-    rejections = [(each.name, request.id) for each in workspace.scenario.using(Transport.AS4)
-                  for request in workspace.peers[each.name].requests if request.answer is Answer.REJECT]
+    rejections = [
+        (each.name, request.id)
+        for each in workspace.scenario.using(Transport.AS4)
+        for request in workspace.peers[each.name].requests
+        if request.answer is Answer.REJECT
+    ]
     yield from check_undelivered(workspace, "waiting", Copies(0, 0))
     yield from check_undelivered(workspace, "failed", Copies(len(set(rejections)), len(rejections)))
 
@@ -201,5 +257,9 @@ def check_healthy(workspace):
 
 def check_archive(workspace, seen):
     for channel in workspace.scenario.entry.tree():
-        if missing := seen[channel.name].keys() - workspace.messages(channel).keys() - workspace.archived(channel):
+        if (
+            missing := seen[channel.name].keys()
+            - workspace.messages(channel).keys()
+            - workspace.archived(channel)
+        ):
             yield Rule.ARCHIVE, f"the messages {sorted(missing)} of {channel.name} are in neither the database nor the archive"

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Translates a scenario into channel files and AS4 settings."""
-import copy, json
+import copy
+import json
 import xml.etree.ElementTree as ET
 
 from harness import use_connector
@@ -14,8 +15,10 @@ TEMPLATES = {
     Template.UNSET_VARIABLE: "${message.encodedData}ZUN|${neverSet}\r",
     Template.REPEAT_OPTIONAL_SEGMENT: "${message.encodedData}${message.encodedData.substring($message.encodedData.indexOf('ZOP|'))}",
 }
-SCRIPT_TAGS = {"filter": "com.mirth.connect.plugins.javascriptrule.JavaScriptRule",
-               "transformer": "com.mirth.connect.plugins.javascriptstep.JavaScriptStep"}
+SCRIPT_TAGS = {
+    "filter": "com.mirth.connect.plugins.javascriptrule.JavaScriptRule",
+    "transformer": "com.mirth.connect.plugins.javascriptstep.JavaScriptStep",
+}
 ID_COLUMN = "<metaDataColumn><name>SOURCE</name><type>STRING</type><mappingName>mirth_source</mappingName></metaDataColumn>"
 ATTACHMENT_HANDLER = r"""<handler><type>Regex</type><properties>
     <entry><string>regex.pattern0</string><string>\|ED\|DOC\|\|(\w+)</string></entry>
@@ -23,7 +26,7 @@ ATTACHMENT_HANDLER = r"""<handler><type>Regex</type><properties>
 PRUNE_AT_ONCE = """<exportData><metadata><enabled>true</enabled><pruningSettings>
     <pruneMetaDataDays>0</pruneMetaDataDays></pruningSettings></metadata></exportData>"""
 AUTHORIZATION = "<entry><string>Authorization</string><list><string>Bearer ${lateCredential}</string></list></entry>"
-LONG_TIMEOUT_MS = 600_000   # A busy machine must not look like a silent peer.
+LONG_TIMEOUT_MS = 600_000  # A busy machine must not look like a silent peer.
 
 
 def assign(parent, **settings):
@@ -40,7 +43,11 @@ def set_transport(connector, name, defaults, settings):
 def add_script(connector, stage, script):
     elements = connector.find(stage + "/elements")
     element = ET.SubElement(elements, SCRIPT_TAGS[stage])
-    for tag, text in ("sequenceNumber", str(len(elements) - 1)), ("enabled", "true"), ("script", script):
+    for tag, text in (
+        ("sequenceNumber", str(len(elements) - 1)),
+        ("enabled", "true"),
+        ("script", script),
+    ):
         ET.SubElement(element, tag).text = text
 
 
@@ -57,51 +64,126 @@ def source_transport(channel, sender):
         case Transport.HTTP:
             return "HTTP Listener", "HttpReceiver", listener
         case Transport.FILE:
-            return "File Reader", "FileReceiver", dict(host=sender.folder, afterProcessingAction="DELETE", checkFileAge=False,
-                                                       pollingFrequency=100, charsetEncoding="UTF-8")
+            return (
+                "File Reader",
+                "FileReceiver",
+                dict(
+                    host=sender.folder,
+                    afterProcessingAction="DELETE",
+                    checkFileAge=False,
+                    pollingFrequency=100,
+                    charsetEncoding="UTF-8",
+                ),
+            )
         case Transport.CHANNEL:
             return "Channel Reader", "VmReceiver", {}
         case Transport.JMS:
-            return "JMS Listener", "JmsReceiver", dict(destinationName=channel.name, reconnectIntervalMillis=100)
+            return (
+                "JMS Listener",
+                "JmsReceiver",
+                dict(destinationName=channel.name, reconnectIntervalMillis=100),
+            )
         case Transport.PUBLISHER:
-            return "JMS Listener", "JmsReceiver", dict(destinationName="client." + channel.name, reconnectIntervalMillis=100)
+            return (
+                "JMS Listener",
+                "JmsReceiver",
+                dict(destinationName="client." + channel.name, reconnectIntervalMillis=100),
+            )
 
 
 def destination_transport(destination, peer):
-    template, charset, style = TEMPLATES[destination.template], destination.charset, destination.file_style
+    template, charset, style = (
+        TEMPLATES[destination.template],
+        destination.charset,
+        destination.file_style,
+    )
     match destination.transport:
         case Transport.TCP:
-            return "TCP Sender", "TcpDispatcher", dict(remotePort=peer.port, template=template, charsetEncoding=charset,
-                                                       sendTimeout=LONG_TIMEOUT_MS, responseTimeout=LONG_TIMEOUT_MS)
+            return (
+                "TCP Sender",
+                "TcpDispatcher",
+                dict(
+                    remotePort=peer.port,
+                    template=template,
+                    charsetEncoding=charset,
+                    sendTimeout=LONG_TIMEOUT_MS,
+                    responseTimeout=LONG_TIMEOUT_MS,
+                ),
+            )
         case Transport.HTTP:
-            return "HTTP Sender", "HttpDispatcher", dict(host=peer.url, content=template, charset=charset, socketTimeout=LONG_TIMEOUT_MS)
+            return (
+                "HTTP Sender",
+                "HttpDispatcher",
+                dict(
+                    host=peer.url, content=template, charset=charset, socketTimeout=LONG_TIMEOUT_MS
+                ),
+            )
         case Transport.FILE:
-            return "File Writer", "FileDispatcher", dict(
-                host=peer.folder, outputPattern="0.hl7" if style is FileStyle.APPEND else "${message.messageId}.hl7",
-                outputAppend=style is FileStyle.APPEND, temporary=style is FileStyle.TEMPORARY,
-                errorOnExists=style is FileStyle.EXCLUSIVE, template=template + END_OF_RECORD, charsetEncoding=charset)
+            return (
+                "File Writer",
+                "FileDispatcher",
+                dict(
+                    host=peer.folder,
+                    outputPattern=(
+                        "0.hl7" if style is FileStyle.APPEND else "${message.messageId}.hl7"
+                    ),
+                    outputAppend=style is FileStyle.APPEND,
+                    temporary=style is FileStyle.TEMPORARY,
+                    errorOnExists=style is FileStyle.EXCLUSIVE,
+                    template=template + END_OF_RECORD,
+                    charsetEncoding=charset,
+                ),
+            )
         case Transport.AS4:
-            return "AS4 Sender", "As4Sender", dict(exchangeProfile=destination.name, template=template)
+            return (
+                "AS4 Sender",
+                "As4Sender",
+                dict(exchangeProfile=destination.name, template=template),
+            )
         case Transport.CHANNEL:
-            return "Channel Writer", "VmDispatcher", dict(channelId=destination.target.name, channelTemplate=template)
+            return (
+                "Channel Writer",
+                "VmDispatcher",
+                dict(channelId=destination.target.name, channelTemplate=template),
+            )
         case Transport.JMS:
-            return "JMS Sender", "JmsDispatcher", dict(destinationName=destination.target.name, template=template)
+            return (
+                "JMS Sender",
+                "JmsDispatcher",
+                dict(destinationName=destination.target.name, template=template),
+            )
         case Transport.PUBLISHER:
-            return "Document Publisher", "DocumentPublisher", dict(documentType="hl7", recipient=destination.target.name, template=template)
+            return (
+                "Document Publisher",
+                "DocumentPublisher",
+                dict(documentType="hl7", recipient=destination.target.name, template=template),
+            )
 
 
 def configure_destination(connector, number, destination, peer):
     set_transport(connector, *destination_transport(destination, peer))
-    assign(connector, metaDataId=number, name=destination.name, waitForPrevious=not destination.starts_chain,
-           queueEnabled=destination.queue is not Queue.NEVER, sendFirst=destination.queue is Queue.ON_FAILURE,
-           retryCount=destination.retries, retryIntervalMillis=100, regenerateTemplate=destination.regenerates,
-           reattachAttachments=destination.reattaches)
+    assign(
+        connector,
+        metaDataId=number,
+        name=destination.name,
+        waitForPrevious=not destination.starts_chain,
+        queueEnabled=destination.queue is not Queue.NEVER,
+        sendFirst=destination.queue is Queue.ON_FAILURE,
+        retryCount=destination.retries,
+        retryIntervalMillis=100,
+        regenerateTemplate=destination.regenerates,
+        reattachAttachments=destination.reattaches,
+    )
     if destination.needs_credential:
         connector.find("properties/headers").append(ET.fromstring(AUTHORIZATION))
     if destination.filters:
         add_script(connector, "filter", f"return !({is_one_of(destination.filters)});")
     if destination.throws_on:
-        add_script(connector, "transformer", f"if ({is_one_of(destination.throws_on)}) throw new Error('planned');")
+        add_script(
+            connector,
+            "transformer",
+            f"if ({is_one_of(destination.throws_on)}) throw new Error('planned');",
+        )
     if destination.deletes_pid:
         add_script(connector, "transformer", "delete msg.PID;")
 
@@ -111,15 +193,25 @@ def channel_xml(channel, sender, peers):
     root = ET.parse(TESTS / "bench/channels/load_production_1.xml").getroot()
     for scripts in root.findall(".//elements"):
         scripts.clear()
-    assign(root, id=channel.name, name=channel.name, nextMetaDataId=len(channel.destinations) + 1, messageStorageMode=channel.mode.name)
+    assign(
+        root,
+        id=channel.name,
+        name=channel.name,
+        nextMetaDataId=len(channel.destinations) + 1,
+        messageStorageMode=channel.mode.name,
+    )
     root.find("properties/metaDataColumns").append(ET.fromstring(ID_COLUMN))
     root.append(ET.fromstring(PRUNE_AT_ONCE))
     if channel.extracts_attachments:
         root.find("properties/attachmentProperties")[:] = list(ET.fromstring(ATTACHMENT_HANDLER))
     source, connectors = root.find("sourceConnector"), root.find("destinationConnectors")
     set_transport(source, *source_transport(channel, sender))
-    assign(source, respondAfterProcessing=not channel.has_source_queue, processBatch=channel.splits_batches,
-           firstResponse=channel.answers_with_first)
+    assign(
+        source,
+        respondAfterProcessing=not channel.has_source_queue,
+        processBatch=channel.splits_batches,
+        firstResponse=channel.answers_with_first,
+    )
     connectors[:] = [copy.deepcopy(connectors[0]) for _ in channel.destinations]
     for number, (connector, destination) in enumerate(zip(connectors, channel.destinations), 1):
         configure_destination(connector, number, destination, peers.get(destination.name))
@@ -128,19 +220,44 @@ def channel_xml(channel, sender, peers):
 
 def login_xml(sender):
     """Returns the file of the channel "login", which sets the credential whenever it gets a message."""
-    nowhere = Destination("none", Transport.CHANNEL, target=Channel("none", Transport.CHANNEL, Mode.DISABLED))
-    root = ET.fromstring(channel_xml(Channel("login", Transport.CHANNEL, Mode.DISABLED, destinations=[nowhere]), sender, {}))
-    add_script(root.find("sourceConnector"), "filter", f"globalMap.put('lateCredential', '{CREDENTIAL}'); return false;")
+    nowhere = Destination(
+        "none", Transport.CHANNEL, target=Channel("none", Transport.CHANNEL, Mode.DISABLED)
+    )
+    root = ET.fromstring(
+        channel_xml(
+            Channel("login", Transport.CHANNEL, Mode.DISABLED, destinations=[nowhere]), sender, {}
+        )
+    )
+    add_script(
+        root.find("sourceConnector"),
+        "filter",
+        f"globalMap.put('lateCredential', '{CREDENTIAL}'); return false;",
+    )
     return ET.tostring(root)
 
 
 def as4_json(destinations, peers):
     """Returns a profile for each destination, without security so that the peer can read the payload."""
     off = {"enabled": False}
-    policy = {"name": "plain", "security": {"sign": off, "encrypt": off}, "compressPayloads": False,
-              "receipts": off | {"signed": False, "nonRepudiation": False}, "retry": {"count": 1000, "intervalSec": 1, "factor": 1}}
-    profiles = [{"name": each.name, "policy": "plain", "direction": "outbound", "binding": "push",
-                 "own": {"id": "lab", "role": "Sender"}, "partner": {"id": each.name, "role": "Receiver"},
-                 "service": "urn:example:results", "action": "Deliver", "http": {"url": peers[each.name].url}}
-                for each in destinations]
+    policy = {
+        "name": "plain",
+        "security": {"sign": off, "encrypt": off},
+        "compressPayloads": False,
+        "receipts": off | {"signed": False, "nonRepudiation": False},
+        "retry": {"count": 1000, "intervalSec": 1, "factor": 1},
+    }
+    profiles = [
+        {
+            "name": each.name,
+            "policy": "plain",
+            "direction": "outbound",
+            "binding": "push",
+            "own": {"id": "lab", "role": "Sender"},
+            "partner": {"id": each.name, "role": "Receiver"},
+            "service": "urn:example:results",
+            "action": "Deliver",
+            "http": {"url": peers[each.name].url},
+        }
+        for each in destinations
+    ]
     return json.dumps({"policies": [policy], "profiles": profiles}).encode()

@@ -64,7 +64,9 @@ class DatabaseOutage(Injector):
 
     def begin(self):
         self.workspace.sql(f'ALTER DATABASE "{self.workspace.database}" ALLOW_CONNECTIONS false')
-        self.workspace.sql(f"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{self.workspace.database}'")
+        self.workspace.sql(
+            f"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{self.workspace.database}'"
+        )
 
     def end(self):
         self.workspace.sql(f'ALTER DATABASE "{self.workspace.database}" ALLOW_CONNECTIONS true')
@@ -74,7 +76,7 @@ class Blockage(Injector):
     """A peer refuses everything, or the channel that consumes from the broker is stopped."""
 
     def begin(self):
-        self.workspace.log_in()     # No other queue may wait.
+        self.workspace.log_in()  # No other queue may wait.
         if peer := self.workspace.peers.get(self.round.blocked):
             peer.is_down = True
         else:
@@ -91,13 +93,23 @@ class Stall(Injector):
     """A peer does not answer the last message of each input until the sender has a reply or has sent it again."""
 
     def offer(self, batch):
-        hold = self.workspace.peers[self.round.blocked].holds[batch[-1].id] = Hold(threading.Event(), threading.Event())
+        hold = self.workspace.peers[self.round.blocked].holds[batch[-1].id] = Hold(
+            threading.Event(), threading.Event()
+        )
         is_early = is_answered_early(self.workspace.scenario.entry, batch)
         try:
-            self.workspace.sender.offer_impatiently(batch, hold, self.workspace.options.patience if is_early else 0.05)
+            self.workspace.sender.offer_impatiently(
+                batch, hold, self.workspace.options.patience if is_early else 0.05
+            )
         finally:
             hold.ended.set()
 
 
-INJECTORS = {Fault.NONE: Injector, Fault.KILL: Kill, Fault.FULL_DISK: FullDisk,
-             Fault.DATABASE_OUTAGE: DatabaseOutage, Fault.BLOCKAGE: Blockage, Fault.STALL: Stall}
+INJECTORS = {
+    Fault.NONE: Injector,
+    Fault.KILL: Kill,
+    Fault.FULL_DISK: FullDisk,
+    Fault.DATABASE_OUTAGE: DatabaseOutage,
+    Fault.BLOCKAGE: Blockage,
+    Fault.STALL: Stall,
+}

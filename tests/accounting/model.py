@@ -4,12 +4,28 @@ import re
 from dataclasses import dataclass
 from enum import Enum
 
-from .scenario import (BROKERED, DURABLE, GATEWAYS, INVALID_BYTE, OUTAGES, TAKEN, TEMPORARY, UNKNOWN_ID, UNREADABLE, Answer, Fault,
-                       Mode, Queue, Template, Transport)
+from .scenario import (
+    BROKERED,
+    DURABLE,
+    GATEWAYS,
+    INVALID_BYTE,
+    OUTAGES,
+    TAKEN,
+    TEMPORARY,
+    UNKNOWN_ID,
+    UNREADABLE,
+    Answer,
+    Fault,
+    Mode,
+    Queue,
+    Template,
+    Transport,
+)
 
 
 class Rule(Enum):
     """The promises, by which findings are grouped."""
+
     TEMPLATE = "A template that fails is an ERROR and sends nothing"
     TOKEN = "A missing attachment is an ERROR and sends nothing"
     REDIRECT = "A 302 within a host is an ERROR and is not retried"
@@ -38,11 +54,12 @@ class Rule(Enum):
 @dataclass
 class Outcome:
     """What a destination should do with a message."""
-    statuses: set[str]              # any of these
-    content: bytes | None = None    # None if nothing may be sent
-    is_taken: bool = False          # by the peer or the next channel
+
+    statuses: set[str]  # any of these
+    content: bytes | None = None  # None if nothing may be sent
+    is_taken: bool = False  # by the peer or the next channel
     is_doubtful: bool = False
-    rule: Rule | None = None        # the special rule that this case exercises
+    rule: Rule | None = None  # the special rule that this case exercises
 
     def allows(self, content):
         """Malformed UTF-8 may pass through unchanged, or become U+FFFD. The model does not know the IDs in a token."""
@@ -55,23 +72,34 @@ def render(template, text):
     if template is Template.UNSET_VARIABLE:
         return text + "ZUN|${neverSet}\r"
     if template is Template.REPEAT_OPTIONAL_SEGMENT:
-        return text + text[text.index("ZOP|"):] if "ZOP|" in text else None
+        return text + text[text.index("ZOP|") :] if "ZOP|" in text else None
     return text
 
 
 def names_missing_attachment(channel, text):
     """A channel that stores no attachments cannot have lost one of its own."""
     owners = re.findall(r"\$\{ATTACH:(?:(\w+):\d+:)?" + UNKNOWN_ID.decode(), text)
-    return any(channel.mode is not Mode.DISABLED or owner not in ("", channel.name) for owner in owners)
+    return any(
+        channel.mode is not Mode.DISABLED or owner not in ("", channel.name) for owner in owners
+    )
 
 
 def leaves_token(destination, text):
-    return "${DICOMMESSAGE}" in text or destination.reattaches and bool(re.search(r"\$\{ATTACH:[\w:-]+}", text))
+    return (
+        "${DICOMMESSAGE}" in text
+        or destination.reattaches
+        and bool(re.search(r"\$\{ATTACH:[\w:-]+}", text))
+    )
 
 
 def is_answered_early(entry, batch):
     """Returns whether the reply to an input does not depend on the delivery of its last message."""
-    return entry.has_source_queue or entry.answers_with_first and entry.mode in DURABLE and len(batch) > 1
+    return (
+        entry.has_source_queue
+        or entry.answers_with_first
+        and entry.mode in DURABLE
+        and len(batch) > 1
+    )
 
 
 def special_rule(destination, answers, content):
@@ -90,9 +118,11 @@ def special_rule(destination, answers, content):
 
 class Model:
     def __init__(self, scenario):
-        self.messages = {}      # by ID
-        self.faults = {}        # by message ID: the kills and outages that can meet it on its way
-        self.outcomes = {name: {} for name in scenario.destinations}    # by ID, of the messages that get there
+        self.messages = {}  # by ID
+        self.faults = {}  # by message ID: the kills and outages that can meet it on its way
+        self.outcomes = {
+            name: {} for name in scenario.destinations
+        }  # by ID, of the messages that get there
         self.may_time_out = {}  # by ID, of the messages whose sender is impatient
         previous = []
         for round_ in scenario.rounds:
@@ -103,7 +133,11 @@ class Model:
                 for message in previous + round_.messages:
                     self.faults[message.id].add(round_.fault)
             if round_.fault is Fault.STALL:
-                self.may_time_out |= {each.id: not is_answered_early(scenario.entry, batch) for batch in round_.inputs for each in batch}
+                self.may_time_out |= {
+                    each.id: not is_answered_early(scenario.entry, batch)
+                    for batch in round_.inputs
+                    for each in batch
+                }
             previous = [round_.marker]
         for message in self.messages.values():
             self._process(scenario.entry, message.id, message.encode().decode(errors="replace"))
@@ -143,14 +177,19 @@ class Model:
                 self._process(destination.target, message_id, outcome.content.decode())
 
     def _send(self, channel, destination, message_id, text):
-        text = render(destination.template, re.sub(r"\rPID\|[^\r]*", "", text) if destination.deletes_pid else text)
+        text = render(
+            destination.template,
+            re.sub(r"\rPID\|[^\r]*", "", text) if destination.deletes_pid else text,
+        )
         if text is None:
             return Outcome({"ERROR"}, rule=Rule.TEMPLATE)
         if destination.reattaches:
             if names_missing_attachment(channel, text):
                 return Outcome({"ERROR"}, rule=Rule.TOKEN)
             text = re.sub(r"\$\{ATTACH:\w+:\*}", self.messages[message_id].document, text)
-        content, answers = text.encode(destination.charset, "replace"), destination.answers_to(message_id)
+        content, answers = text.encode(destination.charset, "replace"), destination.answers_to(
+            message_id
+        )
         is_taken = answers[-1] in TAKEN
         # The AS4 Sender only hands over. What fails after that is undelivered work.
         statuses = {"SENT" if is_taken or destination.transport is Transport.AS4 else "ERROR"}
@@ -158,9 +197,14 @@ class Model:
         if needs_store and destination.queue is Queue.NEVER and self.meets_outage(message_id):
             statuses.add("ERROR")
         if destination.transport in BROKERED and self.has_invalid_bytes(message_id):
-            statuses.add("ERROR")   # AMQP text must be valid.
+            statuses.add("ERROR")  # AMQP text must be valid.
         if Answer.CORRUPT_GZIP in answers or Answer.CUT_BODY in answers:
-            statuses.add("ERROR")   # The promise is only that the request is not repeated.
-        is_doubtful = (destination.template is Template.UNSET_VARIABLE or content.decode(destination.charset) != text
-                       or leaves_token(destination, text))
-        return Outcome(statuses, content, is_taken, is_doubtful, special_rule(destination, answers, content))
+            statuses.add("ERROR")  # The promise is only that the request is not repeated.
+        is_doubtful = (
+            destination.template is Template.UNSET_VARIABLE
+            or content.decode(destination.charset) != text
+            or leaves_token(destination, text)
+        )
+        return Outcome(
+            statuses, content, is_taken, is_doubtful, special_rule(destination, answers, content)
+        )

@@ -1,17 +1,30 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The systems around the engine: senders, and receivers that record every byte."""
-import collections, contextlib, http.client, http.server, re, select, socket, socketserver, threading
+import collections
+import contextlib
+import http.client
+import http.server
+import re
+import select
+import socket
+import socketserver
+import threading
 
 from driver import Mllp, until
 
 from .scenario import Answer, Transport, id_in
 
 Request = collections.namedtuple("Request", "id content answer")
-Hold = collections.namedtuple("Hold", "begun ended")    # the events around an answer that a peer delays
+Hold = collections.namedtuple(
+    "Hold", "begun ended"
+)  # the events around an answer that a peer delays
 CREDENTIAL = "s3same"
-END_OF_RECORD = "<END>"     # follows each message in an output file
+END_OF_RECORD = "<END>"  # follows each message in an output file
 HTML = {"Content-Type": "text/html"}
-PAGES = {"/login": b'<html><form><input type="password" name="p"></form></html>', "/result": b"<html>Thanks</html>"}
+PAGES = {
+    "/login": b'<html><form><input type="password" name="p"></form></html>',
+    "/result": b"<html>Thanks</html>",
+}
 HTTP_RESPONSES = {
     Answer.ACCEPT: (200, {}, b""),
     Answer.UNKNOWN_ENCODING: (200, {"Content-Encoding": "UTF-8"}, b"taken"),
@@ -40,7 +53,9 @@ class MllpHandler(socketserver.BaseRequestHandler):
                 frame += chunk
             request = self.server.receive(frame[1:-2])
             if code := {Answer.ACCEPT: "AA", Answer.REJECT: "AE"}.get(request.answer):
-                self.request.sendall(f"\x0bMSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{code}|{request.id}\r\x1c\r".encode())
+                self.request.sendall(
+                    f"\x0bMSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{code}|{request.id}\r\x1c\r".encode()
+                )
 
 
 class HttpHandler(http.server.BaseHTTPRequestHandler):
@@ -58,7 +73,10 @@ class HttpHandler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(length)
         if len(body) < length:
             return
-        if self.server.destination.needs_credential and self.headers["Authorization"] != "Bearer " + CREDENTIAL:
+        if (
+            self.server.destination.needs_credential
+            and self.headers["Authorization"] != "Bearer " + CREDENTIAL
+        ):
             self.server.has_refused_credential = True
             return self.respond(401, {}, b"")
         answer = self.receive(body)
@@ -91,6 +109,7 @@ class As4Handler(HttpHandler):
 
 class NetworkPeer(socketserver.ThreadingTCPServer):
     """Answers a destination as the scenario says, and calls `before_answer` each time."""
+
     HANDLERS = {Transport.TCP: MllpHandler, Transport.HTTP: HttpHandler, Transport.AS4: As4Handler}
     daemon_threads = True
 
@@ -131,7 +150,9 @@ class FolderPeer:
     @property
     def requests(self):
         files = sorted(self.folder.glob("[0-9]*.hl7"), key=lambda file: int(file.stem))
-        records = [record for file in files for record in file.read_bytes().split(END_OF_RECORD.encode())]
+        records = [
+            record for file in files for record in file.read_bytes().split(END_OF_RECORD.encode())
+        ]
         return [Request(id_in(record), record, Answer.ACCEPT) for record in records if record]
 
 
@@ -152,7 +173,9 @@ class Sender:
 
     def __init__(self, transport, port, folder):
         self.transport, self.port, self.folder = transport, port, folder
-        self.told = collections.defaultdict(list)   # by message ID: each offer's acknowledgment code, or None
+        self.told = collections.defaultdict(
+            list
+        )  # by message ID: each offer's acknowledgment code, or None
         self._connections = []
         folder.mkdir()
 
@@ -168,12 +191,17 @@ class Sender:
 
     def offer_impatiently(self, batch, hold, timeout):
         """Sends the input again if there is no reply `timeout` seconds after `hold` has begun, and ends that."""
+
         def has_reply(seconds):
             return select.select([connection.socket], [], [], seconds)[0]
 
         self._finish_connections()
         connection = self._transmit(batch)
-        until(lambda: has_reply(0.02) or hold.begun.is_set(), f"{batch[-1].id} to be answered or delivered", pause=0)
+        until(
+            lambda: has_reply(0.02) or hold.begun.is_set(),
+            f"{batch[-1].id} to be answered or delivered",
+            pause=0,
+        )
         if not has_reply(timeout):
             self._record(batch, None)
             connection = self._transmit(batch)
@@ -189,8 +217,10 @@ class Sender:
         hidden = self.folder / ".new"
         hidden.write_bytes(content)
         file = hidden.rename(self.folder / id_in(content))
-        until(lambda: not file.exists(), f"the file {file.name} to be read", seconds=120, pause=0.02)
-        return "AA"     # Deleting a file acknowledges it.
+        until(
+            lambda: not file.exists(), f"the file {file.name} to be read", seconds=120, pause=0.02
+        )
+        return "AA"  # Deleting a file acknowledges it.
 
     def _finish_connections(self):
         """Waits as the next frame would. On a busy machine, a new connection could overtake an answered batch."""
@@ -204,8 +234,10 @@ class Sender:
         content, connection = content_of(batch), Mllp(self.port, timeout=120)
         self._connections.append(connection)
         if self.transport is Transport.HTTP:
-            connection.socket.sendall(b"POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: text/plain; charset=UTF-8\r\n"
-                                      b"Content-Length: %d\r\n\r\n%s" % (len(content), content))
+            connection.socket.sendall(
+                b"POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: text/plain; charset=UTF-8\r\n"
+                b"Content-Length: %d\r\n\r\n%s" % (len(content), content)
+            )
         else:
             connection.socket.sendall(b"\x0b%s\x1c\r" % content)
         return connection

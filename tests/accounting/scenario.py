@@ -12,11 +12,16 @@ Queue = Enum("Queue", "NEVER ON_FAILURE ALWAYS")
 Template = Enum("Template", "PLAIN UNSET_VARIABLE REPEAT_OPTIONAL_SEGMENT")
 FileStyle = Enum("FileStyle", "APPEND TEMPORARY EXCLUSIVE")
 Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE STALL")
-Answer = Enum("Answer", "ACCEPT UNKNOWN_ENCODING CORRUPT_GZIP CUT_BODY SEE_RESULT REJECT FOUND FOUND_ELSEWHERE SEE_LOGIN "
-                        "HANG_UP TIMEOUT THROTTLE SERVER_ERROR UNAVAILABLE NO_SPACE")
+Answer = Enum(
+    "Answer",
+    "ACCEPT UNKNOWN_ENCODING CORRUPT_GZIP CUT_BODY SEE_RESULT REJECT FOUND FOUND_ELSEWHERE SEE_LOGIN "
+    "HANG_UP TIMEOUT THROTTLE SERVER_ERROR UNAVAILABLE NO_SPACE",
+)
 
 INVALID_BYTE = b"\xe9"  # in UTF-8, unless two continuation bytes follow
-UNKNOWN_ID = b"0f8fad5b-d9cb-469f-a165-70867728950e"    # It looks generated, but no attachment has it.
+UNKNOWN_ID = (
+    b"0f8fad5b-d9cb-469f-a165-70867728950e"  # It looks generated, but no attachment has it.
+)
 RECOVERING = (Mode.DEVELOPMENT, Mode.PRODUCTION)
 DURABLE = (*RECOVERING, Mode.RAW)
 BROKERED = (Transport.JMS, Transport.PUBLISHER)
@@ -24,12 +29,20 @@ OUTAGES = (Fault.FULL_DISK, Fault.DATABASE_OUTAGE)
 UNREADABLE = (Answer.UNKNOWN_ENCODING, Answer.CORRUPT_GZIP, Answer.CUT_BODY)
 TAKEN = (Answer.ACCEPT, Answer.SEE_RESULT, *UNREADABLE)
 GATEWAYS = (Answer.FOUND_ELSEWHERE, Answer.SEE_LOGIN)
-TEMPORARY = (Answer.HANG_UP, Answer.TIMEOUT, Answer.THROTTLE, Answer.SERVER_ERROR, Answer.UNAVAILABLE, Answer.NO_SPACE)
+TEMPORARY = (
+    Answer.HANG_UP,
+    Answer.TIMEOUT,
+    Answer.THROTTLE,
+    Answer.SERVER_ERROR,
+    Answer.UNAVAILABLE,
+    Answer.NO_SPACE,
+)
 
 
 @dataclass
 class Message:
     """An HL7 message. IDs sort in the order of sending."""
+
     id: str
     note: bytes = b"plain"
     has_optional_segment: bool = True
@@ -42,10 +55,12 @@ class Message:
     def encode(self):
         # MSH-4 repeats the ID, because Metadata mode can store that field.
         own = self.id.encode()
-        segments = [b"MSH|^~\\&|LAB|%s|WARD|HOSP|20260102030405||ORU^R01|%s|P|2.5" % (own, own),
-                    b"PID|1||%s||PRIVATE^NAME" % own,
-                    b"NTE|1||(%s)" % self.note,
-                    b"OBX|1|ED|DOC||" + self.document.encode()]
+        segments = [
+            b"MSH|^~\\&|LAB|%s|WARD|HOSP|20260102030405||ORU^R01|%s|P|2.5" % (own, own),
+            b"PID|1||%s||PRIVATE^NAME" % own,
+            b"NTE|1||(%s)" % self.note,
+            b"OBX|1|ED|DOC||" + self.document.encode(),
+        ]
         return b"\r".join(segments + [b"ZOP|1"] * self.has_optional_segment) + b"\r"
 
 
@@ -64,15 +79,15 @@ class Destination:
     starts_chain: bool = False
     regenerates: bool = False
     reattaches: bool = True
-    needs_credential: bool = False                      # from the global map
+    needs_credential: bool = False  # from the global map
     template: Template = Template.PLAIN
     charset: str = "UTF-8"
     file_style: FileStyle | None = None
     deletes_pid: bool = False
-    filters: list[str] = field(default_factory=list)    # message IDs
+    filters: list[str] = field(default_factory=list)  # message IDs
     throws_on: list[str] = field(default_factory=list)
     answers: dict[str, list[Answer]] = field(default_factory=dict)
-    target: Channel | None = None                       # None if it sends to a peer
+    target: Channel | None = None  # None if it sends to a peer
 
     def answers_to(self, message_id):
         """Returns the peer's answer to each attempt. The last one repeats."""
@@ -86,8 +101,8 @@ class Channel:
     mode: Mode
     has_source_queue: bool = False
     splits_batches: bool = False
-    answers_with_first: bool = False        # of a batch
-    reports_destinations: bool = False      # in its acknowledgment
+    answers_with_first: bool = False  # of a batch
+    reports_destinations: bool = False  # in its acknowledgment
     extracts_attachments: bool = False
     destinations: list[Destination] = field(default_factory=list)
 
@@ -102,12 +117,13 @@ class Channel:
 @dataclass
 class Round:
     """Inputs that meet one fault, and the harmless marker that follows once it is over."""
-    inputs: list[list[Message]]     # frames, requests or files
+
+    inputs: list[list[Message]]  # frames, requests or files
     marker: Message
     fault: Fault = Fault.NONE
-    after_inputs: int = 0           # The fault strikes after this many inputs,
-    at_request: int = 0             # or before a peer answers this request of the round, if that is sooner.
-    blocked: str | None = None      # the destination of a BLOCKAGE or STALL
+    after_inputs: int = 0  # The fault strikes after this many inputs,
+    at_request: int = 0  # or before a peer answers this request of the round, if that is sooner.
+    blocked: str | None = None  # the destination of a BLOCKAGE or STALL
 
     @property
     def messages(self):

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plays a scenario and collects the findings."""
-import concurrent.futures, time
+import concurrent.futures
+import time
 
 from driver import until
 
@@ -12,9 +13,15 @@ from .scenario import OUTAGES, Fault, Mode
 
 class Trial:
     def __init__(self, workspace):
-        self.workspace, self.scenario, self.model = workspace, workspace.scenario, Model(workspace.scenario)
+        self.workspace, self.scenario, self.model = (
+            workspace,
+            workspace.scenario,
+            Model(workspace.scenario),
+        )
         self.channels = list(self.scenario.entry.tree())
-        self.seen = {channel.name: {} for channel in self.channels}     # also the messages that were pruned since
+        self.seen = {
+            channel.name: {} for channel in self.channels
+        }  # also the messages that were pruned since
         self.findings = []
 
     def run(self):
@@ -30,9 +37,13 @@ class Trial:
                 self.workspace.prune()
         stored = {name: list(rows.values()) for name, rows in self.seen.items()}
         requests = {name: peer.requests for name, peer in self.workspace.peers.items()}
-        violations = list(checks.Audit(self.model, self.workspace.sender.told, requests, stored).check(self.scenario.entry))
+        violations = list(
+            checks.Audit(self.model, self.workspace.sender.told, requests, stored).check(
+                self.scenario.entry
+            )
+        )
         self.findings += violations
-        if not violations:      # The totals would only repeat them.
+        if not violations:  # The totals would only repeat them.
             self._expect_soon(checks.check_counters, self.model, stored)
         self._expect_soon(checks.check_leftovers)
         if self.scenario.prunes:
@@ -62,12 +73,24 @@ class Trial:
 
     def _flush(self, marker):
         """Sends the marker to all peers. Every path keeps its order, so nothing is on its way afterwards."""
-        until(lambda: self.workspace.sender.offer([marker]) == "AA", f"the marker {marker.id} to be accepted", pause=0.5)
+        until(
+            lambda: self.workspace.sender.offer([marker]) == "AA",
+            f"the marker {marker.id} to be accepted",
+            pause=0.5,
+        )
         for peer in self.workspace.awaiting_credential:
-            until(lambda: peer.has_refused_credential, f"an attempt of {peer.destination.name} without its credential", pause=0.05)
+            until(
+                lambda: peer.has_refused_credential,
+                f"an attempt of {peer.destination.name} without its credential",
+                pause=0.05,
+            )
         self.workspace.log_in()
         for name, peer in self.workspace.peers.items():
-            until(lambda: any(each.id == marker.id for each in peer.requests), f"the marker {marker.id} at the peer of {name}", pause=0.05)
+            until(
+                lambda: any(each.id == marker.id for each in peer.requests),
+                f"the marker {marker.id} at the peer of {name}",
+                pause=0.05,
+            )
 
     def _read_messages(self, marker):
         def has_finished(channel):
@@ -78,7 +101,11 @@ class Trial:
 
         for channel in self.channels:
             if channel.mode is not Mode.DISABLED:
-                until(lambda: has_finished(channel), f"channel {channel.name} to finish the marker {marker.id}", pause=0.5)
+                until(
+                    lambda: has_finished(channel),
+                    f"channel {channel.name} to finish the marker {marker.id}",
+                    pause=0.5,
+                )
 
     def _expect_soon(self, check, *arguments):
         """Repeats the check of a figure that may lag behind, and keeps the findings that last."""

@@ -1,11 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A scenario's engine and peers, and what the engine reports."""
-import base64, contextlib, datetime, json, os, pathlib, subprocess, tempfile
+import base64
+import contextlib
+import datetime
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
 from unittest import mock
 
-from postgres_server import programs
-from metrics import parse_metrics
 from driver import Millrace, reserve_port
+from metrics import parse_metrics
+from postgres_server import programs
 
 from .configuration import as4_json, channel_xml, login_xml
 from .peers import FolderPeer, NetworkPeer, Sender, http_request
@@ -20,23 +27,34 @@ class StoredMessage:
         self.connectors = {each["metaDataId"]: each for each in document["connectorMessages"]}
         self.statuses = {number: each["status"] for number, each in self.connectors.items()}
         if raw := self.connectors[0]["content"]["raw"]:
-            self.id = id_in(raw["text"].encode() if "text" in raw else base64.b64decode(raw["base64"]))
+            self.id = id_in(
+                raw["text"].encode() if "text" in raw else base64.b64decode(raw["base64"])
+            )
         else:
             self.id = self.connectors[0]["metaData"].get("SOURCE")
 
     def error(self, number):
-        return " ".join(filter(None, self.connectors[number]["errors"].values())) if number in self.connectors else ""
+        return (
+            " ".join(filter(None, self.connectors[number]["errors"].values()))
+            if number in self.connectors
+            else ""
+        )
 
     def warnings(self, number):
         return self.connectors[number].get("warnings", [])
 
     @property
     def is_interrupted(self):
-        return any(status == "ERROR" and "interrupted" in self.error(number).lower() for number, status in self.statuses.items())
+        return any(
+            status == "ERROR" and "interrupted" in self.error(number).lower()
+            for number, status in self.statuses.items()
+        )
 
     @property
     def is_finished(self):
-        return self.is_processed and {"RECEIVED", "QUEUED", "PENDING"}.isdisjoint(self.statuses.values())
+        return self.is_processed and {"RECEIVED", "QUEUED", "PENDING"}.isdisjoint(
+            self.statuses.values()
+        )
 
 
 class Workspace(contextlib.ExitStack):
@@ -45,12 +63,18 @@ class Workspace(contextlib.ExitStack):
     def __init__(self, scenario, options):
         super().__init__()
         self.scenario, self.options = scenario, options
-        self.top = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="mr-account-"))).resolve()
-        self.data, self.archive, self.database = self.top / "data", self.top / "archive", self.top.name
+        self.top = pathlib.Path(
+            self.enter_context(tempfile.TemporaryDirectory(prefix="mr-account-"))
+        ).resolve()
+        self.data, self.archive, self.database = (
+            self.top / "data",
+            self.top / "archive",
+            self.top.name,
+        )
         self.sender = Sender(scenario.entry.source, reserve_port(), self.top / "in")
         self.metrics_port, self.broker_port = reserve_port(), reserve_port()
         self.engine, self.peers, self.on_request = None, {}, lambda: None
-        self.awaiting_credential = []   # the peers, from each start of the engine until log_in()
+        self.awaiting_credential = []  # the peers, from each start of the engine until log_in()
 
     def deploy(self):
         self.data.mkdir(0o700)
@@ -78,14 +102,22 @@ class Workspace(contextlib.ExitStack):
             self.run("pruner-settings", "--archive", str(self.archive))
 
     def start(self, files=()):
-        self.awaiting_credential = [self.peers[name] for name, each in self.scenario.destinations.items() if each.needs_credential]
+        self.awaiting_credential = [
+            self.peers[name]
+            for name, each in self.scenario.destinations.items()
+            if each.needs_credential
+        ]
         for peer in self.awaiting_credential:
             peer.has_refused_credential = False
         options = ["--metrics", str(self.metrics_port)]
         if self.scenario.using(*BROKERED):
             options += ["--broker-port", str(self.broker_port)]
-        with mock.patch.dict(os.environ, LD_PRELOAD=self.options.shim, DISK_SHIM_ROOT=str(self.top),
-                             ASAN_OPTIONS=os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"):
+        with mock.patch.dict(
+            os.environ,
+            LD_PRELOAD=self.options.shim,
+            DISK_SHIM_ROOT=str(self.top),
+            ASAN_OPTIONS=os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0",
+        ):
             self.engine = Millrace(self.options.millrace, self.data, files, options)
         self.callback(self.engine.stop)
         self.callback(self.kill)
@@ -104,7 +136,11 @@ class Workspace(contextlib.ExitStack):
         return self.engine.cli("--data-dir", str(self.data), *arguments, stdin=stdin)
 
     def sql(self, statement):
-        subprocess.run([programs() / "psql", "-X", "-d", self._url("postgres"), "-c", statement], check=True, stdout=subprocess.DEVNULL)
+        subprocess.run(
+            [programs() / "psql", "-X", "-d", self._url("postgres"), "-c", statement],
+            check=True,
+            stdout=subprocess.DEVNULL,
+        )
 
     def _url(self, database):
         return f"postgresql://millrace@/{database}?host={self.options.postgres}"
@@ -112,7 +148,10 @@ class Workspace(contextlib.ExitStack):
     def prune(self):
         """Runs the pruner as if the clock had been set back: its next folder names lead to an earlier archive."""
         earlier, now = min(self.archive.glob("*"), default=None), datetime.datetime.now()
-        links = [self.archive / f"{now + datetime.timedelta(seconds=ahead):%Y-%m-%d-%H-%M-%S}" for ahead in range(30)]
+        links = [
+            self.archive / f"{now + datetime.timedelta(seconds=ahead):%Y-%m-%d-%H-%M-%S}"
+            for ahead in range(30)
+        ]
         links = [link for link in links if earlier and not link.exists()]
         for link in links:
             link.symlink_to(earlier)
@@ -122,12 +161,18 @@ class Workspace(contextlib.ExitStack):
 
     def archived(self, channel):
         """Returns the engine's IDs of the channel's archived messages."""
-        documents = [json.loads(line) for file in self.archive.rglob("*.jsonl") for line in file.read_bytes().splitlines()]
+        documents = [
+            json.loads(line)
+            for file in self.archive.rglob("*.jsonl")
+            for line in file.read_bytes().splitlines()
+        ]
         return {each["messageId"] for each in documents if each["channelId"] == channel.name}
 
     def messages(self, channel):
         """Returns the stored messages by the engine's ID."""
-        return {each["messageId"]: StoredMessage(each) for each in self.engine.messages(channel.name)}
+        return {
+            each["messageId"]: StoredMessage(each) for each in self.engine.messages(channel.name)
+        }
 
     def status(self):
         return json.loads(self.run("status"))
@@ -138,5 +183,8 @@ class Workspace(contextlib.ExitStack):
     def metrics(self):
         """Returns a function that adds up the current samples with a name and labels."""
         samples = parse_metrics(http_request(self.metrics_port, "GET", "/metrics")[1].decode())
-        return lambda name, **wanted: sum(int(value) for family, labels, value in samples
-                                          if family == name and wanted.items() <= labels.items())
+        return lambda name, **wanted: sum(
+            int(value)
+            for family, labels, value in samples
+            if family == name and wanted.items() <= labels.items()
+        )

@@ -25,20 +25,40 @@ The run fails if an ACK is not AA or the output does not have the expected size 
 on_postgres.py moves only --millrace to PostgreSQL, and --sync-share does not disable that server's syncs.
 Needs only the standard library and a C compiler.
 """
-import argparse, contextlib, json, os, pathlib, random, statistics, subprocess, sys, tempfile, time
+import argparse
+import contextlib
+import json
+import os
+import pathlib
+import random
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from bench_oie import Oie
-from harness import DESTINATION, SOURCE, use_connector
 from driver import TESTS, Millrace, load_channel, reserve_port
+from harness import DESTINATION, SOURCE, use_connector
 
-WARM_UP = 1     # seconds before each measurement
-GROWTH = 1      # bytes that the channel's script adds to a message
-NO_SYNC = "int fsync() { return 0; } int fdatasync() { return 0; } int sync_file_range() { return 0; }"
-COLUMNS = {"msg/s": 0, "p50_ms": 2, "p99_ms": 2, "cpu_us": 0, "wrote_KB": 1, "stored_B": 0,
-           "peak_MB": 0, "fsync/s": 0}      # name: decimals; cpu, wrote and stored are per message
+WARM_UP = 1  # seconds before each measurement
+GROWTH = 1  # bytes that the channel's script adds to a message
+NO_SYNC = (
+    "int fsync() { return 0; } int fdatasync() { return 0; } int sync_file_range() { return 0; }"
+)
+COLUMNS = {
+    "msg/s": 0,
+    "p50_ms": 2,
+    "p99_ms": 2,
+    "cpu_us": 0,
+    "wrote_KB": 1,
+    "stored_B": 0,
+    "peak_MB": 0,
+    "fsync/s": 0,
+}  # name: decimals; cpu, wrote and stored are per message
 
 
 def fdatasync_rate(folder, n=600):
@@ -75,7 +95,11 @@ def send_from_queue(file, port):
     """Replaces a channel's File Writer with a TCP Sender that always queues."""
     channel = ET.parse(file)
     use_connector(channel.getroot(), DESTINATION, "TCP Sender", "TcpDispatcher")
-    for name, text in {"queueEnabled": "true", "keepConnectionOpen": "true", "remotePort": str(port)}.items():
+    for name, text in {
+        "queueEnabled": "true",
+        "keepConnectionOpen": "true",
+        "remotePort": str(port),
+    }.items():
         channel.find(DESTINATION + "properties//" + name).text = text
     channel.write(file)
 
@@ -83,23 +107,38 @@ def send_from_queue(file, port):
 def oru():
     """A synthetic ORU^R01 of 100 KB with about 1,300 OBX segments, the same on every call."""
     pick = random.Random(1)
-    tests = [("GLUCOSE", "mg/dL"), ("SODIUM", "mmol/L"), ("POTASSIUM", "mmol/L"), ("HEMOGLOBIN", "g/dL"),
-             ("CREATININE", "mg/dL"), ("PLATELETS", "10*3/uL"), ("BILIRUBIN", "umol/L"), ("FERRITIN", "ng/mL")]
-    text = ("MSH|^~\\&|LOADAPP|LOADFAC|RECVAPP|RECVFAC|20260102030405||ORU^R01^ORU_R01|@ID@|P|2.5\r"
-            "PID|1||0000100001^^^HOSP^MR~0000200002^^^HOSP^PI||TESTFAMILY^GIVEN||19700101|F\r"
-            "OBR|1|ORDER1|FILLER1|PANEL^TEST PANEL^L|||20260102030000\r")
+    tests = [
+        ("GLUCOSE", "mg/dL"),
+        ("SODIUM", "mmol/L"),
+        ("POTASSIUM", "mmol/L"),
+        ("HEMOGLOBIN", "g/dL"),
+        ("CREATININE", "mg/dL"),
+        ("PLATELETS", "10*3/uL"),
+        ("BILIRUBIN", "umol/L"),
+        ("FERRITIN", "ng/mL"),
+    ]
+    text = (
+        "MSH|^~\\&|LOADAPP|LOADFAC|RECVAPP|RECVFAC|20260102030405||ORU^R01^ORU_R01|@ID@|P|2.5\r"
+        "PID|1||0000100001^^^HOSP^MR~0000200002^^^HOSP^PI||TESTFAMILY^GIVEN||19700101|F\r"
+        "OBR|1|ORDER1|FILLER1|PANEL^TEST PANEL^L|||20260102030000\r"
+    )
     number = 0
     while len(text) < 100_000:
         number += 1
         (name, unit), low = pick.choice(tests), pick.randint(1, 150)
-        text += (f"OBX|{number}|NM|{pick.randint(10000, 99999)}-{pick.randrange(10)}^{name}^LN||{pick.uniform(0, 300):.2f}|"
-                 f"{unit}|{low}-{low * 2}|{pick.choice('NNNHL')}|||F|||20260102{pick.randrange(24):02}{pick.randrange(60):02}00\r")
+        text += (
+            f"OBX|{number}|NM|{pick.randint(10000, 99999)}-{pick.randrange(10)}^{name}^LN||{pick.uniform(0, 300):.2f}|"
+            f"{unit}|{low}-{low * 2}|{pick.choice('NNNHL')}|||F|||20260102{pick.randrange(24):02}{pick.randrange(60):02}00\r"
+        )
     return text.encode()
 
 
 def build_client(tools):
     """Puts what a Cell needs into the folder `tools`."""
-    subprocess.run(["cc", "-O2", "-pthread", "-w", "-o", tools / "mllp_load", TESTS / "tools/mllp_load.c"], check=True)
+    subprocess.run(
+        ["cc", "-O2", "-pthread", "-w", "-o", tools / "mllp_load", TESTS / "tools/mllp_load.c"],
+        check=True,
+    )
     (tools / "oru.hl7").write_bytes(oru())
 
 
@@ -108,7 +147,9 @@ class Cell(contextlib.ExitStack):
 
     def __init__(self, tools, workload, mode, connections, http):
         super().__init__()
-        scratch = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="millrace-bench-")))
+        scratch = pathlib.Path(
+            self.enter_context(tempfile.TemporaryDirectory(prefix="millrace-bench-"))
+        )
         self.data, self.out = scratch / "data", scratch / "out"
         self.data.mkdir(), self.out.mkdir()
         port, self.connections = reserve_port(), connections
@@ -122,8 +163,14 @@ class Cell(contextlib.ExitStack):
         if workload == "queued":
             port = reserve_port()
             send_from_queue(self.channel, port)
-            self.receiver = self.enter_context(subprocess.Popen(
-                [tools / "mllp_load", "--serve", str(port)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+            self.receiver = self.enter_context(
+                subprocess.Popen(
+                    [tools / "mllp_load", "--serve", str(port)],
+                    stdin=subprocess.PIPE,
+                    stdout=subprocess.PIPE,
+                    text=True,
+                )
+            )
 
     def delivered(self):
         """Waits until the receiver has all messages that were sent."""
@@ -132,7 +179,11 @@ class Cell(contextlib.ExitStack):
 
     def load(self, count):
         count = max(int(count), 2 * self.connections)
-        run = subprocess.run([*self.client, str(count), str(self.connections), *self.message], capture_output=True, text=True)
+        run = subprocess.run(
+            [*self.client, str(count), str(self.connections), *self.message],
+            capture_output=True,
+            text=True,
+        )
         result = json.loads(run.stdout)
         if not result["messages"]:
             raise RuntimeError(f"no message was acknowledged: {run.stderr}")
@@ -144,11 +195,16 @@ class Cell(contextlib.ExitStack):
             if seconds <= 0:
                 raise RuntimeError("the queue delivered no message")
             rate = min(rate, count / seconds)
-        return {"msg/s": rate, "p50_ms": result["p50_ms"], "p99_ms": result["p99_ms"], "messages": count}
+        return {
+            "msg/s": rate,
+            "p50_ms": result["p50_ms"],
+            "p99_ms": result["p99_ms"],
+            "messages": count,
+        }
 
     def warm_up(self, seconds):
         """Sends growing batches for about this long. Returns the rate of the last one."""
-        self.load(0)    # the first messages start the script runtime
+        self.load(0)  # the first messages start the script runtime
         deadline, result = time.monotonic() + seconds, self.load(0)
         while (left := deadline - time.monotonic()) > seconds / 4:
             result = self.load(min(8 * result["messages"], left * result["msg/s"]))
@@ -156,7 +212,11 @@ class Cell(contextlib.ExitStack):
 
     def failures(self):
         """Counts the messages without an AA, and one more if the output has the wrong size."""
-        size = self.delivered()["bytes"] if self.receiver else sum(f.stat().st_size for f in self.out.glob("load.txt"))
+        size = (
+            self.delivered()["bytes"]
+            if self.receiver
+            else sum(f.stat().st_size for f in self.out.glob("load.txt"))
+        )
         expected = self.sent * (self.size + GROWTH)
         if size != expected:
             print(f"the output has {size} bytes instead of {expected}", file=sys.stderr)
@@ -186,14 +246,24 @@ def measure(binary, cell, seconds, preload=None):
             rate = cell.warm_up(WARM_UP)
             cpu, written = cpu_seconds(pid), proc_field(pid, "io", "wchar")
             result = cell.load(rate * seconds)
-            time.sleep(0.3)     # work deferred to background threads counts too
+            time.sleep(0.3)  # work deferred to background threads counts too
             cpu, written = cpu_seconds(pid) - cpu, proc_field(pid, "io", "wchar") - written
             peak = proc_field(pid, "status", "VmHWM") / 1024
         finally:
             engine.stop()
-        stored, count = sum(f.stat().st_size for f in cell.data.glob("millrace.db*")), result["messages"]
-        return {**result, "cpu_us": cpu * 1e6 / count, "wrote_KB": written / 1e3 / count,
-                "stored_B": stored / cell.sent, "peak_MB": peak, "fsync/s": sync, "bad": cell.failures()}
+        stored, count = (
+            sum(f.stat().st_size for f in cell.data.glob("millrace.db*")),
+            result["messages"],
+        )
+        return {
+            **result,
+            "cpu_us": cpu * 1e6 / count,
+            "wrote_KB": written / 1e3 / count,
+            "stored_B": stored / cell.sent,
+            "peak_MB": peak,
+            "fsync/s": sync,
+            "bad": cell.failures(),
+        }
 
 
 def measure_oie(oie, cell, seconds, warm_up=2 * WARM_UP):
@@ -205,23 +275,37 @@ def measure_oie(oie, cell, seconds, warm_up=2 * WARM_UP):
 
 def summarize(runs):
     """Turns {contestant: [result of each run]} into medians, and medians of the ratios within each run."""
-    def ratio(other, column):
-        return statistics.median(a[column] / b[column] for a, b in zip(runs["millrace"], runs[other]))
 
-    row = {name: {c: statistics.median(r[c] for r in results) for c in results[0] if c != "bad"}
-           for name, results in runs.items()}
+    def ratio(other, column):
+        return statistics.median(
+            a[column] / b[column] for a, b in zip(runs["millrace"], runs[other])
+        )
+
+    row = {
+        name: {c: statistics.median(r[c] for r in results) for c in results[0] if c != "bad"}
+        for name, results in runs.items()
+    }
     row["bad"], row["comparison"] = sum(r["bad"] for results in runs.values() for r in results), {}
     if "baseline" in runs:
-        row["comparison"] |= {"x_rate": ratio("baseline", "msg/s"), "x_p99": ratio("baseline", "p99_ms")}
+        row["comparison"] |= {
+            "x_rate": ratio("baseline", "msg/s"),
+            "x_p99": ratio("baseline", "p99_ms"),
+        }
     if "oie" in runs:
-        row["comparison"] |= {"oie_msg/s": row["oie"]["msg/s"], "x_oie": ratio("oie", "msg/s"), "x_oie_p99": ratio("oie", "p99_ms")}
+        row["comparison"] |= {
+            "oie_msg/s": row["oie"]["msg/s"],
+            "x_oie": ratio("oie", "msg/s"),
+            "x_oie_p99": ratio("oie", "p99_ms"),
+        }
     if "no_sync" in runs:
         row["comparison"]["sync"] = 1 - ratio("no_sync", "msg/s")
     return {**row, "runs": runs}
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True)
     comparison = parser.add_mutually_exclusive_group()
     comparison.add_argument("--baseline")
@@ -238,7 +322,10 @@ def main():
     args = parser.parse_args()
     if args.http:
         args.baseline = args.millrace
-    modes = (args.modes or "development,production" + ",raw,metadata,disabled" * (args.workload != "queued")).split(",")
+    modes = (
+        args.modes
+        or "development,production" + ",raw,metadata,disabled" * (args.workload != "queued")
+    ).split(",")
     connection_counts = [int(count) for count in args.conns.split(",")]
     oie, rows = args.oie and Oie(args.oie), []
     with tempfile.TemporaryDirectory(prefix="millrace-bench-") as scratch:
@@ -251,14 +338,25 @@ def main():
         contestants = {"millrace": lambda *key: measure(args.millrace, cell(*key), args.secs)}
         if args.sync_share:
             shim = tools / "no_sync.so"
-            subprocess.run(["cc", "-shared", "-fPIC", "-w", "-o", shim, "-xc", "-"], input=NO_SYNC, text=True, check=True)
-            contestants["no_sync"] = lambda *key: measure(args.millrace, cell(*key), args.secs, shim)
+            subprocess.run(
+                ["cc", "-shared", "-fPIC", "-w", "-o", shim, "-xc", "-"],
+                input=NO_SYNC,
+                text=True,
+                check=True,
+            )
+            contestants["no_sync"] = lambda *key: measure(
+                args.millrace, cell(*key), args.secs, shim
+            )
         if args.baseline:
-            contestants["baseline"] = lambda *key: measure(args.baseline, cell(*key, http=False), args.secs)
+            contestants["baseline"] = lambda *key: measure(
+                args.baseline, cell(*key, http=False), args.secs
+            )
         if oie:
             contestants["oie"] = lambda *key: measure_oie(oie, cell(*key), args.secs)
             for mode in modes if args.oie_warm_up > 0 else ():
-                measure_oie(oie, cell(mode, max(connection_counts)), 0, args.oie_warm_up / len(modes))
+                measure_oie(
+                    oie, cell(mode, max(connection_counts)), 0, args.oie_warm_up / len(modes)
+                )
         for mode in modes:
             for connections in connection_counts:
                 runs = {name: [] for name in contestants}
@@ -267,12 +365,27 @@ def main():
                         runs[name].append(run(mode, connections))
                 row = {"mode": mode, "connections": connections, **summarize(runs)}
                 if not rows:
-                    print(f"{'mode':12} conns", *(f"{c:>8}" for c in COLUMNS), " bad", *(f"{c:>9}" for c in row["comparison"]))
-                print(f"{mode:12} {connections:5d}", *(f"{row['millrace'][c]:8.{d}f}" for c, d in COLUMNS.items()),
-                      f"{row['bad']:4d}", *(f"{value:9.2f}" for value in row["comparison"].values()), flush=True)
+                    print(
+                        f"{'mode':12} conns",
+                        *(f"{c:>8}" for c in COLUMNS),
+                        " bad",
+                        *(f"{c:>9}" for c in row["comparison"]),
+                    )
+                print(
+                    f"{mode:12} {connections:5d}",
+                    *(f"{row['millrace'][c]:8.{d}f}" for c, d in COLUMNS.items()),
+                    f"{row['bad']:4d}",
+                    *(f"{value:9.2f}" for value in row["comparison"].values()),
+                    flush=True,
+                )
                 rows.append(row)
                 if args.json:
-                    results = {"workload": args.workload, "seconds": args.secs, "oie_version": oie and oie.version, "cells": rows}
+                    results = {
+                        "workload": args.workload,
+                        "seconds": args.secs,
+                        "oie_version": oie and oie.version,
+                        "cells": rows,
+                    }
                     args.json.write_text(json.dumps(results, indent=1) + "\n")
     return 1 if any(row["bad"] for row in rows) else 0
 

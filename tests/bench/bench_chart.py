@@ -2,9 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Draws the results of `bench.py --json` as an SVG bar chart: messages/s of Millrace and, if measured, OIE.
 
-    bench_chart.py RESULTS.json CHART.svg [--title TEXT]
+bench_chart.py RESULTS.json CHART.svg [--title TEXT]
 """
-import argparse, html, json, pathlib
+import argparse
+import html
+import json
+import pathlib
 
 WIDTH, LEFT, LONGEST, TOP, BAR = 640, 200, 380, 62, 14
 TITLES = {"adt": "ADT of 1 KB", "oru": "ORU of 100 KB", "queued": "ADT of 1 KB through a queue"}
@@ -39,17 +42,28 @@ def chart(results, title=None):
         parts.append(text(LEFT - 8, middle, connections, ' text-anchor="end" fill="#57606a"'))
         for key, _, color in series:
             rate = cell[key]["msg/s"]
-            parts += [box(LEFT, y, max(1, rate * scale), BAR - 1, color),
-                      text(LEFT + rate * scale + 5, y + BAR - 3, f"{rate:,.{int(rate < 10)}f}")]
+            parts += [
+                box(LEFT, y, max(1, rate * scale), BAR - 1, color),
+                text(LEFT + rate * scale + 5, y + BAR - 3, f"{rate:,.{int(rate < 10)}f}"),
+            ]
             y += BAR
         y += 6
-    return "\n".join([f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{y + 10}" viewBox="0 0 {WIDTH} {y + 10}"'
-                      ' role="img" font-family="Helvetica, Arial, sans-serif" font-size="12" fill="#1f2328">',
-                      parts[0], box(0, 0, WIDTH, y + 10, "#fff"), *parts[1:], "</svg>\n"])
+    return "\n".join(
+        [
+            f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{y + 10}" viewBox="0 0 {WIDTH} {y + 10}"'
+            ' role="img" font-family="Helvetica, Arial, sans-serif" font-size="12" fill="#1f2328">',
+            parts[0],
+            box(0, 0, WIDTH, y + 10, "#fff"),
+            *parts[1:],
+            "</svg>\n",
+        ]
+    )
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("results", type=pathlib.Path)
     parser.add_argument("chart", type=pathlib.Path)
     parser.add_argument("--title")

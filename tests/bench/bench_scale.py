@@ -7,7 +7,14 @@
 
 The second form compares the throughput with that many stored messages to that of an empty store.
 """
-import argparse, contextlib, pathlib, statistics, subprocess, sys, tempfile, time
+import argparse
+import contextlib
+import pathlib
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -37,23 +44,32 @@ def serving(binary, ports, script=None):
         (folder / "data").mkdir()
         files = [write_channel(folder, number, port, script) for number, port in enumerate(ports)]
         Millrace(binary, folder / "data", files).stop()
-        engine = Millrace(binary, folder / "data", [])    # Leaves out the cost of importing.
+        engine = Millrace(binary, folder / "data", [])  # Leaves out the cost of importing.
         try:
-            yield lambda: (cpu_seconds(engine.process.pid), proc_field(engine.process.pid, "status", "VmHWM") * 1024 / 1e6)
+            yield lambda: (
+                cpu_seconds(engine.process.pid),
+                proc_field(engine.process.pid, "status", "VmHWM") * 1024 / 1e6,
+            )
         finally:
             engine.stop()
 
 
 def large_message(binary, segments, script):
-    results = (b"OBX|%d|NM|%05d-0^SYNTHETIC OBSERVATION NAME^LN||%d.5|mmol/L|3.9-5.5|N|||F\r" % (n, n, n % 9000)
-               for n in range(segments))
+    results = (
+        b"OBX|%d|NM|%05d-0^SYNTHETIC OBSERVATION NAME^LN||%d.5|mmol/L|3.9-5.5|N|||F\r"
+        % (n, n, n % 9000)
+        for n in range(segments)
+    )
     message, port = adt(b"LARGE") + b"".join(results), reserve_port()
     with serving(binary, [port], script) as usage:
         start = time.monotonic()
         reply = Mllp(port, timeout=300).send(message)
         outcome = f"{time.monotonic() - start:.2f} s" if accepted(reply, b"LARGE") else "failed"
-        print(f"  {segments} segments, {len(message) / 1e6:.1f} MB, {'indexed loop' if script else 'two fields'}: "
-              f"{outcome}, {usage()[1]:.0f} MB", flush=True)
+        print(
+            f"  {segments} segments, {len(message) / 1e6:.1f} MB, {'indexed loop' if script else 'two fields'}: "
+            f"{outcome}, {usage()[1]:.0f} MB",
+            flush=True,
+        )
 
 
 def many_channels(binary):
@@ -71,9 +87,24 @@ def full_store(binary, fill_store, count, runs=5):
         tools, full = pathlib.Path(scratch), pathlib.Path(scratch) / "full"
         build_client(tools)
         full.mkdir()
-        subprocess.run([fill_store, "--data-dir", full, "--channel", channel_id, "--count", str(count), "--mode", "raw"],
-                       check=True, stderr=subprocess.DEVNULL)
-        print(f"  {count} messages, {(full / 'millrace.db').stat().st_size / 1e9:.1f} GB", flush=True)
+        subprocess.run(
+            [
+                fill_store,
+                "--data-dir",
+                full,
+                "--channel",
+                channel_id,
+                "--count",
+                str(count),
+                "--mode",
+                "raw",
+            ],
+            check=True,
+            stderr=subprocess.DEVNULL,
+        )
+        print(
+            f"  {count} messages, {(full / 'millrace.db').stat().st_size / 1e9:.1f} GB", flush=True
+        )
 
         def rate(mode, connections, data=None):
             cell = Cell(tools, "adt", mode, connections, http=False)
@@ -85,14 +116,24 @@ def full_store(binary, fill_store, count, runs=5):
             assert not result["bad"]
             return result["msg/s"]
 
-        for mode, connections in ("development", 1), ("development", 8), ("raw", 8), ("metadata", 8):
+        for mode, connections in (
+            ("development", 1),
+            ("development", 8),
+            ("raw", 8),
+            ("metadata", 8),
+        ):
             ratios = [rate(mode, connections, full) / rate(mode, connections) for _ in range(runs)]
-            print(f"  {mode}, {connections} connections: {statistics.median(ratios):.2f} times the rate of an empty store "
-                  f"({min(ratios):.2f} to {max(ratios):.2f})", flush=True)
+            print(
+                f"  {mode}, {connections} connections: {statistics.median(ratios):.2f} times the rate of an empty store "
+                f"({min(ratios):.2f} to {max(ratios):.2f})",
+                flush=True,
+            )
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True)
     parser.add_argument("--baseline")
     parser.add_argument("--stored", metavar="COUNT", type=int)

@@ -1,7 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that archives, exports and imports of messages lose nothing, and that pruning frees space."""
-import datetime, json, os, pathlib, subprocess, sys
+import datetime
+import json
+import os
+import pathlib
+import subprocess
+import sys
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -11,28 +16,46 @@ from harness import FAST_POLLING, TESTS, check, expect, main, until
 
 def run(box, *arguments, code=0):
     """Runs a command on the workspace, checks its exit code, and returns all that it prints."""
-    done = subprocess.run([box.options.millrace, "--data-dir", box.data, *map(str, arguments)], capture_output=True, timeout=120)
+    done = subprocess.run(
+        [box.options.millrace, "--data-dir", box.data, *map(str, arguments)],
+        capture_output=True,
+        timeout=120,
+    )
     assert done.returncode == code, (arguments, done.returncode, done.stdout[:500], done.stderr)
     return done.stdout + done.stderr
 
 
 def pruned(file):
     """Makes all messages of a channel due for archiving and pruning."""
-    file.write_text(file.read_text().replace("</channel>", """<exportData><metadata><enabled>true</enabled><pruningSettings>
+    file.write_text(
+        file.read_text().replace(
+            "</channel>",
+            """<exportData><metadata><enabled>true</enabled><pruningSettings>
         <pruneMetaDataDays>0</pruneMetaDataDays><archiveEnabled>true</archiveEnabled>
-        </pruningSettings></metadata></exportData></channel>"""))
+        </pruningSettings></metadata></exportData></channel>""",
+        )
+    )
     return file
 
 
 @check
 def an_imported_response_without_a_status_has_that_of_its_connector(box):
     box.serve(box.channel("a"))
-    failed = (TESTS / "engine/channel_xml/data/message.xml").read_text().replace("<status>SENT", "<status>ERROR")
-    texts = failed.replace("&lt;status>SENT&lt;/status>", ""), failed.replace("&lt;response>", "plain text")
+    failed = (
+        (TESTS / "engine/channel_xml/data/message.xml")
+        .read_text()
+        .replace("<status>SENT", "<status>ERROR")
+    )
+    texts = failed.replace("&lt;status>SENT&lt;/status>", ""), failed.replace(
+        "&lt;response>", "plain text"
+    )
     run(box, "import-messages", "--channel", "a", *box.files(texts))
     run(box, "export-messages", "--channel", "a", "--all", box.folder / "out")
     lines = (box.folder / "out").read_text().splitlines()
-    expect([json.loads(line)["connectorMessages"][1]["response"]["status"] for line in lines], ["ERROR"] * 2)
+    expect(
+        [json.loads(line)["connectorMessages"][1]["response"]["status"] for line in lines],
+        ["ERROR"] * 2,
+    )
 
 
 @check
@@ -41,13 +64,18 @@ def the_pruner_keeps_an_archive_of_the_same_time(box):
     box.send("a", b"new")
     archive, now = box.folder / "archive", datetime.datetime.now()
     run(box, "pruner-settings", "--archive", archive)
-    earlier = {archive / f"{now + datetime.timedelta(seconds=n):%Y-%m-%d-%H-%M-%S}/a/messages.jsonl" for n in range(120)}
+    earlier = {
+        archive / f"{now + datetime.timedelta(seconds=n):%Y-%m-%d-%H-%M-%S}/a/messages.jsonl"
+        for n in range(120)
+    }
     for file in earlier:
         file.parent.mkdir(parents=True)
         file.write_text("earlier")
     run(box, "prune")
     expect({file.read_text() for file in earlier}, {"earlier"})
-    expect(['"new"' in file.read_text() for file in set(archive.rglob("*.jsonl")) - earlier], [True])
+    expect(
+        ['"new"' in file.read_text() for file in set(archive.rglob("*.jsonl")) - earlier], [True]
+    )
 
 
 @check
@@ -58,29 +86,58 @@ def an_export_replaces_no_file(box):
     out = box.folder / "out"
 
     def export(channel, name, *options, code=0):
-        return run(box, "export-messages", "--channel", channel, "--all", "--content", "raw", "--name", name, *options, out, code=code)
+        return run(
+            box,
+            "export-messages",
+            "--channel",
+            channel,
+            "--all",
+            "--content",
+            "raw",
+            "--name",
+            name,
+            *options,
+            out,
+            code=code,
+        )
+
     assert b"Add ${messageId}" in export("a", "${channelName}.hl7", code=1)
     assert b"Add ${messageId}" in export("a", "${channelName}.hl7", "--archive", "zip", code=1)
     assert b"unknown variable ${date}" in export("a", "${messageId}-${date}", code=1)
     export("a", "${message.messageId}.hl7")
     export("a", "${messageId}.hl7")
     assert b"other content" in export("b", "${messageId}.hl7", code=1)
-    expect({file.name: file.read_text() for file in out.iterdir()}, {"1.hl7": "one", "2.hl7": "two"})
+    expect(
+        {file.name: file.read_text() for file in out.iterdir()}, {"1.hl7": "one", "2.hl7": "two"}
+    )
 
 
 def serve_streamed(box, content, settings=None):
     """Starts the channel "a" with one message, whose streamed attachment is `content`."""
-    file, = box.files([""])
+    (file,) = box.files([""])
     file.write_bytes(content)
-    reader = FAST_POLLING | {"host": file.parent, "afterProcessingAction": "DELETE", "checkFileAge": False,
-                             "streaming": ET.fromstring("<streaming><enabled>true</enabled></streaming>")}
+    reader = FAST_POLLING | {
+        "host": file.parent,
+        "afterProcessingAction": "DELETE",
+        "checkFileAge": False,
+        "streaming": ET.fromstring("<streaming><enabled>true</enabled></streaming>"),
+    }
     box.serve(pruned(box.channel("a", ("File Reader", "FileReceiver", reader), settings=settings)))
     until(lambda: not file.exists(), "the file to be read")
 
 
 def last_attachment(box):
     message = box.engine.messages("a")[-1]
-    return run(box, "attachment", "--channel", "a", "--id", message["messageId"], "--attachment", message["attachments"][0]["id"])
+    return run(
+        box,
+        "attachment",
+        "--channel",
+        "a",
+        "--id",
+        message["messageId"],
+        "--attachment",
+        message["attachments"][0]["id"],
+    )
 
 
 @check
@@ -105,7 +162,14 @@ def a_streamed_attachment_is_imported_whole_or_not_at_all(box):
         assert last_attachment(box) == content
     lines = out.read_text().splitlines(keepends=True)
     for missing in range(len(lines)):
-        run(box, "import-messages", "--channel", "a", *box.files(["".join(lines[:missing] + lines[missing + 1:])]), code=1)
+        run(
+            box,
+            "import-messages",
+            "--channel",
+            "a",
+            *box.files(["".join(lines[:missing] + lines[missing + 1 :])]),
+            code=1,
+        )
     expect(len(box.engine.messages("a")), 4)
 
 

@@ -1,29 +1,50 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests `millrace as4`, and split, signed and encrypted transfers from file to file between two processes."""
-import hashlib, json, os, pathlib, random, sys, time
+import hashlib
+import json
+import os
+import pathlib
+import random
+import sys
+import time
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main, until
 from as4_partner import FRAGMENT, SPLIT, Partner, connect, sha256
+from harness import check, expect, main, until
 
 
 def serve(sender, receiver, *others):
     receiver.box.serve(receiver.receiving_channel([sender.name]))
-    table = ET.fromstring("<ebmsProperties><entry><string>n</string><list><string>${originalFilename}</string></list></entry></ebmsProperties>")
-    sending = sender.sending_channel("files", ebmsProperties=table, ebmsConversationId="c-${originalFilename}")
+    table = ET.fromstring(
+        "<ebmsProperties><entry><string>n</string><list><string>${originalFilename}</string></list></entry></ebmsProperties>"
+    )
+    sending = sender.sending_channel(
+        "files", ebmsProperties=table, ebmsConversationId="c-${originalFilename}"
+    )
     sender.box.serve(sender.receiving_channel([receiver.name]), sending, *others)
 
 
 def expect_delivered(sender, receiver, digests, seconds=90):
     """Waits for the receipts, and checks that the files arrived once and in order and left nothing behind."""
     until(lambda: sender.count_acknowledged() >= len(digests), "the receipts", seconds)
-    until(lambda: {path.name for path in receiver.inbox.glob("[0-9]*[0-9]")} == set(digests), "the files")
-    maps = [each["connectorMessages"][0]["maps"]["source"] for each in receiver.box.engine.messages("in")]
-    expect([(each["originalFilename"], each["as4ConversationId"], each["as4Properties"]) for each in maps],
-           [(name, "c-" + name, {"n": name}) for name in digests])
+    until(
+        lambda: {path.name for path in receiver.inbox.glob("[0-9]*[0-9]")} == set(digests),
+        "the files",
+    )
+    maps = [
+        each["connectorMessages"][0]["maps"]["source"]
+        for each in receiver.box.engine.messages("in")
+    ]
+    expect(
+        [
+            (each["originalFilename"], each["as4ConversationId"], each["as4Properties"])
+            for each in maps
+        ],
+        [(name, "c-" + name, {"n": name}) for name in digests],
+    )
     expect({name: sha256(receiver.inbox / name) for name in digests}, digests)
     expect(len(sender.transfers()), len(digests))
     for partner in sender, receiver:
@@ -51,7 +72,10 @@ def push_over_tls_with_notifications_and_commands(box):
     assert first["messageId"] in json.dumps(box.engine.messages("notes"))
 
     exported = json.loads(sender.run("as4", "export"))
-    exported["profiles"][0] |= {"notificationTarget": "queue://notes", "pull": {"user": "u", "password": "secret"}}
+    exported["profiles"][0] |= {
+        "notificationTarget": "queue://notes",
+        "pull": {"user": "u", "password": "secret"},
+    }
     exported["settings"]["SPLITJOIN_WRITE_SOURCE_MESSAGE_TO_STORAGE"] = True
     sender.run("as4", "import", "-", stdin=json.dumps(exported).encode())
     assert "secret" not in sender.run("as4", "export")
@@ -68,14 +92,22 @@ def push_over_tls_with_notifications_and_commands(box):
     sender.run("rotate-key")
     assert first["messageId"] in sender.run("as4", "receipt", first["id"])
     sender.run("as4", "source", last["id"], box.folder / "source")
-    assert (box.folder / "source").read_bytes().lower().startswith(b"content-type: multipart/related")
+    assert (
+        (box.folder / "source").read_bytes().lower().startswith(b"content-type: multipart/related")
+    )
     for action, state in ("cancel", "FAILED"), ("resubmit", "SENDING"), ("cancel", "FAILED"):
         sender.run("as4", action, stuck)
         expect(sender.lines("as4", "show", stuck)[0]["state"], state)
     sender.run("as4", "remove", stuck)
     assert "uses the policy" in sender.run("as4", "remove-policy", "policy", code=1)
     sender.run("as4", "remove-profile", "files")
-    assert "receipts.reply" in sender.run("as4", "import", "-", code=1, stdin=b'{"policies": [{"name": "a", "fileSize": {"splitJoin": true}}]}')
+    assert "receipts.reply" in sender.run(
+        "as4",
+        "import",
+        "-",
+        code=1,
+        stdin=b'{"policies": [{"name": "a", "fileSize": {"splitJoin": true}}]}',
+    )
     assert "WAITING_FOR_PULL" in sender.run("as4", "transfers", "state=lost", code=1)
 
 
@@ -100,13 +132,20 @@ def what_the_channel_cannot_store_is_not_acknowledged(box):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push")
     channel = receiver.receiving_channel()
-    channel.write_text(channel.read_text().replace("<storeAttachments>true", "<storeAttachments>false"))
+    channel.write_text(
+        channel.read_text().replace("<storeAttachments>true", "<storeAttachments>false")
+    )
     receiver.box.serve(channel)
-    box.serve(sender.receiving_channel(), sender.sending_channel("files", payloadMimeType="text/plain"))
+    box.serve(
+        sender.receiving_channel(), sender.sending_channel("files", payloadMimeType="text/plain")
+    )
     for name, content in ("1", b"\0"), ("2", bytes(2 * FRAGMENT)), ("3", b"text"):
         sender.drop(name, content)
     outcomes = [("FAILED", "EBMS:0202")] * 2 + [("ACKNOWLEDGED", "")]
-    until(lambda: [(each["state"], each["error"][:9]) for each in sender.transfers()] == outcomes, "the outcomes")
+    until(
+        lambda: [(each["state"], each["error"][:9]) for each in sender.transfers()] == outcomes,
+        "the outcomes",
+    )
     until((receiver.inbox / "3").exists, "the text")
 
 

@@ -7,11 +7,35 @@
 The fuzzer mutates valid requests for all methods that keep to the workspace. It sends 2000, or
 goes on for the given time.
 """
-import argparse, contextlib, itertools, json, os, pathlib, random, re, socket, subprocess, sys, tempfile, threading, time
+import argparse
+import contextlib
+import itertools
+import json
+import os
+import pathlib
+import random
+import re
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, PROTOCOL, Millrace, Mllp, Window, accepted, adt, load_channel, reserve_port, until
+from driver import (
+    PROTOCOL,
+    TESTS,
+    Millrace,
+    Mllp,
+    Window,
+    accepted,
+    adt,
+    load_channel,
+    reserve_port,
+    until,
+)
 
 
 class Client:
@@ -32,7 +56,9 @@ class Client:
     def call(self, method, *params):
         self.id += 1
         response = self.exchange(request(method, params, self.id))
-        assert response["id"] == self.id and ("result" in response) != ("error" in response), response
+        assert response["id"] == self.id and ("result" in response) != (
+            "error" in response
+        ), response
         return response
 
     def close(self):
@@ -51,32 +77,67 @@ def socket_of(engine):
 def check_malformed_requests(engine):
     client = Client(engine, version=None)
     assert client.call("monitor.queues")["error"]["code"] == -32600
-    assert f"version {PROTOCOL} of the protocol" in client.call("session.open", PROTOCOL + 1)["error"]["message"]
+    assert (
+        f"version {PROTOCOL} of the protocol"
+        in client.call("session.open", PROTOCOL + 1)["error"]["message"]
+    )
     assert "error" in client.call("monitor.queues")
     client.call("session.open", PROTOCOL)
-    for line, code in [(b"{", -32700), (b"", -32700), (b"\xff\x00", -32700), (b"[" * 100000, -32700), (b"[]", -32600),
-                       (b'{"command": "status"}', -32600), (b'{"jsonrpc": "2.0", "id": {}, "method": "x"}', -32600),
-                       (request("monitor.queues", 7), -32600), (request("nothing", []), -32601),
-                       (request("monitor.queues", [1]), -32602), (request("monitor.queues", {}), -32602),
-                       (request("deployment.apply", ["Explode", "x"]), -32602), (request("command", []), -32601),
-                       (request("channels.saveChannel", [{"id": "x"}]), 1)]:
+    for line, code in [
+        (b"{", -32700),
+        (b"", -32700),
+        (b"\xff\x00", -32700),
+        (b"[" * 100000, -32700),
+        (b"[]", -32600),
+        (b'{"command": "status"}', -32600),
+        (b'{"jsonrpc": "2.0", "id": {}, "method": "x"}', -32600),
+        (request("monitor.queues", 7), -32600),
+        (request("nothing", []), -32601),
+        (request("monitor.queues", [1]), -32602),
+        (request("monitor.queues", {}), -32602),
+        (request("deployment.apply", ["Explode", "x"]), -32602),
+        (request("command", []), -32601),
+        (request("channels.saveChannel", [{"id": "x"}]), 1),
+    ]:
         response = client.exchange(line)
-        assert response["error"]["code"] == code and response["error"]["message"], (line[:80], response)
+        assert response["error"]["code"] == code and response["error"]["message"], (
+            line[:80],
+            response,
+        )
     assert client.call("monitor.queues")["result"] == []
 
 
 def check_relay(engine):
-    relay = subprocess.Popen([engine.binary, "relay", "--data-dir", engine.data], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    relay = subprocess.Popen(
+        [engine.binary, "relay", "--data-dir", engine.data],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+    )
     with relay:
         relay.stdin.write(request("session.open", [PROTOCOL], "first") + b"\n")
         relay.stdin.flush()
-        assert json.loads(relay.stdout.readline()) == {"jsonrpc": "2.0", "id": "first", "result": None}
+        assert json.loads(relay.stdout.readline()) == {
+            "jsonrpc": "2.0",
+            "id": "first",
+            "result": None,
+        }
     assert relay.returncode == 0
-    assert subprocess.run([engine.binary, "relay", "--data-dir", engine.data / "none"], capture_output=True).returncode == 5
+    assert (
+        subprocess.run(
+            [engine.binary, "relay", "--data-dir", engine.data / "none"], capture_output=True
+        ).returncode
+        == 5
+    )
 
 
 def command_output(binary, data, *arguments, code=0, env=None):
-    result = subprocess.run([binary, *arguments, "--data-dir", data], capture_output=True, text=True, timeout=120, env=env)
+    result = subprocess.run(
+        [binary, *arguments, "--data-dir", data],
+        capture_output=True,
+        text=True,
+        timeout=120,
+        env=env,
+    )
     assert result.returncode == code, (arguments, result.returncode, result.stderr)
     return result.stdout
 
@@ -87,20 +148,27 @@ def check_commands_without_engine(binary, data, path, name):
     assert json.loads(command_output(binary, data, "pruner-settings"))["blockSize"] == 77
     command_output(binary, data, "prune")
     command_output(binary, data, "clear-statistics", "--channel", name)
-    assert json.loads(command_output(binary, data, "delete-messages", "--channel", name, "--since", "1")) == {"done": 0}
+    assert json.loads(
+        command_output(binary, data, "delete-messages", "--channel", name, "--since", "1")
+    ) == {"done": 0}
     for arguments in ["status"], ["deploy", "--channel", name], ["prune", "--halt"]:
         command_output(binary, data, *arguments, code=5)
 
 
 def check_commands_through_ssh(binary, folder, name):
     """This ssh runs its last argument in `folder`. Only there does the relative path name the workspace."""
-    (folder / "ssh").write_text(f'#!/bin/sh\nfor last; do :; done\ncd "{folder}" && exec sh -c "$last"\n')
+    (folder / "ssh").write_text(
+        f'#!/bin/sh\nfor last; do :; done\ncd "{folder}" && exec sh -c "$last"\n'
+    )
     (folder / "ssh").chmod(0o700)
     env = os.environ | {"PATH": f"{folder}:{os.environ['PATH']}"}
     ssh = ["--ssh", "host", "--remote-program", f"'{os.path.abspath(binary)}'"]
     assert name in command_output(binary, "data", "status", *ssh, env=env)
     command_output(binary, "data", "settings", "--set", "smtpHost=remote", *ssh, env=env)
-    assert json.loads(command_output(binary, "data", "settings", *ssh, env=env))["smtpHost"] == "remote"
+    assert (
+        json.loads(command_output(binary, "data", "settings", *ssh, env=env))["smtpHost"]
+        == "remote"
+    )
     command_output(binary, "data", "backup", "relative", *ssh, env=env, code=2)
     command_output(binary, "none", "settings", *ssh, env=env, code=5)
 
@@ -111,11 +179,16 @@ def check_concurrent_commands(binary, folder):
         values = {"smtpHost": f"host{trial}", "smtpFrom": f"from{trial}@example.org"}
         names = {f"first{trial}", f"second{trial}"}
         commands = [["settings", "--set", f"{key}={value}"] for key, value in values.items()]
-        commands += [["add-resource", "--name", name, "--directory", folder / "run"] for name in names]
+        commands += [
+            ["add-resource", "--name", name, "--directory", folder / "run"] for name in names
+        ]
         running = [subprocess.Popen([binary, *each, "--data-dir", data]) for each in commands]
         assert [each.wait(120) for each in running] == [0] * 4
         assert values.items() <= json.loads(command_output(binary, data, "settings")).items()
-        assert names <= {json.loads(line)["name"] for line in command_output(binary, data, "resources").splitlines()}
+        assert names <= {
+            json.loads(line)["name"]
+            for line in command_output(binary, data, "resources").splitlines()
+        }
     command_output(binary, data, "settings", "--set", "smtpHost=", "--set", "smtpFrom=")
 
 
@@ -148,8 +221,13 @@ def check_killed_clients(engine, name, port):
     channel = channel_of(engine)["id"]
     for number in range(30):
         client = Client(engine)
-        line = request("session.subscribe", []) + b"\n" + request("messages.findMessages", [{"channelId": channel}]) + b"\n"
-        client.socket.sendall(line[:number * 7])
+        line = (
+            request("session.subscribe", [])
+            + b"\n"
+            + request("messages.findMessages", [{"channelId": channel}])
+            + b"\n"
+        )
+        client.socket.sendall(line[: number * 7])
         client.close()
         assert accepted(sender.send(adt(b"%d" % number)), b"%d" % number)
     assert engine.statistics(name)["received"] == before + 30
@@ -164,7 +242,9 @@ def check_killed_engine_and_window(binary, folder, rounds):
     def send():
         while not is_done.wait(0.02):
             with contextlib.suppress(OSError), contextlib.closing(Mllp(port)) as sender:
-                while not is_done.wait(0.005) and accepted(sender.send(adt(control := b"%d" % len(acknowledged))), control):
+                while not is_done.wait(0.005) and accepted(
+                    sender.send(adt(control := b"%d" % len(acknowledged))), control
+                ):
                     acknowledged.append(control)
 
     def flow():
@@ -189,10 +269,17 @@ def check_killed_engine_and_window(binary, folder, rounds):
         sending.join()
         window.kill()
         engine.stop()
-    stored = [re.search(r"ADT_A01\|(\d+)\|", json.dumps(message))[1].encode() for message in engine.messages(name)]
+    stored = [
+        re.search(r"ADT_A01\|(\d+)\|", json.dumps(message))[1].encode()
+        for message in engine.messages(name)
+    ]
     # A message that was stored but not acknowledged is sent again.
-    assert [control for control, _ in itertools.groupby(stored)] == acknowledged and len(stored) <= len(acknowledged) + rounds
-    print(f"{rounds} kills of each side: {len(acknowledged)} acknowledged, {len(stored)} stored, all in order")
+    assert [control for control, _ in itertools.groupby(stored)] == acknowledged and len(
+        stored
+    ) <= len(acknowledged) + rounds
+    print(
+        f"{rounds} kills of each side: {len(acknowledged)} acknowledged, {len(stored)} stored, all in order"
+    )
 
 
 def channel_of(engine):
@@ -202,23 +289,72 @@ def channel_of(engine):
 
 
 # These reach files or the network, wait for long by design, or would end the session or the channel.
-NOT_FUZZED = re.compile(r"storage\.(backUp|restore|exportKey)|folder\.|testPeer\.|export(Messages|Events|SourceMessage)|importMessages"
-                        r"|createFolder|createFile|sendTestEmail|checkDestinations|runConnectorAction|goOnline|broker\.setSettings|saveConnection"
-                        r"|saveChannel$|setPrunerSettings|removeChannel|saveResources|as4\.save$|publisher\.publish")
-ODD = [None, True, 0, -1, 1, 2, 7, 2**31 - 1, -2**31, 2**63 - 1, -2**63, 0.5, "", "x", "\0", "../x", "(", "%1", "a" * 5000, [], {}, [[]],
-       [{}], [0], [-1], [""], {"base64": "/w=="}, {"utf16": "ANg="}, {"list": [None]}, {"headers": {"integer": 1}}]
+NOT_FUZZED = re.compile(
+    r"storage\.(backUp|restore|exportKey)|folder\.|testPeer\.|export(Messages|Events|SourceMessage)|importMessages"
+    r"|createFolder|createFile|sendTestEmail|checkDestinations|runConnectorAction|goOnline|broker\.setSettings|saveConnection"
+    r"|saveChannel$|setPrunerSettings|removeChannel|saveResources|as4\.save$|publisher\.publish"
+)
+ODD = [
+    None,
+    True,
+    0,
+    -1,
+    1,
+    2,
+    7,
+    2**31 - 1,
+    -(2**31),
+    2**63 - 1,
+    -(2**63),
+    0.5,
+    "",
+    "x",
+    "\0",
+    "../x",
+    "(",
+    "%1",
+    "a" * 5000,
+    [],
+    {},
+    [[]],
+    [{}],
+    [0],
+    [-1],
+    [""],
+    {"base64": "/w=="},
+    {"utf16": "ANg="},
+    {"list": [None]},
+    {"headers": {"integer": 1}},
+]
 
 
 def fuzz(engine, name, port, seconds, seed):
     """Learns the parameters of each method from its errors and from results, and mutates them."""
     rng, client, channel = random.Random(seed), Client(engine), channel_of(engine)
     source = (TESTS.parent / "engine" / "rpc" / "service_methods.cpp").read_text()
-    methods = [f"{s}.{m}" for s, m in re.findall(r'(\w+)\.add(?:Save)?\(\s*"(\w+)"', source) if not NOT_FUZZED.search(f"{s}.{m}")]
-    members = re.findall(r"^STRUCT\([\w:]+,([^)]*)\)", (TESTS.parent / "engine" / "rpc" / "types.cpp").read_text(), re.M)
+    methods = [
+        f"{s}.{m}"
+        for s, m in re.findall(r'(\w+)\.add(?:Save)?\(\s*"(\w+)"', source)
+        if not NOT_FUZZED.search(f"{s}.{m}")
+    ]
+    members = re.findall(
+        r"^STRUCT\([\w:]+,([^)]*)\)",
+        (TESTS.parent / "engine" / "rpc" / "types.cpp").read_text(),
+        re.M,
+    )
     members = [[m.strip() for m in each.split(",")] for each in members]
     assert len(methods) > 80 and len(members) > 100
-    pool = [*ODD, channel["id"], name, [channel["id"]], channel, {"channelId": channel["id"]}, {"content": adt(b"f").decode()},
-            {"messages": {"query": {"channelId": channel["id"]}}}, {"setup": {"channel": channel}, "inputs": [{"content": "x"}]}]
+    pool = [
+        *ODD,
+        channel["id"],
+        name,
+        [channel["id"]],
+        channel,
+        {"channelId": channel["id"]},
+        {"content": adt(b"f").decode()},
+        {"messages": {"query": {"channelId": channel["id"]}}},
+        {"setup": {"channel": channel}, "inputs": [{"content": "x"}]},
+    ]
     corpus = {method: [[]] for method in methods}
 
     def mutate(value, depth=0):
@@ -228,16 +364,38 @@ def fuzz(engine, name, port, seconds, seed):
             return {**value, key: mutate(value.get(key), depth + 1)}
         if isinstance(value, list) and value and (depth == 0 or rng.random() < 0.8):
             at = rng.randrange(len(value))
-            return [*value[:at], mutate(value[at], depth + 1), *value[at + 1:]]
+            return [*value[:at], mutate(value[at], depth + 1), *value[at + 1 :]]
         return value if depth == 0 else rng.choice(pool)
 
     def repair(params, message):
         """Changes the value that an error names into one of the expected type."""
         path, _, problem = message.rpartition(": ")
         count = re.match(r"expected an array of (\d+)", problem)
-        value = ([None] * int(count[1]) if count else rng.choice(problem[16:].split(", ")) if problem.startswith("expected one of")
-                 else {} if "object" in problem else [] if "array" in problem else rng.choice([channel["id"], "", "x"]) if "string" in problem
-                 else rng.choice([0, 1, -1, 2**31 - 1]) if "integer" in problem else False)
+        value = (
+            [None] * int(count[1])
+            if count
+            else (
+                rng.choice(problem[16:].split(", "))
+                if problem.startswith("expected one of")
+                else (
+                    {}
+                    if "object" in problem
+                    else (
+                        []
+                        if "array" in problem
+                        else (
+                            rng.choice([channel["id"], "", "x"])
+                            if "string" in problem
+                            else (
+                                rng.choice([0, 1, -1, 2**31 - 1])
+                                if "integer" in problem
+                                else False
+                            )
+                        )
+                    )
+                )
+            )
+        )
         root = json.loads(json.dumps([params]))
         parent, key = root, 0
         for index, member in re.findall(r"\[(\d+)\]|\.(\w+)", path):
@@ -256,7 +414,9 @@ def fuzz(engine, name, port, seconds, seed):
             try:
                 error = client.call(method, *params).get("error", {})
             except Exception as failure:
-                raise AssertionError(f"seed {seed}: {method} {json.dumps(params)[:2000]}") from failure
+                raise AssertionError(
+                    f"seed {seed}: {method} {json.dumps(params)[:2000]}"
+                ) from failure
             if error.get("code") != -32602:
                 run += 1
                 corpus[method] = [*corpus[method][-20:], params]
@@ -267,7 +427,9 @@ def fuzz(engine, name, port, seconds, seed):
         if rng.random() < 0.1:  # Damage below the level of values.
             line = bytearray(request("monitor.queues", params))
             line[rng.randrange(len(line))] = rng.choice(b'{}[]",:\\\x00\xff0')
-            client.socket.sendall(bytes(line) + b"\n" + request("state.refresh", [], "after") + b"\n")
+            client.socket.sendall(
+                bytes(line) + b"\n" + request("state.refresh", [], "after") + b"\n"
+            )
             while json.loads(client.lines.readline()).get("id") != "after":
                 pass
             client.close()
@@ -283,7 +445,7 @@ def main():
     parser.add_argument("--kills", type=int, default=1)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory(dir="/tmp") as folder:    # A socket's path must be short.
+    with tempfile.TemporaryDirectory(dir="/tmp") as folder:  # A socket's path must be short.
         folder, port = pathlib.Path(folder), reserve_port()
         for each in "run", "data":
             (folder / each).mkdir(0o700)

@@ -1,21 +1,42 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a missing credential or a gateway's page holds a queue, and fails no message."""
-import base64, http.client, pathlib, re, socketserver, sys
+import base64
+import http.client
+import pathlib
+import re
+import socketserver
+import sys
 import xml.etree.ElementTree as ET
 from datetime import datetime, timedelta
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from harness import QUEUED, check, expect, main, until
-from scripted_peers import (ENVELOPE, Http, Peer, http_sender, make_strict, outcomes, reply,
-                                 serve_with_response_step, soap_sender)
+from scripted_peers import (
+    ENVELOPE,
+    Http,
+    Peer,
+    http_sender,
+    make_strict,
+    outcomes,
+    reply,
+    serve_with_response_step,
+    soap_sender,
+)
 
 SUCCESS = reply(200, (ENVELOPE % "").encode())
 FAULT = reply(500, (ENVELOPE % "<e:Fault><faultstring>refused</faultstring></e:Fault>").encode())
 ELSEWHERE = reply(302, b"", "Location: http://127.0.0.2/maintenance")
-BEARER = ET.fromstring("<headers><entry><string>Authorization</string><list><string>Bearer ${token}</string></list></entry></headers>")
-LOGIN = {"useAuthentication": True, "usePreemptiveAuthentication": True, "username": "u", "password": "${token}"}
+BEARER = ET.fromstring(
+    "<headers><entry><string>Authorization</string><list><string>Bearer ${token}</string></list></entry></headers>"
+)
+LOGIN = {
+    "useAuthentication": True,
+    "usePreemptiveAuthentication": True,
+    "username": "u",
+    "password": "${token}",
+}
 
 
 class Protected(socketserver.StreamRequestHandler):
@@ -25,7 +46,9 @@ class Protected(socketserver.StreamRequestHandler):
         line, headers = self.rfile.readline(), http.client.parse_headers(self.rfile)
         body = self.rfile.read(int(headers.get("Content-Length", 0)))
         request = line + bytes(headers) + body
-        accepts = (b"s3cret" in request or base64.b64encode(b"u:s3cret") in request) and b"m0" not in body
+        accepts = (
+            b"s3cret" in request or base64.b64encode(b"u:s3cret") in request
+        ) and b"m0" not in body
         if accepts:
             self.server.received.append(body)
         self.wfile.write(SUCCESS if accepts else self.server.answer)
@@ -45,14 +68,19 @@ def wait_for_queues(box, count, reason):
 
 @check
 def queues_wait_for_their_credential(box):
-    secured = ENVELOPE % "<UsernameToken><Password>${token}</Password></UsernameToken><a>${message.rawData}</a>"
+    secured = (
+        ENVELOPE
+        % "<UsernameToken><Password>${token}</Password></UsernameToken><a>${message.rawData}</a>"
+    )
     peers, channels = {}, []
     for settings in QUEUED, QUEUED | {"regenerateTemplate": True}, QUEUED | {"sendFirst": True}:
-        for refusal, sender in [(reply(401), lambda peer: http_sender(peer, headers=BEARER)),
-                                (reply(401), lambda peer: http_sender(peer, **LOGIN)),
-                                (reply(403), lambda peer: http_sender(peer, host=peer.url + "?api_key=${token}")),
-                                (FAULT, lambda peer: soap_sender(box, peer, headers=BEARER)),
-                                (FAULT, lambda peer: soap_sender(box, peer, envelope=secured))]:
+        for refusal, sender in [
+            (reply(401), lambda peer: http_sender(peer, headers=BEARER)),
+            (reply(401), lambda peer: http_sender(peer, **LOGIN)),
+            (reply(403), lambda peer: http_sender(peer, host=peer.url + "?api_key=${token}")),
+            (FAULT, lambda peer: soap_sender(box, peer, headers=BEARER)),
+            (FAULT, lambda peer: soap_sender(box, peer, envelope=secured)),
+        ]:
             name = f"c{len(peers)}"
             peers[name] = Peer(box, Protected, refusal)
             *kind, own = sender(peers[name])
@@ -67,16 +95,25 @@ def queues_wait_for_their_credential(box):
     for name, peer in peers.items():
         box.wait_for(name, queued=0)
         expect((name, outcomes(box, name), numbers(peer)), (name, [("SENT", 0)] * 2, [1, 2]))
-    box.send("c3", b"m0")    # With the credential, a fault is final again.
+    box.send("c3", b"m0")  # With the credential, a fault is final again.
     box.wait_for("c3", queued=0, error=1)
 
 
 @check
 def an_unset_credential_is_sent_with_a_warning(box):
     peer = Peer(box, Http, SUCCESS)
-    variants = [({}, 1), ({"username": "${maps.get('a.b')}", "password": "p"}, 1), ({"password": "pa$word"}, 0),
-                ({"useAuthentication": False}, 0)]
-    box.serve(*(box.channel(f"c{n}", destination=http_sender(peer, **LOGIN | each)) for n, (each, _) in enumerate(variants)))
+    variants = [
+        ({}, 1),
+        ({"username": "${maps.get('a.b')}", "password": "p"}, 1),
+        ({"password": "pa$word"}, 0),
+        ({"useAuthentication": False}, 0),
+    ]
+    box.serve(
+        *(
+            box.channel(f"c{n}", destination=http_sender(peer, **LOGIN | each))
+            for n, (each, _) in enumerate(variants)
+        )
+    )
     for n, (_, warnings) in enumerate(variants):
         box.send(f"c{n}", b"m1")
         expect((n, outcomes(box, f"c{n}")), (n, [("SENT", warnings)]))
@@ -90,7 +127,13 @@ def each_retry_resolves_the_credential(box):
             super().handle()
 
     peer = Peer(box, LogsIn, reply(401))
-    box.serve(token_channel(box), box.channel("out", destination=http_sender(peer, headers=BEARER, retryCount=1, retryIntervalMillis=1)))
+    box.serve(
+        token_channel(box),
+        box.channel(
+            "out",
+            destination=http_sender(peer, headers=BEARER, retryCount=1, retryIntervalMillis=1),
+        ),
+    )
     box.send("out", b"m1")
     expect(outcomes(box, "out"), [("SENT", 0)])
 
@@ -98,8 +141,13 @@ def each_retry_resolves_the_credential(box):
 @check
 def a_strict_workspace_waits_without_sending(box):
     peer = Peer(box, Http, SUCCESS)
-    box.serve(token_channel(box), box.channel("direct", destination=http_sender(peer, headers=BEARER)),
-              box.channel("out", destination=http_sender(peer, headers=BEARER, regenerateTemplate=True, **QUEUED)))
+    box.serve(
+        token_channel(box),
+        box.channel("direct", destination=http_sender(peer, headers=BEARER)),
+        box.channel(
+            "out", destination=http_sender(peer, headers=BEARER, regenerateTemplate=True, **QUEUED)
+        ),
+    )
     make_strict(box)
     box.send("direct", b"m1")
     box.send("out", b"m2")
@@ -112,22 +160,38 @@ def a_strict_workspace_waits_without_sending(box):
 @check
 def a_gateway_holds_the_queue(box):
     see_other, peers, channels = reply(303, b"", "Location: /page"), {}, []
-    for is_soap, answer, page in [(False, ELSEWHERE, b""), (True, ELSEWHERE, b""),
-                                  (True, reply(200, b"<html><body>Down for maintenance</body></html>"), b""),
-                                  (False, see_other, reply(200, b"<INPUT name=p Type='password'>")),
-                                  (False, see_other, reply(200, b'<input onkeyup="e=>x" type="password">'))]:
+    for is_soap, answer, page in [
+        (False, ELSEWHERE, b""),
+        (True, ELSEWHERE, b""),
+        (True, reply(200, b"<html><body>Down for maintenance</body></html>"), b""),
+        (False, see_other, reply(200, b"<INPUT name=p Type='password'>")),
+        (False, see_other, reply(200, b'<input onkeyup="e=>x" type="password">')),
+    ]:
         name = f"c{len(peers)}"
         peer = peers[name] = Peer(box, Http, answer)
         peer.page, settings = page, QUEUED | {"retryIntervalMillis": 300_000}
-        channels.append(box.channel(name, destination=soap_sender(box, peer, **settings) if is_soap else http_sender(peer, **settings)))
+        channels.append(
+            box.channel(
+                name,
+                destination=(
+                    soap_sender(box, peer, **settings) if is_soap else http_sender(peer, **settings)
+                ),
+            )
+        )
     box.serve(*channels)
     for name in peers:
         for content in b"m1", b"m2", b"m3":
             box.send(name, content)
     wait_for_queues(box, len(peers), "may have the message")
-    due = until(lambda: re.search(r'"nextAttempt": ?"(.+?)"', box.output("queues")), "the next attempt")[1]
-    first_attempt = min(box.engine.messages(name)[0]["connectorMessages"][1]["sendDate"] for name in peers)
-    assert datetime.fromisoformat(due) >= datetime.fromisoformat(first_attempt) + timedelta(minutes=10), "the interval was not doubled"
+    due = until(
+        lambda: re.search(r'"nextAttempt": ?"(.+?)"', box.output("queues")), "the next attempt"
+    )[1]
+    first_attempt = min(
+        box.engine.messages(name)[0]["connectorMessages"][1]["sendDate"] for name in peers
+    )
+    assert datetime.fromisoformat(due) >= datetime.fromisoformat(first_attempt) + timedelta(
+        minutes=10
+    ), "the interval was not doubled"
     for name, peer in peers.items():
         peer.answer = SUCCESS
         box.output("retry", "--channel", name, "--destination", 1)
@@ -138,7 +202,11 @@ def a_gateway_holds_the_queue(box):
 @check
 def a_response_transformer_can_accept_another_host(box):
     peer = Peer(box, Http, ELSEWHERE)
-    serve_with_response_step(box, http_sender(peer, **QUEUED), "if ($('responseStatusCode') == 302) responseStatus = SENT;")
+    serve_with_response_step(
+        box,
+        http_sender(peer, **QUEUED),
+        "if ($('responseStatusCode') == 302) responseStatus = SENT;",
+    )
     box.send("out", b"m1")
     box.wait_for("out", sent=1)
     expect(numbers(peer), [1])

@@ -1,15 +1,31 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks stored warnings, and the statuses that result from peers that answer oddly."""
-import gzip, json, pathlib, socket, socketserver, sys, zlib
+import gzip
+import json
+import pathlib
+import socket
+import socketserver
+import sys
 import xml.etree.ElementTree as ET
+import zlib
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
-from scripted_peers import ENVELOPE, Http, Peer, http_sender, make_strict, outcomes, reply, serve_with_response_step, soap_sender
 from driver import Mllp, adt, reserve_port
+from harness import QUEUED, check, expect, main, until
+from scripted_peers import (
+    ENVELOPE,
+    Http,
+    Peer,
+    http_sender,
+    make_strict,
+    outcomes,
+    reply,
+    serve_with_response_step,
+    soap_sender,
+)
 
 DOSE, LATIN = "5 μg ≥3".encode(), "ISO-8859-1"
 RETRIES = {"retryCount": 2, "retryIntervalMillis": 1}
@@ -38,7 +54,9 @@ class Smtp(socketserver.StreamRequestHandler):
         while self.rfile.readline() not in (b"DATA\r\n", b""):
             self.wfile.write(b"250 ok\r\n")
         self.wfile.write(b"354 go\r\n")
-        self.server.received.append(b"".join(iter(lambda: self.rfile.readline() or b".\r\n", b".\r\n")))
+        self.server.received.append(
+            b"".join(iter(lambda: self.rfile.readline() or b".\r\n", b".\r\n"))
+        )
         self.wfile.write(self.server.answer)
 
 
@@ -53,8 +71,18 @@ class Frames(socketserver.StreamRequestHandler):
 
 
 def smtp_sender(peer, **settings):
-    return "SMTP Sender", "SmtpDispatcher", {"smtpHost": "127.0.0.1", "smtpPort": peer.port, "to": "a@b.test",
-                                             "from": "c@d.test", "body": "${message.rawData}"} | settings
+    return (
+        "SMTP Sender",
+        "SmtpDispatcher",
+        {
+            "smtpHost": "127.0.0.1",
+            "smtpPort": peer.port,
+            "to": "a@b.test",
+            "from": "c@d.test",
+            "body": "${message.rawData}",
+        }
+        | settings,
+    )
 
 
 def tcp_sender(peer, **settings):
@@ -63,18 +91,38 @@ def tcp_sender(peer, **settings):
 
 def listener(box, name, kind=("TCP Listener", "TcpReceiver"), step="1;", **settings):
     port = reserve_port()
-    return box.channel(name, (*kind, {"host": "127.0.0.1", "port": port} | settings), step=step), port
+    return (
+        box.channel(name, (*kind, {"host": "127.0.0.1", "port": port} | settings), step=step),
+        port,
+    )
 
 
 @check
 def replaced_characters_warn_or_fail(box):
-    web, mail, tcp = Peer(box, Http, reply(200)), Peer(box, Smtp, b"250 ok\r\n"), Peer(box, Frames, b"ok")
-    query = ET.fromstring("<parameters><entry><string>a</string><list><string>${message.rawData}</string></list></entry></parameters>")
-    senders = {"body": http_sender(web, charset=LATIN, **RETRIES),
-               "query": http_sender(web, charset=LATIN, method="get", parameters=query),
-               "mail": smtp_sender(mail, charsetEncoding=LATIN), "tcp": tcp_sender(tcp, charsetEncoding=LATIN, **QUEUED),
-               "file": ("File Writer", "FileDispatcher", {"host": box.folder, "outputPattern": "out", "charsetEncoding": LATIN,
-                                                          "template": "${message.rawData}"})}
+    web, mail, tcp = (
+        Peer(box, Http, reply(200)),
+        Peer(box, Smtp, b"250 ok\r\n"),
+        Peer(box, Frames, b"ok"),
+    )
+    query = ET.fromstring(
+        "<parameters><entry><string>a</string><list><string>${message.rawData}</string></list></entry></parameters>"
+    )
+    senders = {
+        "body": http_sender(web, charset=LATIN, **RETRIES),
+        "query": http_sender(web, charset=LATIN, method="get", parameters=query),
+        "mail": smtp_sender(mail, charsetEncoding=LATIN),
+        "tcp": tcp_sender(tcp, charsetEncoding=LATIN, **QUEUED),
+        "file": (
+            "File Writer",
+            "FileDispatcher",
+            {
+                "host": box.folder,
+                "outputPattern": "out",
+                "charsetEncoding": LATIN,
+                "template": "${message.rawData}",
+            },
+        ),
+    }
     box.serve(*(box.channel(name, destination=sender) for name, sender in senders.items()))
     for name in senders:
         box.send(name, DOSE)
@@ -89,7 +137,10 @@ def replaced_characters_warn_or_fail(box):
     expect([len(peer.received) for peer in (web, mail, tcp)], [4, 2, 2])
     expect((box.folder / "out").read_bytes(), b"5 ?g ?3plain")
     found = box.output("messages", "--channel", "file", "--warnings").splitlines()
-    expect(sorted(json.loads(line)["messageId"] for line in found), [m["messageId"] for m in box.engine.messages("file")[:2]])
+    expect(
+        sorted(json.loads(line)["messageId"] for line in found),
+        [m["messageId"] for m in box.engine.messages("file")[:2]],
+    )
 
 
 @check
@@ -97,7 +148,10 @@ def doubtful_input_warns_or_fails(box):
     def post(port, content_type, body, method="POST", path="/"):
         length = "" if body is None else f"Content-Length: {len(body)}\r\n"
         with socket.create_connection(("127.0.0.1", port), 60) as connection:
-            connection.sendall(f"{method} {path} HTTP/1.1\r\nHost: a\r\nContent-Type: {content_type}\r\n{length}\r\n".encode() + (body or b""))
+            connection.sendall(
+                f"{method} {path} HTTP/1.1\r\nHost: a\r\nContent-Type: {content_type}\r\n{length}\r\n".encode()
+                + (body or b"")
+            )
             connection.shutdown(socket.SHUT_WR)
             connection.makefile("rb").read()
 
@@ -109,7 +163,9 @@ def doubtful_input_warns_or_fails(box):
         call = ENVELOPE % '<acceptMessage xmlns="http://ws.connectors.connect.mirth.com/"/>'
         post(soap_port, "text/xml", call.encode(), path="/services/Mirth")
 
-    web, web_port = listener(box, "web", ("HTTP Listener", "HttpReceiver"), respondAfterProcessing=False)
+    web, web_port = listener(
+        box, "web", ("HTTP Listener", "HttpReceiver"), respondAfterProcessing=False
+    )
     soap, soap_port = listener(box, "soap", ("Web Service Listener", "WebServiceReceiver"))
     box.serve(web, soap)
     send_all()
@@ -118,13 +174,22 @@ def doubtful_input_warns_or_fails(box):
     make_strict(box)
     send_all()
     box.wait_for("web", sent=5, error=3, queued=0)
-    expect(outcomes(box, "web", 0), [("TRANSFORMED", 1)] * 3 + [("TRANSFORMED", 0)] + [("ERROR", 1)] * 3 + [("TRANSFORMED", 0)])
+    expect(
+        outcomes(box, "web", 0),
+        [("TRANSFORMED", 1)] * 3 + [("TRANSFORMED", 0)] + [("ERROR", 1)] * 3 + [("TRANSFORMED", 0)],
+    )
     expect(outcomes(box, "soap", 0)[1], ("ERROR", 1))
 
 
 @check
 def only_alerts_for_warnings_get_them(box):
-    file, port = listener(box, "in", step="$r('dose', '5 μg'); if (msg == 'bad') throw 'no';", responseVariable="dose", charsetEncoding=LATIN)
+    file, port = listener(
+        box,
+        "in",
+        step="$r('dose', '5 μg'); if (msg == 'bad') throw 'no';",
+        responseVariable="dose",
+        charsetEncoding=LATIN,
+    )
     box.serve(file, box.channel("alerts"))
     for kind in "ANY", "MESSAGE_WARNING":
         box.output("import", *box.files([ALERT.format(kind)]))
@@ -133,8 +198,13 @@ def only_alerts_for_warnings_get_them(box):
     until(lambda: outcomes(box, "in", 0) == [("TRANSFORMED", 1)], "the warning about the reply")
     box.send("in", b"bad")
     box.wait_for("alerts", sent=2)
-    expect(sorted(message["connectorMessages"][0]["content"]["raw"]["text"] for message in box.engine.messages("alerts")),
-           ["ANY TRANSFORMER", "MESSAGE_WARNING MESSAGE_WARNING"])
+    expect(
+        sorted(
+            message["connectorMessages"][0]["content"]["raw"]["text"]
+            for message in box.engine.messages("alerts")
+        ),
+        ["ANY TRANSFORMER", "MESSAGE_WARNING MESSAGE_WARNING"],
+    )
 
 
 def expect_one_attempt_each(box, peer, sender, cases):
@@ -148,15 +218,26 @@ def expect_one_attempt_each(box, peer, sender, cases):
 @check
 def accepted_http_requests_are_not_repeated(box):
     peer, see_other = Peer(box, Http), reply(303, b"", "Location: /page")
-    expect_one_attempt_each(box, peer, http_sender(peer, **RETRIES), [
-        (reply(200, b"ok", "Content-Encoding: UTF-8"), b"", "SENT", 0),
-        (reply(200, gzip.compress(zlib.compress(b"ok")), "Content-Encoding: deflate, gzip"), b"", "SENT", 0),
-        (reply(200, b"plain", "Content-Encoding: gzip"), b"", "SENT", 1),
-        (reply(200, b"half", missing=4), b"", "SENT", 1),
-        (reply(302, b"", "Location: /page"), b"", "ERROR", 0),
-        (see_other, reply(200, b"Saved. <input name=password-hint>"), "SENT", 0),
-        (see_other, reply(503), "ERROR", 0),
-        (see_other, b"", "ERROR", 0)])
+    expect_one_attempt_each(
+        box,
+        peer,
+        http_sender(peer, **RETRIES),
+        [
+            (reply(200, b"ok", "Content-Encoding: UTF-8"), b"", "SENT", 0),
+            (
+                reply(200, gzip.compress(zlib.compress(b"ok")), "Content-Encoding: deflate, gzip"),
+                b"",
+                "SENT",
+                0,
+            ),
+            (reply(200, b"plain", "Content-Encoding: gzip"), b"", "SENT", 1),
+            (reply(200, b"half", missing=4), b"", "SENT", 1),
+            (reply(302, b"", "Location: /page"), b"", "ERROR", 0),
+            (see_other, reply(200, b"Saved. <input name=password-hint>"), "SENT", 0),
+            (see_other, reply(503), "ERROR", 0),
+            (see_other, b"", "ERROR", 0),
+        ],
+    )
 
 
 @check
@@ -170,8 +251,11 @@ def an_interrupted_upload_is_not_sent(box):
 @check
 def a_doubtful_response_does_not_end_retries(box):
     peer = Peer(box, Http, reply(200, b"half", missing=4))
-    serve_with_response_step(box, http_sender(peer, **QUEUED),
-                             "if ($('responseStatusCode') == 200 && !$gc('tried')) { $gc('tried', true); responseStatus = QUEUED; }")
+    serve_with_response_step(
+        box,
+        http_sender(peer, **QUEUED),
+        "if ($('responseStatusCode') == 200 && !$gc('tried')) { $gc('tried', true); responseStatus = QUEUED; }",
+    )
     make_strict(box)
     box.send("out", b"a")
     until(lambda: outcomes(box, "out")[0][0] in ("SENT", "ERROR"), "the second attempt")
@@ -181,7 +265,9 @@ def a_doubtful_response_does_not_end_retries(box):
 @check
 def a_response_transformer_can_accept_a_302(box):
     peer = Peer(box, Http, reply(302, b"", "Location: /page"))
-    serve_with_response_step(box, http_sender(peer), "if ($('responseStatusCode') == 302) responseStatus = SENT;")
+    serve_with_response_step(
+        box, http_sender(peer), "if ($('responseStatusCode') == 302) responseStatus = SENT;"
+    )
     box.send("out", b"a")
     expect(outcomes(box, "out"), [("SENT", 0)])
 
@@ -189,27 +275,49 @@ def a_response_transformer_can_accept_a_302(box):
 @check
 def accepted_soap_calls_are_not_repeated(box):
     peer = Peer(box, Http)
-    expect_one_attempt_each(box, peer, soap_sender(box, peer, oneWay=True, **RETRIES), [
-        (reply(200, (ENVELOPE % "").encode(), "Content-Encoding: UTF-8"), b"", "SENT", 0),
-        (reply(200, b'{"error": "sign in"}'), b"", "ERROR", 0),
-        (reply(200, b"<e:", missing=4), b"", "ERROR", 0),
-        (reply(302, b"", "Location: /page"), reply(200), "ERROR", 0)])
+    expect_one_attempt_each(
+        box,
+        peer,
+        soap_sender(box, peer, oneWay=True, **RETRIES),
+        [
+            (reply(200, (ENVELOPE % "").encode(), "Content-Encoding: UTF-8"), b"", "SENT", 0),
+            (reply(200, b'{"error": "sign in"}'), b"", "ERROR", 0),
+            (reply(200, b"<e:", missing=4), b"", "ERROR", 0),
+            (reply(302, b"", "Location: /page"), reply(200), "ERROR", 0),
+        ],
+    )
 
 
 @check
 def accepted_mail_is_not_repeated(box):
     peer = Peer(box, Smtp)
-    expect_one_attempt_each(box, peer, smtp_sender(peer, **RETRIES),
-                            [(answer, b"", "SENT", 0) for answer in (b"250 ok\r\n", b"250-queued\r\n", b"251 forwarded\r\n")])
+    expect_one_attempt_each(
+        box,
+        peer,
+        smtp_sender(peer, **RETRIES),
+        [
+            (answer, b"", "SENT", 0)
+            for answer in (b"250 ok\r\n", b"250-queued\r\n", b"251 forwarded\r\n")
+        ],
+    )
 
 
 @check
 def a_constant_acknowledgment_repeats_nothing(box):
     peer = Peer(box, Frames, b"MSH|^~\\&|\rMSA|AA|1\r")
-    box.serve(box.channel("out", destination=tcp_sender(peer, keepConnectionOpen=True, sendTimeout=0, responseTimeout=2000, **RETRIES)))
+    box.serve(
+        box.channel(
+            "out",
+            destination=tcp_sender(
+                peer, keepConnectionOpen=True, sendTimeout=0, responseTimeout=2000, **RETRIES
+            ),
+        )
+    )
     for control in b"1", b"2", b"3":
         box.send("out", adt(control))
-    expect((outcomes(box, "out"), len(peer.received)), ([("SENT", 0), ("ERROR", 0), ("SENT", 0)], 3))
+    expect(
+        (outcomes(box, "out"), len(peer.received)), ([("SENT", 0), ("ERROR", 0), ("SENT", 0)], 3)
+    )
 
 
 @check
@@ -218,18 +326,30 @@ def a_cut_frame_does_not_join_the_next(box):
     box.serve(file)
     whole = b"MSH#^~\\&#\rNTE#\x0bFHS: normal"
     expect(Mllp(port).send(b"MSH|^~\\&|\rPID|1\x0b" + whole), b"ok")
-    expect(box.engine.messages("in")[0]["connectorMessages"][0]["content"]["raw"]["text"], whole.decode())
+    expect(
+        box.engine.messages("in")[0]["connectorMessages"][0]["content"]["raw"]["text"],
+        whole.decode(),
+    )
 
 
 @check
 def truncated_tls_is_an_error(box):
     ca = Authority(box.folder)
     ca.issue("own").install(box.options.millrace, box.data)
-    file, port = listener(box, "in", pluginPointName="Basic", startOfMessageBytes="", endOfMessageBytes="", responseVariable="None",
-                          pluginProperties=ET.fromstring(f"<pluginProperties>{tls_plugin('own')}</pluginProperties>"))
+    file, port = listener(
+        box,
+        "in",
+        pluginPointName="Basic",
+        startOfMessageBytes="",
+        endOfMessageBytes="",
+        responseVariable="None",
+        pluginProperties=ET.fromstring(f"<pluginProperties>{tls_plugin('own')}</pluginProperties>"),
+    )
     box.serve(file)
     for end in lambda client: client.unwrap(), lambda client: client.shutdown(socket.SHUT_WR):
-        with ca.client_context().wrap_socket(socket.create_connection(("127.0.0.1", port), 60), server_hostname="localhost") as client:
+        with ca.client_context().wrap_socket(
+            socket.create_connection(("127.0.0.1", port), 60), server_hostname="localhost"
+        ) as client:
             client.sendall(b"part")
             end(client)
             client.makefile("rb").read()

@@ -2,24 +2,50 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Power loss, a full disk, database outages and interrupted batch files; see docs/reference/durability.md.
 
-    durability.py --millrace BIN --shim libdisk_shim.so [--only NAME]
-    durability.py --millrace BIN --suite ext4            (as root: mounts real images)
-    on_postgres.py --millrace BIN tests/e2e/durability.py --suite postgres
+durability.py --millrace BIN --shim libdisk_shim.so [--only NAME]
+durability.py --millrace BIN --suite ext4            (as root: mounts real images)
+on_postgres.py --millrace BIN tests/e2e/durability.py --suite postgres
 """
-import argparse, base64, contextlib, copy, http.client, json, os, pathlib, re, select, shutil, signal, socket
-import socketserver, sqlite3, subprocess, sys, tempfile, threading, traceback
+import argparse
+import base64
+import contextlib
+import copy
+import http.client
+import json
+import os
+import pathlib
+import re
+import select
+import shutil
+import signal
+import socket
+import socketserver
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import threading
+import traceback
 import xml.etree.ElementTree as xml
 from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from postgres_server import programs
 from driver import TESTS, Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port, until
 from harness import expect
+from postgres_server import programs
 
-CLASSES = {"TCP Listener": "TcpReceiver", "HTTP Listener": "HttpReceiver", "Web Service Listener": "WebServiceReceiver",
-           "File Reader": "FileReceiver", "File Writer": "FileDispatcher", "TCP Sender": "TcpDispatcher",
-           "Channel Reader": "VmReceiver", "Channel Writer": "VmDispatcher", "JavaScript Writer": "JavaScriptDispatcher"}
+CLASSES = {
+    "TCP Listener": "TcpReceiver",
+    "HTTP Listener": "HttpReceiver",
+    "Web Service Listener": "WebServiceReceiver",
+    "File Reader": "FileReceiver",
+    "File Writer": "FileDispatcher",
+    "TCP Sender": "TcpDispatcher",
+    "Channel Reader": "VmReceiver",
+    "Channel Writer": "VmDispatcher",
+    "JavaScript Writer": "JavaScriptDispatcher",
+}
 
 
 def controls(count):
@@ -27,9 +53,13 @@ def controls(count):
 
 
 def configure(connector, transport, settings):
-    defaults = xml.parse(TESTS / "engine/connectors" / "data" / f"{CLASSES[transport]}Properties.xml").getroot()
+    defaults = xml.parse(
+        TESTS / "engine/connectors" / "data" / f"{CLASSES[transport]}Properties.xml"
+    ).getroot()
     for key, value in settings.items():
-        defaults.find(".//" + key).text = str(value).lower() if isinstance(value, bool) else str(value)
+        defaults.find(".//" + key).text = (
+            str(value).lower() if isinstance(value, bool) else str(value)
+        )
     connector.find("properties").set("class", defaults.tag)
     connector.find("properties")[:] = list(defaults)
     connector.find("transportName").text = transport
@@ -46,7 +76,11 @@ class Peer(socketserver.BaseRequestHandler):
                 for control in (frame.split(b"|")[9] for frame in frames):
                     site.delivered.append(control)
                     site.on_delivery.pop(control, lambda: None)()
-                    self.request.sendall(b"\x0bMSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|AA|" + control + b"\r\x1c\r")
+                    self.request.sendall(
+                        b"\x0bMSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|AA|"
+                        + control
+                        + b"\r\x1c\r"
+                    )
 
 
 class Site(contextlib.ExitStack):
@@ -55,7 +89,9 @@ class Site(contextlib.ExitStack):
     def __init__(self, options):
         super().__init__()
         self.options, self.port, self.files = options, reserve_port(), []
-        self.top = self.disk = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="mr-disk-"))).resolve()
+        self.top = self.disk = pathlib.Path(
+            self.enter_context(tempfile.TemporaryDirectory(prefix="mr-disk-"))
+        ).resolve()
         self.metrics_port = reserve_port()
         self.delivered, self.on_delivery = [], {}
 
@@ -85,23 +121,49 @@ class Site(contextlib.ExitStack):
 
     def sender(self, queued):
         peer = self.serve(socketserver.ThreadingTCPServer(("127.0.0.1", 0), Peer))
-        return "TCP Sender", dict(remotePort=peer.server_address[1], keepConnectionOpen=True, responseTimeout=120000,
-                                  queueEnabled=queued, retryIntervalMillis=20)
+        return "TCP Sender", dict(
+            remotePort=peer.server_address[1],
+            keepConnectionOpen=True,
+            responseTimeout=120000,
+            queueEnabled=queued,
+            retryIntervalMillis=20,
+        )
 
     def writer(self, folder, name="${message.messageId}.hl7", **settings):
-        return "File Writer", dict(host=self.disk / "out" / folder, outputPattern=name, outputAppend=False,
-                                   template="${message.encodedData}") | settings
+        return (
+            "File Writer",
+            dict(
+                host=self.disk / "out" / folder,
+                outputPattern=name,
+                outputAppend=False,
+                template="${message.encodedData}",
+            )
+            | settings,
+        )
 
     def three_writers(self, **settings):
-        return [self.writer("plain", **settings), self.writer("temporary", temporary=True, **settings),
-                self.writer("append", "all.hl7", outputAppend=True, **settings)]
+        return [
+            self.writer("plain", **settings),
+            self.writer("temporary", temporary=True, **settings),
+            self.writer("append", "all.hl7", outputAppend=True, **settings),
+        ]
 
     def reader(self, content, **settings):
         self.input = self.top / "in" / "input.hl7"
         self.input.parent.mkdir()
         self.input.write_bytes(content)
-        return "File Reader", dict(host=self.input.parent, afterProcessingAction="DELETE", moveToDirectory=self.top / "moved",
-                                   checkFileAge=False, pollOnStart=True, pollingFrequency=50) | settings
+        return (
+            "File Reader",
+            dict(
+                host=self.input.parent,
+                afterProcessingAction="DELETE",
+                moveToDirectory=self.top / "moved",
+                checkFileAge=False,
+                pollOnStart=True,
+                pollingFrequency=50,
+            )
+            | settings,
+        )
 
     @property
     def data(self):
@@ -109,21 +171,29 @@ class Site(contextlib.ExitStack):
         return self.disk / "data"
 
     def start(self):
-        shim = {"LD_PRELOAD": self.options.shim, "DISK_SHIM_ROOT": str(self.top),
-                "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
+        shim = {
+            "LD_PRELOAD": self.options.shim,
+            "DISK_SHIM_ROOT": str(self.top),
+            "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0",
+        }
         with mock.patch.dict(os.environ, shim if self.options.shim else {}):
-            self.engine = Millrace(self.options.millrace, self.data, self.files,
-                                   ["--metrics", str(self.metrics_port)])
+            self.engine = Millrace(
+                self.options.millrace, self.data, self.files, ["--metrics", str(self.metrics_port)]
+            )
         self.callback(self.engine.stop)
 
     def cli(self, command, *arguments):
         return self.engine.cli(command, "--data-dir", str(self.data), *arguments)
 
     def status(self):
-        return next(row for row in json.loads(self.cli("status"))["channels"] if row["name"] == "main")
+        return next(
+            row for row in json.loads(self.cli("status"))["channels"] if row["name"] == "main"
+        )
 
     def get(self, path):
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.metrics_port, timeout=60)) as client:
+        with contextlib.closing(
+            http.client.HTTPConnection("127.0.0.1", self.metrics_port, timeout=60)
+        ) as client:
             client.request("GET", path)
             return client.getresponse().read().decode()
 
@@ -140,7 +210,11 @@ class Site(contextlib.ExitStack):
     def mount(self, name, megabytes=None):
         image, folder = self.top / f"{name}.img", self.top / name
         if megabytes:
-            subprocess.run(["mkfs.ext4", "-q", "-m", "0", image, f"{megabytes}M"], check=True, capture_output=True)
+            subprocess.run(
+                ["mkfs.ext4", "-q", "-m", "0", image, f"{megabytes}M"],
+                check=True,
+                capture_output=True,
+            )
         folder.mkdir()
         subprocess.run(["mount", "-o", "loop,commit=300", image, folder], check=True)
         self.callback(subprocess.run, ["umount", "--lazy", folder])
@@ -151,8 +225,11 @@ class Site(contextlib.ExitStack):
         journal = (self.top / "journal").read_text().split("gone ")[0]
         sizes = {int(inode): int(size) for inode, size in re.findall(r"size (\d+) (\d+)", journal)}
         names = {pathlib.Path(name) for name in re.findall(r"name (.*)", journal)}
-        return sum(file.read_bytes()[:sizes.get(file.stat().st_ino, 0)].count(b"\rNTE|")
-                   for file in self.top.glob("out/*/*.hl7") if {file, file.parent, file.parent.parent} <= names)
+        return sum(
+            file.read_bytes()[: sizes.get(file.stat().st_ino, 0)].count(b"\rNTE|")
+            for file in self.top.glob("out/*/*.hl7")
+            if {file, file.parent, file.parent.parent} <= names
+        )
 
 
 def sent_files_survive_power_loss(site, mode, queued, count):
@@ -165,12 +242,21 @@ def sent_files_survive_power_loss(site, mode, queued, count):
 
 
 def output_is_synced_before_input_goes(site, mode, action):
-    other = site.channel("disabled", [site.writer("routed", "all.hl7", outputAppend=True)], ("Channel Reader", {}), "other")
-    script = (f"var folder = '{site.top}/out/script'; new java.io.File(folder).mkdirs();"
-              "FileUtil.write(folder + '/a.hl7', false, connectorMessage.getEncodedData());"
-              "router.routeMessage('other', connectorMessage.getEncodedData());")
+    other = site.channel(
+        "disabled",
+        [site.writer("routed", "all.hl7", outputAppend=True)],
+        ("Channel Reader", {}),
+        "other",
+    )
+    script = (
+        f"var folder = '{site.top}/out/script'; new java.io.File(folder).mkdirs();"
+        "FileUtil.write(folder + '/a.hl7', false, connectorMessage.getEncodedData());"
+        "router.routeMessage('other', connectorMessage.getEncodedData());"
+    )
     others = [("Channel Writer", dict(channelId=other)), ("JavaScript Writer", dict(script=script))]
-    site.channel(mode, site.three_writers() + others, site.reader(adt(b"C"), afterProcessingAction=action))
+    site.channel(
+        mode, site.three_writers() + others, site.reader(adt(b"C"), afterProcessingAction=action)
+    )
     site.start()
     until(lambda: not site.input.exists(), "the input to go")
     expect(site.synced_messages(), 6)
@@ -182,7 +268,9 @@ def fill_disk_during_a_send(site, queued):
     site.on_delivery[b"first"] = (site.top / "full").touch
     site.start()
     threading.Thread(target=site.offer, args=(b"first",), daemon=True).start()
-    until(lambda: len(site.delivered) > 1 or "storageProblem" in site.status(), "the problem to show")
+    until(
+        lambda: len(site.delivered) > 1 or "storageProblem" in site.status(), "the problem to show"
+    )
     expect(site.delivered, [b"first"])
 
 
@@ -193,7 +281,10 @@ def full_disk_delivers_once(site, queued):
     (site.top / "low").touch()
     until(lambda: site.status()["state"] == "PAUSED", "the source to pause")
     until(lambda: socket.socket().connect_ex(("127.0.0.1", site.port)), "the port to close")
-    start = subprocess.run([site.options.millrace, "start", "--data-dir", site.data, "--channel", "main"], capture_output=True)
+    start = subprocess.run(
+        [site.options.millrace, "start", "--data-dir", site.data, "--channel", "main"],
+        capture_output=True,
+    )
     expect((start.returncode, b"resume by itself" in start.stderr), (1, True))
     (site.top / "full").unlink()
     site.wait_for_sent(1)
@@ -203,12 +294,22 @@ def full_disk_delivers_once(site, queued):
     expect(site.delivered, [b"first", b"second"])
     until(lambda: site.get("/healthz") == "ok\n", "the next trial write")
     status = site.status()
-    expect((status["state"], status.get("storageProblem"), status["statistics"]["sent"]), ("STARTED", None, 2))
+    expect(
+        (status["state"], status.get("storageProblem"), status["statistics"]["sent"]),
+        ("STARTED", None, 2),
+    )
     site.engine.stop()
     events = site.cli("events")
-    for name in "Database unavailable", "Database available", "Disk space low", "Disk space available":
+    for name in (
+        "Database unavailable",
+        "Database available",
+        "Disk space low",
+        "Disk space available",
+    ):
         assert name in events, f"no event {name}"
-    assert "Disk space available" in next(site.data.rglob("millrace.log")).read_text(), "the log did not resume"
+    assert (
+        "Disk space available" in next(site.data.rglob("millrace.log")).read_text()
+    ), "the log did not resume"
 
 
 def full_disk_does_not_block(site, command):
@@ -236,8 +337,16 @@ def deleting_uses_the_reserve(site):
 def batch_resumes(site, mode, count=20, is_replaced=False):
     every, cut, started = controls(count), count * 3 // 5, threading.Event()
     content = b"".join(map(adt, every))
-    site.channel(mode, [site.sender(queued=False)], site.reader(content, processBatch=True, pollOnStart=False, pollingFrequency=300))
-    site.on_delivery[every[cut]] = lambda: (started.wait(), site.engine.process.kill(), site.engine.process.wait())
+    site.channel(
+        mode,
+        [site.sender(queued=False)],
+        site.reader(content, processBatch=True, pollOnStart=False, pollingFrequency=300),
+    )
+    site.on_delivery[every[cut]] = lambda: (
+        started.wait(),
+        site.engine.process.kill(),
+        site.engine.process.wait(),
+    )
     site.start()
     started.set()
     site.engine.process.wait(120)
@@ -247,27 +356,43 @@ def batch_resumes(site, mode, count=20, is_replaced=False):
     until(lambda: not site.input.exists(), "the input to go")
     # Only the message whose response the kill cut off is sent again.
     expect(len(site.delivered), cut + 1 + count if is_replaced else count + 1)
-    expect(site.delivered, every[:cut + 1] + every[0 if is_replaced else cut:])
+    expect(site.delivered, every[: cut + 1] + every[0 if is_replaced else cut :])
 
 
 def answered_batch_is_finished(site, listener, ending, mode="production", count=6):
     every, stalled, released = controls(count), threading.Event(), threading.Event()
-    site.channel(mode, [site.sender(queued=False)], (listener + " Listener", dict(
-        host="127.0.0.1", port=site.port, processBatch=True, firstResponse=True, responseVariable="Auto-generate (Destinations completed)")))
+    site.channel(
+        mode,
+        [site.sender(queued=False)],
+        (
+            listener + " Listener",
+            dict(
+                host="127.0.0.1",
+                port=site.port,
+                processBatch=True,
+                firstResponse=True,
+                responseVariable="Auto-generate (Destinations completed)",
+            ),
+        ),
+    )
     site.on_delivery[every[1]] = lambda: (stalled.set(), released.wait())
     site.start()
     site.callback(released.set)
     content, path = b"".join(map(adt, every)), "/"
     if listener == "Web Service":
         path = "/services/Mirth"
-        content = (b'<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>'
-                   b'<m:acceptMessage xmlns:m="http://ws.connectors.connect.mirth.com/"><arg0><![CDATA[%s]]></arg0>'
-                   b'</m:acceptMessage></s:Body></s:Envelope>' % content)
+        content = (
+            b'<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>'
+            b'<m:acceptMessage xmlns:m="http://ws.connectors.connect.mirth.com/"><arg0><![CDATA[%s]]></arg0>'
+            b"</m:acceptMessage></s:Body></s:Envelope>" % content
+        )
     if listener == "TCP":
         connection = site.enter_context(contextlib.closing(Mllp(site.port)))
         reply = connection.send(content)
     else:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", site.port, timeout=60)) as client:
+        with contextlib.closing(
+            http.client.HTTPConnection("127.0.0.1", site.port, timeout=60)
+        ) as client:
             client.request("POST", path, content, {"Content-Type": "text/xml"})
             reply = client.getresponse().read()
     assert b"MSA|AA|" + every[0] in reply and stalled.wait(60), reply
@@ -291,16 +416,23 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         site.engine.process.wait()
         site.start()
     if mode == "raw":
-        until(lambda: site.status()["statistics"]["error"] == count - 1, "the rest to be shown as interrupted")
+        until(
+            lambda: site.status()["statistics"]["error"] == count - 1,
+            "the rest to be shown as interrupted",
+        )
     else:
         site.wait_for_sent(count)
         expect(site.delivered, every[:2] + every[1:])
 
 
 def queue_keeps_malformed_text(site):
-    site.channel("production", [site.writer("plain", queueEnabled=True, charsetEncoding="UTF-8")], ("Channel Reader", {}))
+    site.channel(
+        "production",
+        [site.writer("plain", queueEnabled=True, charsetEncoding="UTF-8")],
+        ("Channel Reader", {}),
+    )
     channel = xml.parse(site.files[0])
-    channel.find("sourceConnector/transformer/elements").clear()    # A script would replace the byte.
+    channel.find("sourceConnector/transformer/elements").clear()  # A script would replace the byte.
     channel.find("preprocessingScript").text = ""
     channel.write(site.files[0])
     site.start()
@@ -317,8 +449,11 @@ def queue_keeps_malformed_text(site):
 
 def kept_batch_is_read_again(site):
     every = controls(3)
-    site.channel("production", [site.sender(queued=False)],
-                 site.reader(b"".join(map(adt, every)), processBatch=True, afterProcessingAction="NONE"))
+    site.channel(
+        "production",
+        [site.sender(queued=False)],
+        site.reader(b"".join(map(adt, every)), processBatch=True, afterProcessingAction="NONE"),
+    )
     site.start()
     until(lambda: len(site.delivered) >= 6, "a second poll")
     expect(site.delivered[:6], every * 2)
@@ -347,8 +482,14 @@ def ext4_full_disk(site, filled_by, *deletion):
         acknowledged.append(control)
     if filled_by == "others":
         site.wait_for_sent(len(acknowledged))
-        subprocess.run(["dd", "if=/dev/zero", f"of={site.disk}/filler", "bs=1k"], capture_output=True)
-    until(lambda: len(set(site.delivered)) < len(site.delivered) or site.status()["state"] == "PAUSED", "the source to pause")
+        subprocess.run(
+            ["dd", "if=/dev/zero", f"of={site.disk}/filler", "bs=1k"], capture_output=True
+        )
+    until(
+        lambda: len(set(site.delivered)) < len(site.delivered)
+        or site.status()["state"] == "PAUSED",
+        "the source to pause",
+    )
     expect(len(site.delivered), len(set(site.delivered)))
     if "--all" in deletion:
         site.wait_for_sent(len(acknowledged))
@@ -368,7 +509,9 @@ class FaultyLink(socketserver.BaseRequestHandler):
                 site.refusals -= 1
                 return
             server.connect(site.postgres)
-            while data := (ready := select.select([self.request, server], [], [])[0][0]).recv(65536):
+            while data := (ready := select.select([self.request, server], [], [])[0][0]).recv(
+                65536
+            ):
                 if ready is self.request and site.is_faulty and data.endswith(b"COMMIT\0"):
                     site.commits += 1
                     if site.commits % 5 == 3:
@@ -381,9 +524,16 @@ class FaultyLink(socketserver.BaseRequestHandler):
 
 
 def lost_commits_deliver_once(site, queued):
-    subprocess.run([site.options.millrace, "status", "--data-dir", site.data], capture_output=True)  # Creates the database.
+    subprocess.run(
+        [site.options.millrace, "status", "--data-dir", site.data], capture_output=True
+    )  # Creates the database.
     address, folder = (site.data / "database").read_text().strip().split("host=")
-    site.postgres, site.is_faulty, site.commits, site.refusals = f"{folder}/.s.PGSQL.5432", False, 0, 0
+    site.postgres, site.is_faulty, site.commits, site.refusals = (
+        f"{folder}/.s.PGSQL.5432",
+        False,
+        0,
+        0,
+    )
     site.serve(socketserver.ThreadingUnixStreamServer(f"{site.top}/.s.PGSQL.5432", FaultyLink))
     (site.data / "database").write_text(f"{address}host={site.top}\n")
     site.channel("production", [site.sender(queued)])
@@ -406,11 +556,22 @@ def lost_commits_deliver_once(site, queued):
 def sql(site, *statements):
     """Runs statements in the workspace's PostgreSQL database, and returns the output."""
     statements = "SET default_transaction_read_only = off", *statements
-    return subprocess.check_output([programs() / "psql", "-XqAt", "-v", "ON_ERROR_STOP=1", (site.data / "database").read_text().strip(),
-                                    *(f"--command={each}" for each in statements)], text=True).strip()
+    return subprocess.check_output(
+        [
+            programs() / "psql",
+            "-XqAt",
+            "-v",
+            "ON_ERROR_STOP=1",
+            (site.data / "database").read_text().strip(),
+            *(f"--command={each}" for each in statements),
+        ],
+        text=True,
+    ).strip()
 
 
-ENGINE_SESSIONS = "FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'millrace'"
+ENGINE_SESSIONS = (
+    "FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'millrace'"
+)
 
 
 @contextlib.contextmanager
@@ -423,7 +584,11 @@ def unwritable_file(site):
 @contextlib.contextmanager
 def session_setting(site, setting):
     database = sql(site, "SELECT current_database()")
-    sql(site, f"ALTER DATABASE {database} SET {setting}", f"SELECT pg_terminate_backend(pid) {ENGINE_SESSIONS}")
+    sql(
+        site,
+        f"ALTER DATABASE {database} SET {setting}",
+        f"SELECT pg_terminate_backend(pid) {ENGINE_SESSIONS}",
+    )
     yield
     sql(site, "SET ROLE NONE", f"ALTER DATABASE {database} RESET ALL")
 
@@ -438,9 +603,12 @@ def frozen_sessions(site):
         yield
 
 
-OUTAGES = {"unwritable": unwritable_file, "frozen": frozen_sessions,
-           "read-only": lambda site: session_setting(site, "default_transaction_read_only = on"),
-           "unprivileged": lambda site: session_setting(site, "role = pg_read_all_data")}
+OUTAGES = {
+    "unwritable": unwritable_file,
+    "frozen": frozen_sessions,
+    "read-only": lambda site: session_setting(site, "default_transaction_read_only = on"),
+    "unprivileged": lambda site: session_setting(site, "role = pg_read_all_data"),
+}
 
 
 def idle_engine_reports_outage(site, outage):
@@ -460,25 +628,50 @@ def idle_engine_reports_outage(site, outage):
 
 SUITES = {
     "simulated": [
-        (sent_files_survive_power_loss, "production", False, 100), (sent_files_survive_power_loss, "development", True, 5),
-        (output_is_synced_before_input_goes, "metadata", "DELETE"), (output_is_synced_before_input_goes, "disabled", "MOVE"),
-        (full_disk_delivers_once, True), (full_disk_delivers_once, False),
-        (full_disk_does_not_block, "halt"), (full_disk_does_not_block, "stop"), (deleting_uses_the_reserve,),
-        (batch_resumes, "production", 500), (batch_resumes, "raw"), (batch_resumes, "disabled"),
-        (batch_resumes, "metadata", 20, True), (kept_batch_is_read_again,), (queue_keeps_malformed_text,),
-        (answered_batch_is_finished, "TCP", "next frame", "production", 200), (answered_batch_is_finished, "TCP", "halt", "raw"),
+        (sent_files_survive_power_loss, "production", False, 100),
+        (sent_files_survive_power_loss, "development", True, 5),
+        (output_is_synced_before_input_goes, "metadata", "DELETE"),
+        (output_is_synced_before_input_goes, "disabled", "MOVE"),
+        (full_disk_delivers_once, True),
+        (full_disk_delivers_once, False),
+        (full_disk_does_not_block, "halt"),
+        (full_disk_does_not_block, "stop"),
+        (deleting_uses_the_reserve,),
+        (batch_resumes, "production", 500),
+        (batch_resumes, "raw"),
+        (batch_resumes, "disabled"),
+        (batch_resumes, "metadata", 20, True),
+        (kept_batch_is_read_again,),
+        (queue_keeps_malformed_text,),
+        (answered_batch_is_finished, "TCP", "next frame", "production", 200),
+        (answered_batch_is_finished, "TCP", "halt", "raw"),
         *((answered_batch_is_finished, "TCP", ending) for ending in ("kill", "halt", "stop")),
-        (answered_batch_is_finished, "HTTP", "stop"), (answered_batch_is_finished, "Web Service", "halt"),
-        (idle_engine_reports_outage, "unwritable")],
-    "postgres": [(lost_commits_deliver_once, True), (lost_commits_deliver_once, False), (batch_resumes, "production"),
-                 *((idle_engine_reports_outage, outage) for outage in ("read-only", "unprivileged", "frozen"))],
-    "ext4": [(ext4_power_loss,), (ext4_full_disk, "messages", "--status", "SENT"),
-             (ext4_full_disk, "others", "--status", "SENT"), (ext4_full_disk, "others", "--all", "--restart")],
+        (answered_batch_is_finished, "HTTP", "stop"),
+        (answered_batch_is_finished, "Web Service", "halt"),
+        (idle_engine_reports_outage, "unwritable"),
+    ],
+    "postgres": [
+        (lost_commits_deliver_once, True),
+        (lost_commits_deliver_once, False),
+        (batch_resumes, "production"),
+        *(
+            (idle_engine_reports_outage, outage)
+            for outage in ("read-only", "unprivileged", "frozen")
+        ),
+    ],
+    "ext4": [
+        (ext4_power_loss,),
+        (ext4_full_disk, "messages", "--status", "SENT"),
+        (ext4_full_disk, "others", "--status", "SENT"),
+        (ext4_full_disk, "others", "--all", "--restart"),
+    ],
 }
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True)
     parser.add_argument("--shim", type=os.path.abspath)
     parser.add_argument("--suite", choices=SUITES, default="simulated")
@@ -494,7 +687,9 @@ def main():
                 print("ok  ", name, flush=True)
                 tally.add(True)
             except Exception:
-                logs = "".join(log.read_text(errors="replace")[-1000:] for log in site.data.glob("serve.log"))
+                logs = "".join(
+                    log.read_text(errors="replace")[-1000:] for log in site.data.glob("serve.log")
+                )
                 print("FAIL", name, traceback.format_exc(), logs, flush=True)
                 tally.add(False)
     return tally.close()

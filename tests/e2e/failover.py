@@ -21,22 +21,40 @@ in the order of its sender. The faults are taken in turn:
 The takeover time runs from the fault to the first acknowledgment by the other engine. Exits with 77
 if PostgreSQL is not installed.
 """
-import argparse, collections, contextlib, copy, itertools, os, pathlib, random, select, signal, socket, socketserver
-import statistics, subprocess, sys, tempfile, threading, time, uuid
+import argparse
+import collections
+import contextlib
+import copy
+import itertools
+import os
+import pathlib
+import random
+import select
+import signal
+import socket
+import socketserver
+import statistics
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import uuid
 import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from driver import TESTS, Mllp, accepted, reserve_port, until
 from postgres_server import Server, programs
 from queue_order import Peer, channel_file, message
-from driver import TESTS, Mllp, accepted, reserve_port, until
 
 FAULTS = "kill", "isolate", "drop", "reset", "freeze"
-SENDERS, PROBE = 2, 99    # PROBE is the record number of messages that a replaced engine is offered.
+SENDERS, PROBE = 2, 99  # PROBE is the record number of messages that a replaced engine is offered.
 
 
 class Proxy(socketserver.ThreadingTCPServer):
     """Forwards to PostgreSQL. Its `state` is open, reset, drop, or "drop heartbeat"."""
+
     daemon_threads = True
 
     def __init__(self, postgres):
@@ -54,7 +72,9 @@ class ProxyConnection(socketserver.BaseRequestHandler):
             while self.server.state != "reset":
                 for ready in select.select([self.request, server], [], [], 0.2)[0]:
                     # Like TCP, delivers everything once the network is back, even a stale COMMIT.
-                    while self.server.state == "drop" or (is_heartbeat and self.server.state == "drop heartbeat"):
+                    while self.server.state == "drop" or (
+                        is_heartbeat and self.server.state == "drop heartbeat"
+                    ):
                         time.sleep(0.05)
                     if self.server.state == "reset" or not (data := ready.recv(65536)):
                         return
@@ -78,24 +98,44 @@ class Node:
     def serve(self, *options):
         self.proxy.state = "open"
         with open(self.folder / "out", "w") as out:
-            self.process = subprocess.Popen([self.binary, "serve", *self.workspace, "--database", self.url, "--broker-port", "0", *options],
-                                            cwd=self.folder, stdout=out, stderr=out)
+            self.process = subprocess.Popen(
+                [
+                    self.binary,
+                    "serve",
+                    *self.workspace,
+                    "--database",
+                    self.url,
+                    "--broker-port",
+                    "0",
+                    *options,
+                ],
+                cwd=self.folder,
+                stdout=out,
+                stderr=out,
+            )
 
     def output(self):
         return (self.folder / "out").read_text()
 
     def wait_for(self, line):
-        until(lambda: line in self.output().splitlines() or self.process.poll() is not None, f'"{line}"')
+        until(
+            lambda: line in self.output().splitlines() or self.process.poll() is not None,
+            f'"{line}"',
+        )
         assert self.process.poll() is None, self.output()
 
     def run(self, *arguments):
-        done = subprocess.run([self.binary, *arguments, *self.workspace], capture_output=True, text=True, timeout=600)
+        done = subprocess.run(
+            [self.binary, *arguments, *self.workspace], capture_output=True, text=True, timeout=600
+        )
         return done.returncode, done.stdout + done.stderr
 
     def expect_fenced(self, *reasons):
         code = self.process.wait(60)
         last = [line for line in self.output().splitlines() if "no longer the active one" in line]
-        assert code == 1 and last and any(reason in last[0] for reason in reasons), f"exit {code}: {self.output()}"
+        assert (
+            code == 1 and last and any(reason in last[0] for reason in reasons)
+        ), f"exit {code}: {self.output()}"
 
     def close(self):
         if self.process:
@@ -120,7 +160,10 @@ class Sender(threading.Thread):
                     node = self.site.target
                     connection = Mllp(node.port)
                 connection.socket.sendall(b"\x0b" + content + b"\x1c\r")
-                while not (is_answered := select.select([connection.socket], [], [], 0.1)[0]) and node is self.site.target:
+                while (
+                    not (is_answered := select.select([connection.socket], [], [], 0.1)[0])
+                    and node is self.site.target
+                ):
                     pass
                 if is_answered and accepted(connection.reply(), control):
                     self.acknowledged.append(control)
@@ -133,6 +176,7 @@ class Sender(threading.Thread):
 
 class Luck(random.Random):
     """Decides the fate of each send to a Peer."""
+
     is_down = False
 
     def random(self):
@@ -167,10 +211,12 @@ def write_channels(folder, direct, relayed):
     """Returns the files of the channel that listens and of the one behind the broker, and the first one's name."""
     path, name = channel_file(folder, "${port}", direct.server_address[1], threads=1)
     front = xml.parse(path)
-    front.find("destinationConnectors//properties/template").text = "${message.encodedData}ZEN|${port}"
+    front.find(
+        "destinationConnectors//properties/template"
+    ).text = "${message.encodedData}ZEN|${port}"
     front.find("deployScript").text = "globalMap.put('port', FileUtil.read('port'));"
     back = copy.deepcopy(front)
-    front.find(".//processingThreads").text = str(SENDERS + 2)    # One is free for the probe.
+    front.find(".//processingThreads").text = str(SENDERS + 2)  # One is free for the probe.
     to_broker = copy.deepcopy(front.find("destinationConnectors")[0])
     to_broker.find("name").text, to_broker.find("metaDataId").text = "Broker", "9"
     front.find("nextMetaDataId").text = "10"
@@ -203,7 +249,12 @@ class Site:
 
     def flow(self, count):
         goals = [len(sender.acknowledged) + count for sender in self.senders]
-        until(lambda: all(len(sender.acknowledged) >= goal for sender, goal in zip(self.senders, goals)), "acknowledgments")
+        until(
+            lambda: all(
+                len(sender.acknowledged) >= goal for sender, goal in zip(self.senders, goals)
+            ),
+            "acknowledgments",
+        )
 
     def restart_postgres(self):
         self.flow(3)
@@ -222,7 +273,9 @@ class Site:
         self.luck.is_down = with_backlog
         # Unless it is killed or isolated, the engine needs a beat to learn of the standby.
         self.flow(self.chance.randrange(3, 9) + (0 if fault in ("kill", "isolate") else 10))
-        assert "ready" not in (new.output() if fault != "isolate" else "").splitlines(), "took over from a healthy engine"
+        assert (
+            "ready" not in (new.output() if fault != "isolate" else "").splitlines()
+        ), "took over from a healthy engine"
         probe, (control, content) = Mllp(old.port), message(PROBE, 0)
         time.sleep(self.chance.uniform(0, 0.05))
 
@@ -235,14 +288,25 @@ class Site:
             new.serve("--standby")
         self.target = new
         new.wait_for("ready")
-        until(lambda: any(sender.last_node is new for sender in self.senders), "the first acknowledgment")
+        until(
+            lambda: any(sender.last_node is new for sender in self.senders),
+            "the first acknowledgment",
+        )
         seconds = time.monotonic() - began
         self.active, self.spare, self.luck.is_down = new, old, False
 
         if fault == "isolate":
             old.proxy.state = "drop heartbeat"
-            assert not accepted(probe.send(content), control), "the old engine acknowledged a message"
-            for write in ["broker", "settings", "maxMessages=1"], ["document-types", "--save", "late", "--format", "json"]:
+            assert not accepted(
+                probe.send(content), control
+            ), "the old engine acknowledged a message"
+            for write in ["broker", "settings", "maxMessages=1"], [
+                "document-types",
+                "--save",
+                "late",
+                "--format",
+                "json",
+            ]:
                 code, output = old.run(*write)
                 assert code == 1 and "another engine has taken over" in output, output
             assert old.process.poll() is None, "the old engine was not put to the test"
@@ -271,7 +335,7 @@ class Site:
         def count_missing():
             return sum(len(acknowledged - set(peer.taken)) for peer in self.peers.values())
 
-        with contextlib.suppress(AssertionError):    # Queues that stand still are reported below.
+        with contextlib.suppress(AssertionError):  # Queues that stand still are reported below.
             while missing := count_missing():
                 until(lambda: count_missing() < missing, "the queues")
         is_well = True
@@ -288,8 +352,11 @@ class Site:
                 highest[key] = max(control, highest.get(key, b""))
                 seen.add(control)
             lost = len(acknowledged - seen)
-            print(f"through the {name}: {len(acknowledged)} acknowledged, {lost} lost, {reordered} reordered, "
-                  f"{len(taken) - len(seen)} repeated ({late} of them by the replaced engine, after a newer message)", flush=True)
+            print(
+                f"through the {name}: {len(acknowledged)} acknowledged, {lost} lost, {reordered} reordered, "
+                f"{len(taken) - len(seen)} repeated ({late} of them by the replaced engine, after a newer message)",
+                flush=True,
+            )
             is_well &= not lost and not reordered
         code, stored = self.active.run("messages", "--channel", self.channel)
         assert code == 0 and min(acknowledged).decode() in stored, stored[-600:]
@@ -300,10 +367,14 @@ class Site:
         """A standby that could not take over must say so at once."""
         binary, url = self.active.binary, self.spare.url
         self.spare.proxy.state = "open"
-        for options, code, text in ((["--data-dir", top / "c"], 1, "needs a workspace on PostgreSQL"),
-                                    (["--data-dir", top / "c", "--database", url], 1, "--key-file"),
-                                    (self.active.workspace, 4, "in use")):
-            done = subprocess.run([binary, "serve", "--standby", *options], capture_output=True, text=True, timeout=60)
+        for options, code, text in (
+            (["--data-dir", top / "c"], 1, "needs a workspace on PostgreSQL"),
+            (["--data-dir", top / "c", "--database", url], 1, "--key-file"),
+            (self.active.workspace, 4, "in use"),
+        ):
+            done = subprocess.run(
+                [binary, "serve", "--standby", *options], capture_output=True, text=True, timeout=60
+            )
             assert done.returncode == code and text in done.stderr, done
         self.spare.serve("--standby")
         self.spare.wait_for("standby")
@@ -312,7 +383,9 @@ class Site:
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True, type=os.path.abspath)
     parser.add_argument("--failovers", type=int, default=50)
     parser.add_argument("--faults", default=",".join(FAULTS), type=lambda text: text.split(","))
@@ -345,7 +418,9 @@ def main():
         is_well = site.finish()
         site.check_refusals(top)
     for fault, seconds in times.items():
-        print(f"{fault:8} {len(seconds):3} takeovers: min {min(seconds):.2f} s, median {statistics.median(seconds):.2f} s, max {max(seconds):.2f} s")
+        print(
+            f"{fault:8} {len(seconds):3} takeovers: min {min(seconds):.2f} s, median {statistics.median(seconds):.2f} s, max {max(seconds):.2f} s"
+        )
         is_well &= options.max_seconds is None or max(seconds) <= options.max_seconds
     return 0 if is_well else 1
 

@@ -1,7 +1,11 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the answer of a gateway is not taken for that of a WebDAV or S3 server."""
-import http.server, os, pathlib, sys, threading
+import http.server
+import os
+import pathlib
+import sys
+import threading
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -18,11 +22,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def answer(self):
         gateway = self.server.gateway
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        method = "LIST" if "list-type" in self.path or self.headers["Depth"] == "1" else self.command
+        method = (
+            "LIST" if "list-type" in self.path or self.headers["Depth"] == "1" else self.command
+        )
         gateway.uploads += method == "PUT"
         status, headers, body = gateway.intercepted.get(method) or gateway.serve(method)
         self.send_response(status)
-        for header in ({"Content-Type": "text/html", "Content-Length": len(body)} | headers).items():
+        for header in (
+            {"Content-Type": "text/html", "Content-Length": len(body)} | headers
+        ).items():
             self.send_header(*header)
         self.end_headers()
         self.wfile.write(b"" if method == "HEAD" else body)
@@ -35,12 +43,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 class Gateway(files.FileServer):
     """Serves the HTML file in/a, but answers the methods in `intercepted` itself."""
+
     prefix = "/bucket"
 
     def start(self):
         self.intercepted, self.has_file, self.uploads = {}, True, 0
         self.settings |= {"secure": False, "anonymous": True, "username": "anonymous"}
-        server = self.box.enter_context(http.server.ThreadingHTTPServer(("127.0.0.1", self.port), Handler))
+        server = self.box.enter_context(
+            http.server.ThreadingHTTPServer(("127.0.0.1", self.port), Handler)
+        )
         server.gateway = self
         threading.Thread(target=server.serve_forever, args=(0.05,)).start()
         self.box.callback(server.shutdown)
@@ -50,7 +61,11 @@ class Gateway(files.FileServer):
             status, text = self.describe(method)
             return status, {"Content-Type": "application/xml"}, text.encode()
         self.has_file &= method != "DELETE"
-        return (204, {}, b"") if method == "DELETE" else (200, {"ETag": TAG}, b"" if method == "PUT" else CONTENT)
+        return (
+            (204, {}, b"")
+            if method == "DELETE"
+            else (200, {"ETag": TAG}, b"" if method == "PUT" else CONTENT)
+        )
 
 
 class WebDav(Gateway):
@@ -58,8 +73,10 @@ class WebDav(Gateway):
 
     def describe(self, method):
         folder = "<response><href>/bucket/in/</href><collection/></response>" * (method == "LIST")
-        file = (f"<response><href>/bucket/in/a</href><getetag>{TAG}</getetag>"
-                f"<getcontentlength>{len(CONTENT)}</getcontentlength></response>") * self.has_file
+        file = (
+            f"<response><href>/bucket/in/a</href><getetag>{TAG}</getetag>"
+            f"<getcontentlength>{len(CONTENT)}</getcontentlength></response>"
+        ) * self.has_file
         return 207, f"<multistatus>{folder}{file}</multistatus>"
 
 
@@ -98,11 +115,20 @@ def a_page_is_no_listing_or_content(box, server):
     server.start()
     redirect = 302, {"Location": "/login"}, PAGE
     # A poll's failure is logged only if it differs from the previous one.
-    steps = [{"LIST": LOGIN}, {"LIST": redirect}, {"GET": LOGIN, "HEAD": LOGIN}, {"GET": redirect}, {"GET": LOGIN}]
+    steps = [
+        {"LIST": LOGIN},
+        {"LIST": redirect},
+        {"GET": LOGIN, "HEAD": LOGIN},
+        {"GET": redirect},
+        {"GET": LOGIN},
+    ]
     for count, server.intercepted in enumerate(steps, 1):
         if count == 1:
             box.serve(server.reader())
-        until(lambda: failures() >= count or not server.has_file, f"a failure for {server.intercepted}")
+        until(
+            lambda: failures() >= count or not server.has_file,
+            f"a failure for {server.intercepted}",
+        )
         expect(files.received(box), [])
     server.intercepted = {"DELETE": LOGIN}
     until(lambda: "A file failed" in (box.data / "serve.log").read_text(), "the deletion to fail")
@@ -114,7 +140,9 @@ def a_page_is_no_listing_or_content(box, server):
 def a_plain_200_is_verified(box, server):
     server.start()
     box.serve(server.writer())
-    server.intercepted = {"PUT": (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}')}
+    server.intercepted = {
+        "PUT": (200, {"Content-Type": "application/json"}, b'{"error": "sign in"}')
+    }
     box.send("writer", b"a=1")
     files.stays_queued(box, "no visible effect")
     server.intercepted = {}
@@ -128,7 +156,10 @@ def an_accepted_upload_is_not_repeated(box, server):
     for content, status in (b"a=1", 404), (b"a=1", 501), (b"a=1", None), (listed_size, None):
         server.intercepted = {"PUT": (200, {}, b""), "PROPFIND": status and (status, {}, b"")}
         box.send("writer", content)
-    expect((outcomes(box, "writer"), server.uploads), ([("SENT", 1), ("SENT", 1), ("ERROR", 0), ("SENT", 0)], 4))
+    expect(
+        (outcomes(box, "writer"), server.uploads),
+        ([("SENT", 1), ("SENT", 1), ("ERROR", 0), ("SENT", 0)], 4),
+    )
 
 
 files.check_server(WebDav, [a_plain_200_is_verified, an_accepted_upload_is_not_repeated])

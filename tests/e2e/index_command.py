@@ -2,9 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests `millrace index` with and without a running engine, and that a killed engine loses no match.
 
-    index_command.py --millrace BIN
+index_command.py --millrace BIN
 """
-import argparse, json, pathlib, subprocess, sys, tempfile
+import argparse
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -12,7 +17,9 @@ from driver import Millrace, Mllp, accepted, adt, load_channel, reserve_port
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True)
     binary = parser.parse_args().millrace
     with tempfile.TemporaryDirectory(prefix="millrace-index-") as top:
@@ -22,12 +29,20 @@ def main():
         channel, name = load_channel("development", folder, port)
 
         def run(*arguments, code=0):
-            done = subprocess.run([binary, *arguments, "--data-dir", data], capture_output=True, text=True, timeout=120)
+            done = subprocess.run(
+                [binary, *arguments, "--data-dir", data],
+                capture_output=True,
+                text=True,
+                timeout=120,
+            )
             assert done.returncode == code, (arguments, done.returncode, done.stderr)
             return done.stderr if code else [json.loads(line) for line in done.stdout.splitlines()]
 
         def matches(text):
-            return [message["messageId"] for message in run("messages", "--channel", name, "--field", "PID-5.3=" + text)]
+            return [
+                message["messageId"]
+                for message in run("messages", "--channel", name, "--field", "PID-5.3=" + text)
+            ]
 
         engine = Millrace(binary, data, [channel])
         try:

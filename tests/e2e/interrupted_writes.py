@@ -1,13 +1,17 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kills the engine in the middle of a local file or a batch, and checks what recovery leaves."""
-import contextlib, os, pathlib, subprocess, sys
+import contextlib
+import os
+import pathlib
+import subprocess
+import sys
 from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, TESTS, check, expect, main, until
 from driver import Mllp, accepted, adt, load_channel, reserve_port
+from harness import QUEUED, TESTS, check, expect, main, until
 
 PAGE = 4096
 CONTENT = b"".join(b"%07d " % number for number in range(3000))
@@ -19,11 +23,22 @@ def die_writing(box, count, before=None, kind="File", **settings):
     file.parent.mkdir()
     if before:
         file.write_bytes(before)
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", shim, TESTS / "interop/data/dying_write.c"], check=True)
+    subprocess.run(
+        ["cc", "-shared", "-fPIC", "-o", shim, TESTS / "interop/data/dying_write.c"], check=True
+    )
     own = {"host": file.parent, "outputPattern": file.name, "template": "${message.rawData}"}
-    with mock.patch.dict(os.environ, LD_PRELOAD=str(shim), DYING_WRITE_BYTES=str(count),
-                         ASAN_OPTIONS="verify_asan_link_order=0"):
-        box.serve(box.channel("writer", destination=(kind + " Writer", kind + "Dispatcher", QUEUED | own | settings)))
+    with mock.patch.dict(
+        os.environ,
+        LD_PRELOAD=str(shim),
+        DYING_WRITE_BYTES=str(count),
+        ASAN_OPTIONS="verify_asan_link_order=0",
+    ):
+        box.serve(
+            box.channel(
+                "writer",
+                destination=(kind + " Writer", kind + "Dispatcher", QUEUED | own | settings),
+            )
+        )
     with contextlib.suppress(RuntimeError):
         box.send("writer", CONTENT)
     box.engine.process.wait(60)
@@ -71,7 +86,9 @@ def finishes_its_own_empty_file(box):
 
 @check
 def leaves_no_fragment_under_an_earlier_name(box):
-    file = die_writing(box, PAGE, errorOnExists=True, outputPattern="${UUID}", regenerateTemplate=True)
+    file = die_writing(
+        box, PAGE, errorOnExists=True, outputPattern="${UUID}", regenerateTemplate=True
+    )
     box.serve()
     box.wait_for("writer", sent=1)
     expect([each.read_bytes() for each in file.parent.iterdir()], [CONTENT])
@@ -91,7 +108,11 @@ def keeps_a_short_file_that_it_cannot_have_renamed(box):
     file = die_writing(box, PAGE, errorOnExists=True, temporary=True)
     file.write_bytes(CONTENT[:8])
     box.serve()
-    until(lambda: file.read_bytes() != CONTENT[:8] or "File exists" in str(box.engine.messages("writer")), "the retry")
+    until(
+        lambda: file.read_bytes() != CONTENT[:8]
+        or "File exists" in str(box.engine.messages("writer")),
+        "the retry",
+    )
     expect(file.read_bytes(), CONTENT[:8])
 
 
@@ -105,8 +126,11 @@ def leaves_no_part_of_a_document(box):
 def an_acknowledged_batch_is_stored(box):
     port = reserve_port()
     file, name = load_channel("production", box.folder, port)
-    file.write_text(file.read_text().replace("<processBatch>false", "<processBatch>true")
-                    .replace("<firstResponse>false", "<firstResponse>true"))
+    file.write_text(
+        file.read_text()
+        .replace("<processBatch>false", "<processBatch>true")
+        .replace("<firstResponse>false", "<firstResponse>true")
+    )
     box.serve(file)
     reply = Mllp(port, timeout=120).send(b"".join(adt(b"N%d" % number) for number in range(100)))
     box.kill()

@@ -6,7 +6,15 @@
 
 Needs a JRE and the package libh2-java.
 """
-import argparse, contextlib, json, pathlib, shutil, subprocess, sys, tempfile, unittest
+import argparse
+import contextlib
+import json
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -27,8 +35,13 @@ class JavaResources(unittest.TestCase):
         shutil.copy(H2, self.libs)
 
     def cli(self, *args, code=0):
-        result = subprocess.run([BINARY, *map(str, args), "--data-dir", self.data], input="m",
-                                capture_output=True, text=True, timeout=120)
+        result = subprocess.run(
+            [BINARY, *map(str, args), "--data-dir", self.data],
+            input="m",
+            capture_output=True,
+            text=True,
+            timeout=120,
+        )
         self.assertEqual(result.returncode, code, result.stderr)
         return result.stdout if code == 0 else result.stderr
 
@@ -47,9 +60,11 @@ class JavaResources(unittest.TestCase):
         channel = ET.parse(TESTS / "cases" / "raw_raw" / "channel.xml").getroot()
         channel.find("sourceConnector/transformer/elements/*/script").text = script
         destinations = channel.find("destinationConnectors")
-        del destinations[1 if writer else 0:]
+        del destinations[1 if writer else 0 :]
         if writer:
-            properties = ET.parse(TESTS / "engine/connectors" / "data" / "DatabaseDispatcherProperties.xml")
+            properties = ET.parse(
+                TESTS / "engine/connectors" / "data" / "DatabaseDispatcherProperties.xml"
+            )
             destinations[0].find("properties")[:] = list(properties.getroot())
             destinations[0].find("transportName").text = "Database Writer"
             for name, value in writer.items():
@@ -67,10 +82,16 @@ class JavaResources(unittest.TestCase):
         self.assertIn("no resource named", self.java("--add-resource", "H2", code=1))
         self.java("--mode", "fast", code=2)
         self.use_libraries()
-        self.assertIn("already", self.cli("add-resource", "--name", "H2", "--directory", ".", code=1))
-        self.cli("add-resource", "--name", "H2", "--directory", self.libs, "--parent-first", "--replace")
+        self.assertIn(
+            "already", self.cli("add-resource", "--name", "H2", "--directory", ".", code=1)
+        )
+        self.cli(
+            "add-resource", "--name", "H2", "--directory", self.libs, "--parent-first", "--replace"
+        )
         default, own = map(json.loads, self.cli("resources").splitlines())
-        self.assertEqual((default["libraries"], own["libraries"]), ([], [str(self.libs / "h2.jar")]))
+        self.assertEqual(
+            (default["libraries"], own["libraries"]), ([], [str(self.libs / "h2.jar")])
+        )
         self.assertTrue(own["parentFirst"])
         self.assertEqual(json.loads(self.java())["choice"], "JVM, for the libraries of H2")
 
@@ -99,15 +120,26 @@ class JavaResources(unittest.TestCase):
             self.assertIn("\"'m'\"", json.dumps(engine.messages("raw_raw")))
 
     def test_connector_uses_a_driver(self):
-        self.import_channel(writer={"driver": "org.h2.Driver", "url": "jdbc:h2:mem:a",
-                                    "query": "CREATE TABLE t (a INT)"})
+        self.import_channel(
+            writer={
+                "driver": "org.h2.Driver",
+                "url": "jdbc:h2:mem:a",
+                "query": "CREATE TABLE t (a INT)",
+            }
+        )
         self.use_libraries()
         with self.engine() as engine:
-            self.assertIn("Connected", self.cli("connector-action", "--channel", "raw_raw",
-                                                "--connector", 1, "test-connection"))
+            self.assertIn(
+                "Connected",
+                self.cli(
+                    "connector-action", "--channel", "raw_raw", "--connector", 1, "test-connection"
+                ),
+            )
             self.cli("deploy", "--channel", "raw_raw")
             self.cli("send", "--channel", "raw_raw", "-")
-            self.assertEqual(engine.messages("raw_raw")[0]["connectorMessages"][1]["status"], "SENT")
+            self.assertEqual(
+                engine.messages("raw_raw")[0]["connectorMessages"][1]["status"], "SENT"
+            )
 
 
 if __name__ == "__main__":

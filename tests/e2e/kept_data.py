@@ -2,9 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that deleting messages and changing metadata columns destroy no more than was chosen.
 
-    kept_data.py --millrace BIN
+kept_data.py --millrace BIN
 """
-import copy, json, pathlib, sys
+import copy
+import json
+import pathlib
+import sys
 import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -38,7 +41,10 @@ def deletes_only_what_matches(w):
         return {row["metaDataId"]: row["count"] for row in answer["undelivered"]}, answer["exact"]
 
     def stored():
-        return {m["messageId"]: [c["metaDataId"] for c in m["connectorMessages"]] for m in engine.messages(CHANNEL)}
+        return {
+            m["messageId"]: [c["metaDataId"] for c in m["connectorMessages"]]
+            for m in engine.messages(CHANNEL)
+        }
 
     with w.running(path) as engine:
         w.send_messages(9)
@@ -49,20 +55,44 @@ def deletes_only_what_matches(w):
         expected = {number: [0, 1, 2, 3] for number in range(1, 10)}
         assert stored() == expected
         for options, remaining, warning in (
-                ("--since 9", {9: None}, "1 of destination 1, 1 of destination 2"),
-                ("--since 8 --status SENT --destination 0", {8: None}, "1 of destination 1, 1 of destination 2"),
-                ("--text GIVEN^M7", {7: None}, "up to 1 of destination 1, 1 of destination 2"),
-                ("--since 6 --text OnlyInSecond", {6: [0, 1, 3]}, "up to 1 of destination 1, 1 of destination 2"),
-                ("--since 6 --status SENT", {6: [0, 1]}, ""),
-                ("--since 5 --status QUEUED", {5: [0, 3], 6: [0]}, "2 of destination 1, 1 of destination 2"),
-                ("--text GIVEN^M4 --status QUEUED", {4: [0, 3]}, "up to 1 of destination 1, 1 of destination 2"),
-                ("--status QUEUED --connector 2", dict.fromkeys((1, 2, 3), [0, 1, 3]), "3 of destination 2"),
-                ("--id 3", {3: None}, "1 of destination 1")):
+            ("--since 9", {9: None}, "1 of destination 1, 1 of destination 2"),
+            (
+                "--since 8 --status SENT --destination 0",
+                {8: None},
+                "1 of destination 1, 1 of destination 2",
+            ),
+            ("--text GIVEN^M7", {7: None}, "up to 1 of destination 1, 1 of destination 2"),
+            (
+                "--since 6 --text OnlyInSecond",
+                {6: [0, 1, 3]},
+                "up to 1 of destination 1, 1 of destination 2",
+            ),
+            ("--since 6 --status SENT", {6: [0, 1]}, ""),
+            (
+                "--since 5 --status QUEUED",
+                {5: [0, 3], 6: [0]},
+                "2 of destination 1, 1 of destination 2",
+            ),
+            (
+                "--text GIVEN^M4 --status QUEUED",
+                {4: [0, 3]},
+                "up to 1 of destination 1, 1 of destination 2",
+            ),
+            (
+                "--status QUEUED --connector 2",
+                dict.fromkeys((1, 2, 3), [0, 1, 3]),
+                "3 of destination 2",
+            ),
+            ("--id 3", {3: None}, "1 of destination 1"),
+        ):
             result = delete(options)
             expected = {number: parts for number, parts in (expected | remaining).items() if parts}
             assert stored() == expected, (options, stored())
             assert json.loads(result.stdout) == {"done": len(remaining)}, (options, result.stdout)
-            assert result.stderr.decode().strip().split("undelivered messages: ")[-1] == warning, (options, result.stderr)
+            assert result.stderr.decode().strip().split("undelivered messages: ")[-1] == warning, (
+                options,
+                result.stderr,
+            )
         w.out.unlink()
         until(lambda: engine.statistics(CHANNEL)["queued"] == 0, "the other queue to drain")
         assert {"1", "2"} == {file.name for file in w.out.iterdir()}
@@ -72,14 +102,22 @@ def deletes_only_what_matches(w):
 def columns_keep_their_values(w, encrypted=()):
     def deployed(name, kind):
         path = w.queue_channel(encrypted)
-        path.write_text(path.read_text().replace("MRN</name><type>STRING", f"{name}</name><type>{kind}"))
+        path.write_text(
+            path.read_text().replace("MRN</name><type>STRING", f"{name}</name><type>{kind}")
+        )
         return w.running(path)
 
     def values():
-        return [m["connectorMessages"][0]["metaData"] for m in w.json("messages", "--channel", CHANNEL)]
+        return [
+            m["connectorMessages"][0]["metaData"] for m in w.json("messages", "--channel", CHANNEL)
+        ]
 
     # Each variant of the column gets one message.
-    variants = ("MRN", "STRING", COLUMN.decode()), ("MRN", "NUMBER", int(COLUMN)), ("P" * 63, "STRING", COLUMN.decode())
+    variants = (
+        ("MRN", "STRING", COLUMN.decode()),
+        ("MRN", "NUMBER", int(COLUMN)),
+        ("P" * 63, "STRING", COLUMN.decode()),
+    )
     for name, kind, _ in variants:
         with deployed(name, kind):
             w.send_messages(1)
@@ -89,7 +127,9 @@ def columns_keep_their_values(w, encrypted=()):
         w.run("restore", w.folder / "backup")
     for index, (name, kind, value) in enumerate(variants):
         with deployed(name, kind):
-            assert values() == [{name: value if each == index else None} for each in range(3)], values()
+            assert values() == [
+                {name: value if each == index else None} for each in range(3)
+            ], values()
 
 
 @check

@@ -6,7 +6,13 @@
 
 The tests of the broker, publisher and AS4 commands cover their tables.
 """
-import itertools, os, pathlib, shutil, signal, subprocess, sys
+import itertools
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import sys
 import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -22,9 +28,20 @@ def queue_streamed_file(w, content):
     (w.folder / "in" / "scan").write_bytes(content)
     path = w.queue_channel(ENCRYPTION)
     channel = xml.parse(path).getroot()
-    configure(channel.find("sourceConnector"), "File Reader", "FileReceiver", {
-        "host": "in", "afterProcessingAction": "DELETE", "checkFileAge": "false", "pollConnectorProperties/pollOnStart": "true"})
-    channel.find("sourceConnector/properties").append(xml.fromstring("<streaming><enabled>true</enabled></streaming>"))
+    configure(
+        channel.find("sourceConnector"),
+        "File Reader",
+        "FileReceiver",
+        {
+            "host": "in",
+            "afterProcessingAction": "DELETE",
+            "checkFileAge": "false",
+            "pollConnectorProperties/pollOnStart": "true",
+        },
+    )
+    channel.find("sourceConnector/properties").append(
+        xml.fromstring("<streaming><enabled>true</enabled></streaming>")
+    )
     channel.find("preprocessingScript").text = "return message;"
     channel.find("properties/attachmentProperties/type").text = "None"
     path.write_bytes(xml.tostring(channel))
@@ -43,16 +60,25 @@ def a_kill_at_any_step_loses_nothing(w):
         assert b"engine's spool" in w.run("rotate-key", code=1).stderr
         shutil.rmtree(w.data / "spool", ignore_errors=True)
         spool.rename(w.data / "spool")
-    shim = {"LD_PRELOAD": w.options.shim, "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
+    shim = {
+        "LD_PRELOAD": w.options.shim,
+        "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0",
+    }
     for sync in itertools.count(1):
-        done = subprocess.run([w.binary, "rotate-key", "--data-dir", w.data], capture_output=True, timeout=120,
-                              env=os.environ | shim | {"KILL_AT_SYNC": str(sync)})
+        done = subprocess.run(
+            [w.binary, "rotate-key", "--data-dir", w.data],
+            capture_output=True,
+            timeout=120,
+            env=os.environ | shim | {"KILL_AT_SYNC": str(sync)},
+        )
         assert done.returncode in (0, -signal.SIGKILL), (sync, done.stderr)
         assert w.json("check") == [{"messages": 1, "problemCount": 0, "problems": []}], sync
         if done.returncode == 0:
             break
     print(f"  {sync - 1} kills")
-    assert len(list(w.data.glob("millrace.key.old-" + "?" * 16))) > 1, "no kill came after the commit"
+    assert (
+        len(list(w.data.glob("millrace.key.old-" + "?" * 16))) > 1
+    ), "no kill came after the commit"
     assert set((w.data / "spool").rglob("*")) <= set(files)
     w.out.unlink()
     with w.running() as engine:
@@ -67,7 +93,12 @@ def queues_and_archives_outlive_the_key(w):
     with w.running(w.queue_channel(ENCRYPTION)):
         w.send_messages(3)
         old = key.read_text()
-        assert subprocess.run([w.binary, "rotate-key", "--data-dir", w.data], capture_output=True).returncode != 0
+        assert (
+            subprocess.run(
+                [w.binary, "rotate-key", "--data-dir", w.data], capture_output=True
+            ).returncode
+            != 0
+        )
         assert key.read_text() == old
     key.chmod(0o640)
     assert pathlib.Path(w.json("rotate-key")[0]["oldKeyFile"]).read_text() == old
@@ -86,7 +117,9 @@ def queues_and_archives_outlive_the_key(w):
     w.run("rotate-key")
     with w.running() as engine:
         w.run("import-messages", "--channel", CHANNEL, *(w.folder / "archive").rglob("*.jsonl"))
-        assert [m["connectorMessages"][0]["metaData"] for m in engine.messages(CHANNEL)] == [{"MRN": COLUMN.decode()}] * 3
+        assert [m["connectorMessages"][0]["metaData"] for m in engine.messages(CHANNEL)] == [
+            {"MRN": COLUMN.decode()}
+        ] * 3
 
 
 @check
@@ -95,7 +128,9 @@ def the_index_is_built_again(w):
     w.run("index", "enable", CHANNEL)
     w.run("rotate-key")
     assert w.json("index", "list")[0]["enabled"]
-    assert len(w.json("messages", "--channel", CHANNEL, "--field", "PID-3.1=" + COLUMN.decode())) == 2
+    assert (
+        len(w.json("messages", "--channel", CHANNEL, "--field", "PID-3.1=" + COLUMN.decode())) == 2
+    )
 
 
 @check
@@ -104,7 +139,10 @@ def damage_is_refused_and_no_old_value_remains(w):
     if not w.database.exists():  # The files of PostgreSQL are out of reach.
         return
     with w.sql() as db:
-        values = [row[0] for row in db.execute("SELECT content FROM d_mc1 UNION SELECT channel FROM channel")]
+        values = [
+            row[0]
+            for row in db.execute("SELECT content FROM d_mc1 UNION SELECT channel FROM channel")
+        ]
         db.execute("UPDATE d_ma1 SET type = 'other' WHERE message_id = 7")
     key = (w.data / "millrace.key").read_text()
     assert b"message_id 7" in w.run("rotate-key", code=1).stderr

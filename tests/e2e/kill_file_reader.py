@@ -9,22 +9,38 @@ each kill, every file must be intact in one of the two folders, and every moved 
 matching message. At the end each file must have one message, except for at most one duplicate per
 kill.
 """
-import argparse, os, pathlib, random, subprocess, sys, tempfile, time
+import argparse
+import os
+import pathlib
+import random
+import subprocess
+import sys
+import tempfile
+import time
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from driver import TESTS, Millrace, Tally, adt, load_channel, poll
 from mllp_traffic import stored
-from driver import TESTS, Millrace, Tally, adt, load_channel
-from driver import poll
 
 
 def file_channel(mode, top):
     """The bench's channel of a storage mode, with a File Reader on top/in that moves to top/moved."""
     path, name = load_channel(mode, top / "out", 1, connections=1)
-    channel, reader = ET.parse(path), ET.parse(TESTS / "engine/connectors" / "data" / "FileReceiverProperties.xml").getroot()
-    for element, text in (("host", top / "in"), ("afterProcessingAction", "MOVE"), ("moveToDirectory", top / "moved"), ("checkFileAge", "false"),
-                          ("sortBy", "name"), ("pollConnectorProperties/pollOnStart", "true"), ("pollConnectorProperties/pollingFrequency", "50")):
+    channel, reader = (
+        ET.parse(path),
+        ET.parse(TESTS / "engine/connectors" / "data" / "FileReceiverProperties.xml").getroot(),
+    )
+    for element, text in (
+        ("host", top / "in"),
+        ("afterProcessingAction", "MOVE"),
+        ("moveToDirectory", top / "moved"),
+        ("checkFileAge", "false"),
+        ("sortBy", "name"),
+        ("pollConnectorProperties/pollOnStart", "true"),
+        ("pollConnectorProperties/pollingFrequency", "50"),
+    ):
         reader.find(element).text = str(text)
     source = channel.getroot().find("sourceConnector")
     properties = source.find("properties")
@@ -54,8 +70,17 @@ def one_run(binary, mode, kills, count, chance):
             there = moved() | set(os.listdir(top / "in"))
             lost = [c for c in files if c not in there]
             unsaid = [c for c in moved() if c.encode() not in raw]
-            changed = [c for c in moved() if raw.get(c.encode(), files[c]) != files[c] or (top / "moved" / c).read_bytes() != files[c]]
-            for word, which in ("files are gone", lost), ("files were moved without a message", unsaid), ("files or messages changed", changed):
+            changed = [
+                c
+                for c in moved()
+                if raw.get(c.encode(), files[c]) != files[c]
+                or (top / "moved" / c).read_bytes() != files[c]
+            ]
+            for word, which in (
+                ("files are gone", lost),
+                ("files were moved without a message", unsaid),
+                ("files or messages changed", changed),
+            ):
                 if which:
                     problems.append(f"{where}: {len(which)} {word}, as {sorted(which)[0]}")
 
@@ -83,11 +108,18 @@ def one_run(binary, mode, kills, count, chance):
             problems.append(f"{len(raw)} files have a message, not {count}")
         if twice > kills:
             problems.append(f"{twice} messages more than files, after {kills} kills")
-        return {"at_kill": at_kill, "messages": sum(times.values()), "twice": twice, "problems": problems}
+        return {
+            "at_kill": at_kill,
+            "messages": sum(times.values()),
+            "twice": twice,
+            "problems": problems,
+        }
 
 
 def main():
-    p = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    p = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     p.add_argument("--millrace", required=True)
     p.add_argument("--runs", type=int, default=3)
     p.add_argument("--kills", type=int, default=3)
@@ -96,13 +128,18 @@ def main():
     p.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
     a = p.parse_args()
     print(f"seed {a.seed}")
-    print(f"{'mode':12} {'run':>3} {'files':>6} {'moved at last kill':>18} {'messages':>8} {'twice':>5}")
+    print(
+        f"{'mode':12} {'run':>3} {'files':>6} {'moved at last kill':>18} {'messages':>8} {'twice':>5}"
+    )
     tally, chance = Tally(), random.Random(a.seed)
     for mode in a.modes.split(","):
         for run in range(1, a.runs + 1):
             try:
                 r = one_run(a.millrace, mode, a.kills, a.files, chance)
-                print(f"{mode:12} {run:3d} {a.files:6d} {r['at_kill']:18d} {r['messages']:8d} {r['twice']:5d}", flush=True)
+                print(
+                    f"{mode:12} {run:3d} {a.files:6d} {r['at_kill']:18d} {r['messages']:8d} {r['twice']:5d}",
+                    flush=True,
+                )
                 problems = r["problems"]
             except (OSError, RuntimeError, subprocess.SubprocessError, ValueError) as e:
                 print(f"{mode:12} {run:3d}")

@@ -10,11 +10,16 @@ watches the first messages being processed in order. Fails where the peak of its
 processed, and, with --within, where the first message took longer. --drain waits until all are processed and counts them.
 Closes with 'N passed, N failed'. Standard library only.
 """
-import argparse, pathlib, subprocess, sys, tempfile, time
+import argparse
+import pathlib
+import subprocess
+import sys
+import tempfile
+import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import Millrace, Tally, reserve_port, load_channel
+from driver import Millrace, Tally, load_channel, reserve_port
 
 STALL_SECONDS = 60  # without progress; the total time depends on the machine
 
@@ -28,13 +33,17 @@ def peak_mb(pid):
 
 def channel_file(folder):
     path, name = load_channel("raw", folder, reserve_port(), connections=1)
-    text = path.read_text().replace("<respondAfterProcessing>true<", "<respondAfterProcessing>false<", 1)
+    text = path.read_text().replace(
+        "<respondAfterProcessing>true<", "<respondAfterProcessing>false<", 1
+    )
     path.write_text(text)
     return path, name, text.split("<id>", 1)[1].split("</id>", 1)[0]
 
 
 def main():
-    p = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    p = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     p.add_argument("--millrace", required=True)
     p.add_argument("--fill-store", required=True)
     p.add_argument("--count", type=int, default=20000)
@@ -50,10 +59,30 @@ def main():
         path, name, channel_id = channel_file(out)
         Millrace(a.millrace, data, [path]).stop()  # makes the channel's tables
         started = time.monotonic()
-        subprocess.run([a.fill_store, "--data-dir", data, "--channel", channel_id, "--count", str(a.count), "--bytes", str(a.bytes),
-                        "--mode", "raw", "--state", "received"], check=True, stderr=subprocess.DEVNULL)
-        print(f"{a.count} messages of {a.bytes} bytes written in {time.monotonic() - started:.0f} s, "
-              f"{sum(f.stat().st_size for f in data.rglob('*') if f.is_file()) / 1e6:.0f} MB", flush=True)
+        subprocess.run(
+            [
+                a.fill_store,
+                "--data-dir",
+                data,
+                "--channel",
+                channel_id,
+                "--count",
+                str(a.count),
+                "--bytes",
+                str(a.bytes),
+                "--mode",
+                "raw",
+                "--state",
+                "received",
+            ],
+            check=True,
+            stderr=subprocess.DEVNULL,
+        )
+        print(
+            f"{a.count} messages of {a.bytes} bytes written in {time.monotonic() - started:.0f} s, "
+            f"{sum(f.stat().st_size for f in data.rglob('*') if f.is_file()) / 1e6:.0f} MB",
+            flush=True,
+        )
 
         started = time.monotonic()
         engine = Millrace(a.millrace, data, [])
@@ -63,7 +92,10 @@ def main():
             wanted = a.count if a.drain else min(a.count, 500)
             while processed < wanted and time.monotonic() < limit and engine.process.poll() is None:
                 time.sleep(0.5 if processed else 0)  # each poll starts a process
-                before, processed = processed, engine.statistics(name)["sent"] // 2  # two destinations
+                before, processed = (
+                    processed,
+                    engine.statistics(name)["sent"] // 2,
+                )  # two destinations
                 if processed > before:
                     limit = time.monotonic() + STALL_SECONDS
                 if processed and first is None:
@@ -71,8 +103,10 @@ def main():
             memory = peak_mb(engine.process.pid)
         finally:
             engine.stop()
-        print(f"ready after {ready:.2f} s, first message processed after {first or float('nan'):.2f} s, "
-              f"{processed} processed after {time.monotonic() - started:.1f} s, peak {memory:.0f} MB")
+        print(
+            f"ready after {ready:.2f} s, first message processed after {first or float('nan'):.2f} s, "
+            f"{processed} processed after {time.monotonic() - started:.1f} s, peak {memory:.0f} MB"
+        )
         tally.add(processed >= wanted)
         tally.add(0 < memory < a.memory_mb)
         if a.within is not None:

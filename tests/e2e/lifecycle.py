@@ -2,22 +2,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks chained channels, halts, messages that kill the engine, and running as a service.
 
-    lifecycle.py --millrace BIN [--restarts 50] [--only NAME]
+lifecycle.py --millrace BIN [--restarts 50] [--only NAME]
 """
-import fcntl, json, os, pathlib, resource, select, signal, socket, socketserver
-import subprocess, sys, threading
+import fcntl
+import json
+import os
+import pathlib
+import resource
+import select
+import signal
+import socket
+import socketserver
+import subprocess
+import sys
+import threading
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from driver import TESTS, desktop_program, reserve_port, until
+from harness import DESTINATION, SOURCE, Sandbox, check, main, use_connector
 from mllp_traffic import Sender, stored
-from harness import DESTINATION, SOURCE, use_connector
-from driver import TESTS, desktop_program, reserve_port
-from driver import until
-from harness import Sandbox
-from harness import check, main
 
-PATIENCE = 30   # seconds; a halt must not pass by waiting for a longer timeout
+PATIENCE = 30  # seconds; a halt must not pass by waiting for a longer timeout
 HANG = "java.lang.Thread.sleep(3600000);"
 SOURCE_QUEUE = {SOURCE + "/respondAfterProcessing": "false"}
 DESTINATION_QUEUE = {DESTINATION + "/queueEnabled": "true"}
@@ -36,9 +43,12 @@ class ProcessSandbox(Sandbox):
         texts = {"id": name, "name": name, SOURCE + "transformer//script": step}
         if port:
             use_connector(channel, SOURCE, "TCP Listener", "TcpReceiver")
-            texts |= {SOURCE + "/host": "127.0.0.1", SOURCE + "/port": port,
-                      SOURCE + "/responseVariable": "Postprocessor",
-                      "postprocessingScript": r"return '\rMSA|AA|' + $c('control');"}
+            texts |= {
+                SOURCE + "/host": "127.0.0.1",
+                SOURCE + "/port": port,
+                SOURCE + "/responseVariable": "Postprocessor",
+                "postprocessingScript": r"return '\rMSA|AA|' + $c('control');",
+            }
             texts[SOURCE + "transformer//script"] += "$c('control', String(msg).split('|')[9]);"
         if sender:
             use_connector(channel, DESTINATION, *sender)
@@ -53,11 +63,15 @@ class ProcessSandbox(Sandbox):
         self.channel_files[-1].write_bytes(content)
 
     def launch(self, **options):
-        self.process = self.spawn("serve", *(f"--deploy={file}" for file in self.channel_files), **options)
+        self.process = self.spawn(
+            "serve", *(f"--deploy={file}" for file in self.channel_files), **options
+        )
 
     def start(self, **options):
         self.launch(**options)
-        assert select.select([self.process.stdout], [], [], PATIENCE)[0], "timed out waiting for ready"
+        assert select.select([self.process.stdout], [], [], PATIENCE)[
+            0
+        ], "timed out waiting for ready"
         assert self.process.stdout.readline() == b"ready\n", "the engine did not start"
 
     def end(self, number=signal.SIGTERM):
@@ -114,7 +128,11 @@ def chain(w):
     """Adds a -> b -> c, with a Channel Writer, a source queue and a router call. Returns a's port."""
     port = reserve_port()
     w.add_channel("a", "java.lang.Thread.sleep(10);", to="b", port=port)
-    w.add_channel("b", "java.lang.Thread.sleep(10); router.routeMessage('c', String(msg));", settings=SOURCE_QUEUE)
+    w.add_channel(
+        "b",
+        "java.lang.Thread.sleep(10); router.routeMessage('c', String(msg));",
+        settings=SOURCE_QUEUE,
+    )
     w.add_channel("c")
     return port
 
@@ -162,9 +180,13 @@ def a_chain_survives_redeployment(w):
 def crossing_pair(w):
     """Starts two channels, each holding a message that goes to the other once `go` exists."""
     for name, other in "ab", "ba":
-        w.add_channel(name, f"if (msg == 'routed') destinationSet.removeAll(); else {{ {w.mark(name)}"
-                  f"while (!new java.io.File('{w.folder}/go').exists()) java.lang.Thread.sleep(10);"
-                  "msg = 'routed'; }", to=other)
+        w.add_channel(
+            name,
+            f"if (msg == 'routed') destinationSet.removeAll(); else {{ {w.mark(name)}"
+            f"while (!new java.io.File('{w.folder}/go').exists()) java.lang.Thread.sleep(10);"
+            "msg = 'routed'; }",
+            to=other,
+        )
     w.start()
     clients = [w.start_send(name) for name in "ab"]
     for name in "ab":
@@ -179,7 +201,10 @@ def a_deadlock_fails_one_message(w):
     (w.folder / "go").touch()
     for client in clients:
         client.wait(PATIENCE)
-    assert sorted("would deadlock" in w.output("messages", "--channel", name) for name in "ab") == [False, True]
+    assert sorted("would deadlock" in w.output("messages", "--channel", name) for name in "ab") == [
+        False,
+        True,
+    ]
     assert w.end() == 0
 
 
@@ -212,6 +237,7 @@ def halt_leaves_a_routed_message_to_its_target(w):
 
 def relay(path):
     """Returns a TCP port that leads to the Unix socket `path`."""
+
     class Handler(socketserver.BaseRequestHandler):
         def handle(self):
             with socket.socket(socket.AF_UNIX) as inner:
@@ -227,7 +253,9 @@ def relay(path):
 
 
 def connect(url):
-    return f"var db = DatabaseConnectionFactory.createDatabaseConnection('', '{url}', 'millrace', '');"
+    return (
+        f"var db = DatabaseConnectionFactory.createDatabaseConnection('', '{url}', 'millrace', '');"
+    )
 
 
 @check
@@ -238,13 +266,22 @@ def halt_cancels_a_query(w):
     if (w.data / "database").exists():  # Written by on_postgres.py.
         port = relay((w.data / "database").read_text().split("host=")[1].strip() + "/.s.PGSQL.5432")
         url, query = f"jdbc:postgresql://127.0.0.1:{port}/postgres", "SELECT pg_sleep(3600)"
-    w.add_channel("a", connect(url) + w.mark("inside") + f"try {{ db.executeCachedQuery('{query}'); }} catch (e) {{}}")
+    w.add_channel(
+        "a",
+        connect(url)
+        + w.mark("inside")
+        + f"try {{ db.executeCachedQuery('{query}'); }} catch (e) {{}}",
+    )
     w.start()
     w.start_send("a")
     w.reached("inside")
     w.halt("a")
     assert w.status("a")["sent"] == 0
-    until(lambda: "Script Database" not in w.output("status", "--threads"), "the query to end", PATIENCE)
+    until(
+        lambda: "Script Database" not in w.output("status", "--threads"),
+        "the query to end",
+        PATIENCE,
+    )
 
 
 @check
@@ -263,8 +300,15 @@ def halt_leaves_a_silent_database_behind(w):
 @check
 def a_fifo_without_a_reader_is_an_error(w):
     os.mkfifo(w.folder / "fifo")
-    w.add_channel("a", sender=("File Writer", "FileDispatcher"), settings={
-        DESTINATION + "/host": w.folder, DESTINATION + "/outputPattern": "fifo", DESTINATION + "/template": "x"})
+    w.add_channel(
+        "a",
+        sender=("File Writer", "FileDispatcher"),
+        settings={
+            DESTINATION + "/host": w.folder,
+            DESTINATION + "/outputPattern": "fifo",
+            DESTINATION + "/template": "x",
+        },
+    )
     w.start()
     w.start_send("a").wait(PATIENCE)
     assert w.status("a")["error"] == 1
@@ -274,7 +318,10 @@ def a_fifo_without_a_reader_is_an_error(w):
 def halt_names_what_it_cannot_wake(w):
     # Halting one channel does not interrupt a global script.
     script = w.mark("inside") + HANG
-    w.add_file("global", f"<map><entry><string>Undeploy</string><string>{script}</string></entry></map>".encode())
+    w.add_file(
+        "global",
+        f"<map><entry><string>Undeploy</string><string>{script}</string></entry></map>".encode(),
+    )
     w.add_channel("a")
     w.start()
     w.spawn("undeploy", "--channel", "a")
@@ -298,14 +345,27 @@ def the_second_signal_always_ends_the_process(w):
 @check
 def exports_and_connectors_spare_the_key(w):
     key = w.data / "millrace.key"
-    w.add_channel("a", sender=("File Writer", "FileDispatcher"), settings={
-        DESTINATION + "/host": w.folder, DESTINATION + "/outputPattern": "soft", DESTINATION + "properties/template": "x"})
+    w.add_channel(
+        "a",
+        sender=("File Writer", "FileDispatcher"),
+        settings={
+            DESTINATION + "/host": w.folder,
+            DESTINATION + "/outputPattern": "soft",
+            DESTINATION + "properties/template": "x",
+        },
+    )
     w.start()
     before = key.read_bytes()
     (w.folder / "soft").symlink_to(key)
     os.link(key, w.folder / "hard")
     w.start_send("a").wait(PATIENCE)
-    for path in (key, w.folder / "soft", w.folder / "hard", w.data / "millrace.db", w.data / "millrace.db-journal"):
+    for path in (
+        key,
+        w.folder / "soft",
+        w.folder / "hard",
+        w.data / "millrace.db",
+        w.data / "millrace.db-journal",
+    ):
         assert w.spawn("export-messages", "--channel", "a", "--all", path).wait(PATIENCE) != 0, path
     assert key.read_bytes() == before and w.status("a")["error"] == 1
 
@@ -359,16 +419,25 @@ def the_source_queue_sets_aside_a_fatal_message(w):
 
 @check
 def a_destination_queue_sets_aside_a_fatal_message(w):
-    poison(w, sender=("JavaScript Writer", "JavaScriptDispatcher"),
-           settings=DESTINATION_QUEUE | {DESTINATION + "properties/script": hang_on_poison(w)})
+    poison(
+        w,
+        sender=("JavaScript Writer", "JavaScriptDispatcher"),
+        settings=DESTINATION_QUEUE | {DESTINATION + "properties/script": hang_on_poison(w)},
+    )
 
 
 @check
 def a_message_that_waits_for_its_peer_is_not_set_aside(w):
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(PATIENCE)
-        w.add_channel("a", sender=("TCP Sender", "TcpDispatcher"), settings={
-            DESTINATION + "/remotePort": server.getsockname()[1], DESTINATION + "/responseTimeout": 600000})
+        w.add_channel(
+            "a",
+            sender=("TCP Sender", "TcpDispatcher"),
+            settings={
+                DESTINATION + "/remotePort": server.getsockname()[1],
+                DESTINATION + "/responseTimeout": 600000,
+            },
+        )
         w.start()
         w.start_send("a")
         for attempt in range(5):
@@ -415,9 +484,15 @@ def only_an_unclean_exit_is_reported(w):
 
 @check
 def the_ui_stops_on_a_signal(w):
-    w.process = w.spawn(executable=desktop_program(w.options.millrace),
-                       env=os.environ | {"QT_QPA_PLATFORM": "offscreen", "XDG_CONFIG_HOME": str(w.folder),
-                                         "DBUS_SESSION_BUS_ADDRESS": "disabled:"})
+    w.process = w.spawn(
+        executable=desktop_program(w.options.millrace),
+        env=os.environ
+        | {
+            "QT_QPA_PLATFORM": "offscreen",
+            "XDG_CONFIG_HOME": str(w.folder),
+            "DBUS_SESSION_BUS_ADDRESS": "disabled:",
+        },
+    )
     until(lambda: w.spawn("status").wait(PATIENCE) == 0, "the UI")
     assert w.end() == 0, "it was killed"
     assert "Server shutdown" in w.output("events")

@@ -6,16 +6,32 @@
 
 The metrics are also checked with `promtool`, if that is on the PATH.
 """
-import argparse, contextlib, fcntl, http.client, json, os, pathlib, pty, re, shutil, socket, struct, sys
-import sqlite3, subprocess, tempfile, termios, tty
+import argparse
+import contextlib
+import fcntl
+import http.client
+import json
+import os
+import pathlib
+import pty
+import re
+import shutil
+import socket
+import sqlite3
+import struct
+import subprocess
+import sys
+import tempfile
+import termios
+import tty
 import xml.etree.ElementTree as xml
 from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from metrics import parse_metrics
 from driver import NOT_DEPLOYED, Millrace, Mllp, accepted, adt, load_channel, reserve_port, until
 from harness import configure
+from metrics import parse_metrics
 
 NAME = "load_development_8"
 CONTROLS = "\x1b]0;title\x07\u009b2J\u202e"
@@ -34,7 +50,9 @@ def write_channel(folder, port, *replacements):
 
 
 def run(binary, folder, *arguments, code=0):
-    done = subprocess.run([binary, *arguments, "--data-dir", folder / "data"], capture_output=True, timeout=60)
+    done = subprocess.run(
+        [binary, *arguments, "--data-dir", folder / "data"], capture_output=True, timeout=60
+    )
     assert done.returncode == code, (arguments, done.returncode, done.stderr)
     return done
 
@@ -45,8 +63,11 @@ def on_terminal(binary, folder, *arguments, stream="stdout", term="xterm"):
     tty.setraw(slave)
     fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("4H", 24, 120, 0, 0))
     environment = {**os.environ, "TERM": term, "TZ": "UTC-2", "LC_ALL": "C.UTF-8"}
-    with subprocess.Popen([binary, *arguments, "--data-dir", folder / "data"], env=environment,
-                          **{"stdout": subprocess.DEVNULL, stream: slave}) as process:
+    with subprocess.Popen(
+        [binary, *arguments, "--data-dir", folder / "data"],
+        env=environment,
+        **{"stdout": subprocess.DEVNULL, stream: slave},
+    ) as process:
         os.close(slave)
         output = b""
         with contextlib.suppress(OSError):  # EIO once the command has ended
@@ -60,9 +81,15 @@ def on_terminal(binary, folder, *arguments, stream="stdout", term="xterm"):
 @contextlib.contextmanager
 def serving(binary, folder, *options):
     """Runs `serve` without waiting for it. Its stderr goes to the file "stderr"."""
-    with open(folder / "stderr", "wb") as errors, subprocess.Popen(
-            [binary, "serve", "--data-dir", folder / "data", *options], stdout=subprocess.PIPE, stderr=errors,
-            text=True) as process:
+    with (
+        open(folder / "stderr", "wb") as errors,
+        subprocess.Popen(
+            [binary, "serve", "--data-dir", folder / "data", *options],
+            stdout=subprocess.PIPE,
+            stderr=errors,
+            text=True,
+        ) as process,
+    ):
         try:
             yield process
         finally:
@@ -74,8 +101,12 @@ def notifies_systemd(binary, folder):
         """Returns what `serve` reports if it is stopped once it is ready, and its exit code."""
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
             manager.bind(name.replace("@", "\0"))
-            with subprocess.Popen([binary, "serve", "--data-dir", folder / "data", *options], stdout=subprocess.PIPE,
-                                  stderr=subprocess.DEVNULL, env={**os.environ, "NOTIFY_SOCKET": name}) as process:
+            with subprocess.Popen(
+                [binary, "serve", "--data-dir", folder / "data", *options],
+                stdout=subprocess.PIPE,
+                stderr=subprocess.DEVNULL,
+                env={**os.environ, "NOTIFY_SOCKET": name},
+            ) as process:
                 if process.stdout.readline() == b"ready\n":
                     process.terminate()
             manager.setblocking(False)
@@ -88,7 +119,10 @@ def notifies_systemd(binary, folder):
 
     starting = ["STATUS=Opening the workspace", "STATUS=Deploying channels"]
     stopping = "STOPPING=1\nSTATUS=Stopping"
-    assert notifications(str(folder / "notify")) == (starting + ["READY=1\nSTATUS=Running", stopping], 0)
+    assert notifications(str(folder / "notify")) == (
+        starting + ["READY=1\nSTATUS=Running", stopping],
+        0,
+    )
     abstract, missing = f"@{folder}/notify", ("--deploy", folder / "missing.xml")
     assert notifications(abstract, *missing) == (starting, NOT_DEPLOYED)
     received, code = notifications(abstract, *missing, "--keep-going")
@@ -99,21 +133,35 @@ def serves_metrics(binary, folder):
     port, odd_name = reserve_port(), 'a "b" \\ {c},\né'
     # The scripts wait for these files, which holds the engine while it starts and stops.
     wait = "while (!new java.io.File('%s').exists()) java.lang.Thread.sleep(10);"
-    channel = write_channel(folder, port, ("<name>append<", f"<name>{odd_name}<"),
-                            ("<deployScript>", "<deployScript>" + wait % (folder / "start")),
-                            ("<undeployScript>", "<undeployScript>" + wait % (folder / "stop")))
+    channel = write_channel(
+        folder,
+        port,
+        ("<name>append<", f"<name>{odd_name}<"),
+        ("<deployScript>", "<deployScript>" + wait % (folder / "start")),
+        ("<undeployScript>", "<undeployScript>" + wait % (folder / "stop")),
+    )
     with serving(binary, folder, "--metrics", "0", "--deploy", channel) as engine:
         try:
-            metrics_port = int(re.fullmatch(r"metrics http://127.0.0.1:(\d+)/metrics\n", engine.stdout.readline())[1])
+            metrics_port = int(
+                re.fullmatch(r"metrics http://127.0.0.1:(\d+)/metrics\n", engine.stdout.readline())[
+                    1
+                ]
+            )
 
             def request(path, method="GET"):
-                with contextlib.closing(http.client.HTTPConnection("127.0.0.1", metrics_port, timeout=60)) as client:
+                with contextlib.closing(
+                    http.client.HTTPConnection("127.0.0.1", metrics_port, timeout=60)
+                ) as client:
                     client.request(method, path)
                     response = client.getresponse()
                     return response.status, response.read().decode()
 
             def value(name, **labels):
-                (found,) = [each[2] for each in samples if each[0] == name and labels.items() <= each[1].items()]
+                (found,) = [
+                    each[2]
+                    for each in samples
+                    if each[0] == name and labels.items() <= each[1].items()
+                ]
                 return found
 
             assert request("/healthz") == (503, "starting\n")
@@ -131,8 +179,12 @@ def serves_metrics(binary, folder):
             run(binary, folder, "broker", "save", "queue://orders")
             for address in "queue://orders", "queue://SECRET1", "queue://SECRET2":
                 run(binary, folder, "broker", "send", address, channel)
-            text = until(lambda: (text := request("/metrics")[1]) and not re.search(r"_success\S+ 0", text)
-                         and re.search(r"queue_retrying.* 1\n", text) and text)
+            text = until(
+                lambda: (text := request("/metrics")[1])
+                and not re.search(r"_success\S+ 0", text)
+                and re.search(r"queue_retrying.* 1\n", text)
+                and text
+            )
             assert "SECRET" not in text and "not_a_folder" not in text
             samples = parse_metrics(text)
             assert value("millrace_healthy") == 1
@@ -148,14 +200,20 @@ def serves_metrics(binary, folder):
             assert value("millrace_broker_messages", destination="other") == 2
             assert value("millrace_publisher_stored_documents", connection="local") == 0
             assert 3 < value("process_threads") < 200 and 3 < value("process_open_fds") < 200
-            assert 1e6 < value("process_resident_memory_bytes") < value("process_virtual_memory_bytes")
-            documented = (pathlib.Path(__file__).parents[2] / "docs/reference/operations.md").read_text()
+            assert (
+                1e6 < value("process_resident_memory_bytes") < value("process_virtual_memory_bytes")
+            )
+            documented = (
+                pathlib.Path(__file__).parents[2] / "docs/reference/operations.md"
+            ).read_text()
             assert not [name for name, _, _ in samples if f"`{name}`" not in documented]
             if shutil.which("promtool"):
                 subprocess.run(["promtool", "check", "metrics"], input=text.encode(), check=True)
                 print("promtool accepts the metrics")
 
-            in_use = run(binary, folder / "other", "serve", "--metrics", f"127.0.0.1:{metrics_port}", code=1)
+            in_use = run(
+                binary, folder / "other", "serve", "--metrics", f"127.0.0.1:{metrics_port}", code=1
+            )
             assert str(metrics_port).encode() in in_use.stderr
             engine.terminate()
             until(lambda: request("/healthz") == (503, "stopping\n"))
@@ -169,27 +227,75 @@ def serves_metrics(binary, folder):
 
 def shows_failing_sources(binary, folder):
     peer_port, broker_port, http_port = reserve_port(), reserve_port(), reserve_port()
-    polling = {"pollConnectorProperties/pollingFrequency": "200", "pollConnectorProperties/pollOnStart": "true"}
+    polling = {
+        "pollConnectorProperties/pollingFrequency": "200",
+        "pollConnectorProperties/pollOnStart": "true",
+    }
     reading = polling | {"checkFileAge": "false"}
     sources = {
         "missing": ("File Reader", "File", reading | {"host": f"{folder}/missing"}),
-        "stuck": ("File Reader", "File", reading | {
-            "host": f"{folder}/in", "afterProcessingAction": "MOVE", "moveToDirectory": f"{folder}/blocked/done"}),
-        "database": ("Database Reader", "Database", polling | {
-            "driver": "org.sqlite.JDBC", "url": f"jdbc:sqlite:{folder}/orders.db", "select": "SELECT id FROM orders",
-            "retryCount": "100000", "retryInterval": "200"}),
-        "script": ("JavaScript Reader", "JavaScript", polling | {
-            "script": f"if (!new java.io.File('{folder}/missing').exists()) throw 'down';"}),
-        "client": ("TCP Listener", "Tcp", {
-            "serverMode": "false", "remoteAddress": "127.0.0.1", "remotePort": str(peer_port), "reconnectInterval": "200",
-            "listenerConnectorProperties/host": "127.0.0.1", "listenerConnectorProperties/port": "0"}),
-        "jms": ("JMS Listener", "Jms", {
-            "useJndi": "true", "jndiProviderUrl": f"amqp://127.0.0.1:{broker_port}", "destinationName": "dynamicQueues/orders",
-            "jndiInitialContextFactory": "org.apache.qpid.jms.jndi.JmsInitialContextFactory",
-            "jndiConnectionFactoryName": "ConnectionFactory", "reconnectIntervalMillis": "200"}),
+        "stuck": (
+            "File Reader",
+            "File",
+            reading
+            | {
+                "host": f"{folder}/in",
+                "afterProcessingAction": "MOVE",
+                "moveToDirectory": f"{folder}/blocked/done",
+            },
+        ),
+        "database": (
+            "Database Reader",
+            "Database",
+            polling
+            | {
+                "driver": "org.sqlite.JDBC",
+                "url": f"jdbc:sqlite:{folder}/orders.db",
+                "select": "SELECT id FROM orders",
+                "retryCount": "100000",
+                "retryInterval": "200",
+            },
+        ),
+        "script": (
+            "JavaScript Reader",
+            "JavaScript",
+            polling
+            | {"script": f"if (!new java.io.File('{folder}/missing').exists()) throw 'down';"},
+        ),
+        "client": (
+            "TCP Listener",
+            "Tcp",
+            {
+                "serverMode": "false",
+                "remoteAddress": "127.0.0.1",
+                "remotePort": str(peer_port),
+                "reconnectInterval": "200",
+                "listenerConnectorProperties/host": "127.0.0.1",
+                "listenerConnectorProperties/port": "0",
+            },
+        ),
+        "jms": (
+            "JMS Listener",
+            "Jms",
+            {
+                "useJndi": "true",
+                "jndiProviderUrl": f"amqp://127.0.0.1:{broker_port}",
+                "destinationName": "dynamicQueues/orders",
+                "jndiInitialContextFactory": "org.apache.qpid.jms.jndi.JmsInitialContextFactory",
+                "jndiConnectionFactoryName": "ConnectionFactory",
+                "reconnectIntervalMillis": "200",
+            },
+        ),
         "idle": ("File Reader", "File", reading | {"host": f"{folder}/empty"}),
-        "listener": ("HTTP Listener", "Http", {
-            "listenerConnectorProperties/host": "127.0.0.1", "listenerConnectorProperties/port": str(http_port)})}
+        "listener": (
+            "HTTP Listener",
+            "Http",
+            {
+                "listenerConnectorProperties/host": "127.0.0.1",
+                "listenerConnectorProperties/port": str(http_port),
+            },
+        ),
+    }
     for name in "in", "empty":
         (folder / name).mkdir()
     (folder / "in" / "a.hl7").write_bytes(adt(b"1"))
@@ -207,13 +313,27 @@ def shows_failing_sources(binary, folder):
         assert engine.stdout.readline() == "ready\n", (folder / "stderr").read_text()
 
         def expect_failing(names):
-            until(lambda: names == {row["name"] for row in json.loads(run(binary, folder, "status").stdout)["channels"]
-                                    if row.get("sourceFailing")}, f"{names} to be failing")
-            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", metrics_port, timeout=60)) as client:
+            until(
+                lambda: names
+                == {
+                    row["name"]
+                    for row in json.loads(run(binary, folder, "status").stdout)["channels"]
+                    if row.get("sourceFailing")
+                },
+                f"{names} to be failing",
+            )
+            with contextlib.closing(
+                http.client.HTTPConnection("127.0.0.1", metrics_port, timeout=60)
+            ) as client:
                 client.request("GET", "/metrics")
                 samples = parse_metrics(client.getresponse().read().decode())
-            for metric, expected in ("millrace_channel_source_failing", names), ("millrace_queue_retrying", set()):
-                assert {labels["channel"] for name, labels, value in samples if name == metric and value} == expected
+            for metric, expected in ("millrace_channel_source_failing", names), (
+                "millrace_queue_retrying",
+                set(),
+            ):
+                assert {
+                    labels["channel"] for name, labels, value in samples if name == metric and value
+                } == expected
             assert ("SOURCE FAILING" in on_terminal(binary, folder, "status")) == bool(names)
 
         with socket.create_connection(("127.0.0.1", http_port), timeout=60) as stranger:
@@ -239,29 +359,65 @@ def shows_failing_sources(binary, folder):
 def logs_json(binary, folder):
     port = reserve_port()
     channel = write_channel(
-        folder, port, ("<deployScript>", r"<deployScript>logger.error('a\n\u009b\u2028 ftp://me:hunter2@host/');"),
-        ("<preprocessingScript>", "<preprocessingScript>throw message;"))
+        folder,
+        port,
+        (
+            "<deployScript>",
+            r"<deployScript>logger.error('a\n\u009b\u2028 ftp://me:hunter2@host/');",
+        ),
+        ("<preprocessingScript>", "<preprocessingScript>throw message;"),
+    )
     for options, is_withheld in ((), True), (("--log-confidential",), False):
-        with serving(binary, folder, "--log-format", "json", "--keep-going", "--deploy", channel,
-                     "--deploy", folder / "missing.xml", *options) as engine:
+        with serving(
+            binary,
+            folder,
+            "--log-format",
+            "json",
+            "--keep-going",
+            "--deploy",
+            channel,
+            "--deploy",
+            folder / "missing.xml",
+            *options,
+        ) as engine:
             assert engine.stdout.readline() == "ready\n"
             Mllp(port).send(adt(b"SECRET"))
         for file in folder / "data" / "millrace.log", folder / "stderr":
             text = file.read_text()
             entries = [json.loads(line) for line in text.splitlines()]
             for entry in entries:
-                assert set(entry) == {"time", "level", "logger", "thread", "message", "fields"}, entry
+                assert set(entry) == {
+                    "time",
+                    "level",
+                    "logger",
+                    "thread",
+                    "message",
+                    "fields",
+                }, entry
                 assert re.fullmatch(r"[-\d]{10}T[:\d]{8}\.\d{3}Z", entry["time"])
-            assert ("SECRET" not in text) == is_withheld and "hunter2" not in text and "\u009b" not in text
-            assert any(entry["level"] == "error" and entry["message"] == "a\n\u009b\u2028 ftp://me:***@host/"
-                       for entry in entries), text
-            assert not is_withheld or any("(withheld)" in entry["fields"].values() for entry in entries)
+            assert (
+                ("SECRET" not in text) == is_withheld
+                and "hunter2" not in text
+                and "\u009b" not in text
+            )
+            assert any(
+                entry["level"] == "error"
+                and entry["message"] == "a\n\u009b\u2028 ftp://me:***@host/"
+                for entry in entries
+            ), text
+            assert not is_withheld or any(
+                "(withheld)" in entry["fields"].values() for entry in entries
+            )
         assert any("missing.xml" in entry["message"] for entry in entries)
     assert b"text or json" in run(binary, folder, "serve", "--log-format", "xml", code=2).stderr
 
 
 def gives_the_journal_priorities(binary, folder):
-    channel = write_channel(folder, reserve_port(), ("<deployScript>", "<deployScript>logger.error('a'); logger.warn('b');"))
+    channel = write_channel(
+        folder,
+        reserve_port(),
+        ("<deployScript>", "<deployScript>logger.error('a'); logger.warn('b');"),
+    )
     (stream := folder / "stderr").touch()
     # A process also inherits the variable if its output goes elsewhere.
     for inode, expected in (stream.stat().st_ino, {"<3>", "<4>"}), (0, set()):
@@ -283,7 +439,9 @@ def prints_tables(binary, folder):
 
     port = reserve_port()
     (folder / "data").mkdir(0o700)
-    engine = Millrace(binary, folder / "data", [write_channel(folder, port, ("<name>to nothing<", "<name>検査<"))])
+    engine = Millrace(
+        binary, folder / "data", [write_channel(folder, port, ("<name>to nothing<", "<name>検査<"))]
+    )
     try:
         assert accepted(Mllp(port).send(adt(b"1").replace(b"LOADAPP", CONTROLS.encode())), b"1")
         assert table("status") == [
@@ -291,12 +449,18 @@ def prints_tables(binary, folder):
             "load_development_8  STARTED         1         0       1     1        0",
             "  Source            STARTED         1         0       0     0        0",
             "  append            STARTED         1         0       1     0        0",
-            "  検査              STARTED         1         0       0     1        0"], table("status")
+            "  検査              STARTED         1         0       0     1        0",
+        ], table("status")
         assert cells(table("queues")[1])[:5] == [NAME, "1", "append", "STARTED", "1"]
-        assert on_terminal(binary, folder, "status", "--json").encode() == run(binary, folder, "status").stdout
+        assert (
+            on_terminal(binary, folder, "status", "--json").encode()
+            == run(binary, folder, "status").stdout
+        )
         assert table("status", "--threads")[0] == "THREAD"
         run(binary, folder, "broker", "send", "queue://orders", folder / "not_a_folder")
-        assert ["queue://orders", "AUTOMATIC", "1"] in [cells(line)[:3] for line in table("broker", "status")]
+        assert ["queue://orders", "AUTOMATIC", "1"] in [
+            cells(line)[:3] for line in table("broker", "status")
+        ]
         assert cells(table("broker", "browse", "queue://orders")[0])[:2] == ["NUMBER", "BYTES"]
         run(binary, folder, "create-certificate", "--alias", "lab")
         run(binary, folder, "document-types", "--save", "order")
@@ -306,8 +470,15 @@ def prints_tables(binary, folder):
     messages = "messages", "--channel", NAME
     rows, stored = table(*messages), json.loads(run(binary, folder, *messages).stdout)
     assert cells(rows[0]) == ["ID", "CONNECTOR", "STATUS", "RECEIVED", "RAW"] and len(rows) == 4
-    assert r"\u001b]0;title\u0007\u009b2J\u202e" in rows[1] and rows[1].endswith("...") and len(rows[1]) == 120
-    assert int(cells(rows[1])[3][11:13]) == (int(stored["connectorMessages"][0]["receivedDate"][11:13]) + 2) % 24
+    assert (
+        r"\u001b]0;title\u0007\u009b2J\u202e" in rows[1]
+        and rows[1].endswith("...")
+        and len(rows[1]) == 120
+    )
+    assert (
+        int(cells(rows[1])[3][11:13])
+        == (int(stored["connectorMessages"][0]["receivedDate"][11:13]) + 2) % 24
+    )
     for option in ("--json",), ("--id", "1"):
         assert [json.loads(line) for line in table(*messages, *option)] == [stored]
     assert "\u202e" in run(binary, folder, *messages).stdout.decode()
@@ -338,25 +509,40 @@ def shows_progress(binary, folder):
         engine.stop()
     export = "export-messages", "--channel", NAME, "--all"
     for top, arguments, expected in (
-            (folder, (*export, folder / "a.xml"), r"Exporting \[[#.]{20}\] +\d+%  \d+:\d\d"),
-            (folder, ("check",), r"Checking  \d+:\d\d"),
-            (folder, ("backup", folder / "backup"), "Backing up"),
-            (folder / "copy", ("restore", folder / "backup"), "Restoring")):
+        (folder, (*export, folder / "a.xml"), r"Exporting \[[#.]{20}\] +\d+%  \d+:\d\d"),
+        (folder, ("check",), r"Checking  \d+:\d\d"),
+        (folder, ("backup", folder / "backup"), "Backing up"),
+        (folder / "copy", ("restore", folder / "backup"), "Restoring"),
+    ):
         text = on_terminal(binary, top, *arguments, stream="stderr")
         if arguments[0] == "backup":  # Its warning must come after the progress has been erased.
             text, warning = text.split("millrace: warning: ")
             assert warning.startswith("the backup contains its key"), warning
-        assert re.search(expected, text) and text.endswith(erase + "\r") and "\n" not in text, repr(text)
+        assert re.search(expected, text) and text.endswith(erase + "\r") and "\n" not in text, repr(
+            text
+        )
     assert on_terminal(binary, folder, "check", stream="stderr", term="dumb") == ""
     piped = run(binary, folder, *export, folder / "b.xml")
     assert (piped.stdout, piped.stderr) == (b'{"done":2}\n', b"")
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True)
-    tests = {test.__name__: test for test in (notifies_systemd, serves_metrics, shows_failing_sources, logs_json,
-                                              gives_the_journal_priorities, prints_tables, shows_progress)}
+    tests = {
+        test.__name__: test
+        for test in (
+            notifies_systemd,
+            serves_metrics,
+            shows_failing_sources,
+            logs_json,
+            gives_the_journal_priorities,
+            prints_tables,
+            shows_progress,
+        )
+    }
     parser.add_argument("--only", choices=tests)
     arguments = parser.parse_args()
     for name in [arguments.only] if arguments.only else tests:

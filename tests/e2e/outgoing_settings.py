@@ -1,13 +1,22 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks hostile message data, passwords and changed addresses in a destination's settings."""
-import argparse, base64, http.server, json, pathlib, queue, socket, sys, tempfile, threading, unittest
+import argparse
+import base64
+import http.server
+import json
+import pathlib
+import queue
+import socket
+import sys
+import tempfile
+import threading
+import unittest
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Millrace, Mllp, adt, load_channel, reserve_port
-from driver import until
+from driver import TESTS, Millrace, Mllp, adt, load_channel, reserve_port, until
 
 CLASSES = {"File Writer": "File", "HTTP Sender": "Http", "TCP Sender": "Tcp"}
 
@@ -35,25 +44,34 @@ class OutgoingSettings(unittest.TestCase):
         """Restarts with one queued destination. ${id} is MSH-10, percent-decoded."""
         path, self.name = load_channel("development", self.folder, self.port)
         channel = ET.parse(path)
-        channel.find("sourceConnector/transformer//script").text = (
-            "$c('id', decodeURIComponent(msg.MSH['MSH.10']['MSH.10.1'].toString()));")
+        channel.find(
+            "sourceConnector/transformer//script"
+        ).text = "$c('id', decodeURIComponent(msg.MSH['MSH.10']['MSH.10.1'].toString()));"
         destinations = channel.find("destinationConnectors")
         del destinations[1:]
         destinations[0].find("transportName").text = transport
-        defaults = ET.parse(TESTS / f"engine/connectors/data/{CLASSES[transport]}DispatcherProperties.xml").getroot()
+        defaults = ET.parse(
+            TESTS / f"engine/connectors/data/{CLASSES[transport]}DispatcherProperties.xml"
+        ).getroot()
         properties = destinations[0].find("properties")
         properties.set("class", defaults.tag)
         properties[:] = list(defaults)
         for key, value in dict(settings, queueEnabled="true", retryIntervalMillis=100).items():
             properties.find(".//" + key).text = str(value)
         if header:
-            properties.find("headers").append(ET.XML(
-                "<entry><string>%s</string><list><string>%s</string></list></entry>" % header))
+            properties.find("headers").append(
+                ET.XML(
+                    "<entry><string>%s</string><list><string>%s</string></list></entry>" % header
+                )
+            )
         if extract:
             channel.find("properties/storeAttachments").text = "true"
-            channel.find("properties/attachmentProperties")[:] = list(ET.XML(
-                "<a><type>Regex</type><properties><entry><string>regex.pattern0</string>"
-                f"<string>{extract}</string></entry></properties></a>"))
+            channel.find("properties/attachmentProperties")[:] = list(
+                ET.XML(
+                    "<a><type>Regex</type><properties><entry><string>regex.pattern0</string>"
+                    f"<string>{extract}</string></entry></properties></a>"
+                )
+            )
         channel.write(path)
         if self.engine:
             self.engine.stop()
@@ -82,15 +100,30 @@ class OutgoingSettings(unittest.TestCase):
         return json.dumps(self.engine.messages(self.name))
 
     def readdress(self, *args):
-        return json.loads(self.engine.cli("readdress", "--data-dir", str(self.engine.data), "--channel", self.name, *args))
+        return json.loads(
+            self.engine.cli(
+                "readdress", "--data-dir", str(self.engine.data), "--channel", self.name, *args
+            )
+        )
 
     def test_file_names_stay_in_the_folder(self):
-        self.deploy("File Writer", extract="@(.*?)@", host=self.folder / "out", outputPattern="${id}.hl7",
-                    outputAppend="false", template="x")
-        self.send(b"ward/1", b"../x", b"../data/other.db%00", b"@../attached@", b"ward/1.hl7/2", b"2")
+        self.deploy(
+            "File Writer",
+            extract="@(.*?)@",
+            host=self.folder / "out",
+            outputPattern="${id}.hl7",
+            outputAppend="false",
+            template="x",
+        )
+        self.send(
+            b"ward/1", b"../x", b"../data/other.db%00", b"@../attached@", b"ward/1.hl7/2", b"2"
+        )
         self.assertFalse((self.folder / "x.hl7").exists())
         self.assert_outcome(sent=2, error=4)
-        self.assertEqual(sorted(self.folder.rglob("*.hl7")), [self.folder / "out/2.hl7", self.folder / "out/ward/1.hl7"])
+        self.assertEqual(
+            sorted(self.folder.rglob("*.hl7")),
+            [self.folder / "out/2.hl7", self.folder / "out/ward/1.hl7"],
+        )
 
     def test_content_cannot_forge_a_frame(self):
         self.addCleanup(socket.create_server(("127.0.0.1", self.peer)).close)
@@ -106,7 +139,9 @@ class OutgoingSettings(unittest.TestCase):
         until(lambda: "UsernameToken" in self.stored())
         self.assertNotIn("hunter", self.stored())
         self.deploy("HTTP Sender", host=host, content=envelope % ("hünter2", "other"))
-        self.assertEqual(self.serve(self.peer).get(timeout=30)[2].decode(), envelope % ("hünter2", "1"))
+        self.assertEqual(
+            self.serve(self.peer).get(timeout=30)[2].decode(), envelope % ("hünter2", "1")
+        )
         self.assert_outcome(sent=1, error=0)
         self.assertNotIn("nter2", self.stored())
 
@@ -121,7 +156,13 @@ class OutgoingSettings(unittest.TestCase):
 
     def test_readdressing_delivers_no_masked_password(self):
         token = "<UsernameToken><Password>hunter2</Password></UsernameToken>"
-        self.deploy("File Writer", scheme="FTP", host=f"127.0.0.1:{self.peer}/in", outputPattern="f", template=token)
+        self.deploy(
+            "File Writer",
+            scheme="FTP",
+            host=f"127.0.0.1:{self.peer}/in",
+            outputPattern="f",
+            template=token,
+        )
         self.send(b"1")
         until(lambda: "UsernameToken" in self.stored())
         file = self.folder / "out" / "f"
@@ -140,9 +181,16 @@ class OutgoingSettings(unittest.TestCase):
         self.assertEqual(requests.get_nowait()[0], "/patients/1/notes")
 
     def deploy_with_password(self, port, password):
-        self.deploy("HTTP Sender", header=("X-Api-Key", password), content="${id}",
-                    host=f"http://127.0.0.1:{port}/${{id}}?token={password}", username="me", password=password,
-                    useAuthentication="true", usePreemptiveAuthentication="true")
+        self.deploy(
+            "HTTP Sender",
+            header=("X-Api-Key", password),
+            content="${id}",
+            host=f"http://127.0.0.1:{port}/${{id}}?token={password}",
+            username="me",
+            password=password,
+            useAuthentication="true",
+            usePreemptiveAuthentication="true",
+        )
 
     def test_queue_uses_the_current_password(self):
         self.deploy_with_password(self.peer, "marked-old")
@@ -151,14 +199,23 @@ class OutgoingSettings(unittest.TestCase):
         path, headers, _ = self.serve(self.peer).get(timeout=30)
         self.assertEqual((path, headers["X-Api-Key"]), ("/1?token=marked-new", "marked-new"))
         self.assertEqual(base64.b64decode(headers["Authorization"].split()[1]), b"me:marked-new")
-        self.assertNotIn("marked-", self.stored() + self.engine.cli("status", "--data-dir", str(self.engine.data)))
+        self.assertNotIn(
+            "marked-",
+            self.stored() + self.engine.cli("status", "--data-dir", str(self.engine.data)),
+        )
 
     def test_queue_uses_authentication_that_was_turned_on_later(self):
-        self.deploy("HTTP Sender", content="${id}", host=f"http://127.0.0.1:{self.peer}/${{id}}?token=marked-new")
+        self.deploy(
+            "HTTP Sender",
+            content="${id}",
+            host=f"http://127.0.0.1:{self.peer}/${{id}}?token=marked-new",
+        )
         self.send(b"1")
         self.deploy_with_password(self.peer, "marked-new")
         _, headers, _ = self.serve(self.peer).get(timeout=30)
-        self.assertEqual(headers["Authorization"], "Basic " + base64.b64encode(b"me:marked-new").decode())
+        self.assertEqual(
+            headers["Authorization"], "Basic " + base64.b64encode(b"me:marked-new").decode()
+        )
 
     def test_queue_with_credentials_waits_until_readdressed(self):
         self.deploy_with_password(self.peer, "marked-old")
@@ -170,7 +227,9 @@ class OutgoingSettings(unittest.TestCase):
         self.send(b"3")
         until(lambda: "another server" in self.stored())
         [outdated] = self.readdress()["queues"]
-        self.assertEqual(outdated["oldAddress"], f"POST http://127.0.0.1:{self.peer}/1?token=********")
+        self.assertEqual(
+            outdated["oldAddress"], f"POST http://127.0.0.1:{self.peer}/1?token=********"
+        )
         self.assertEqual(self.readdress("--destination", "1")["done"], 2)
         self.assertEqual([new.get(timeout=30)[2] for _ in range(3)], [b"1", b"2", b"3"])
         self.assertTrue(old.empty())

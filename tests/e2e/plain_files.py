@@ -2,7 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the history and folder commands with git. With --survey, checks instead that every channel
 in the given folders comes back unchanged from a git clone of its files. That deploys nothing."""
-import json, os, pathlib, re, shutil, subprocess, sys
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
 from xml.etree import ElementTree
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
@@ -12,8 +18,13 @@ from harness import check, option_parser, run_checks
 from import_sandbox import ImportSandbox
 
 STEP = "var sex = 'U';\nvar unused = 1;\nmsg['PID']['PID.8']['PID.8.1'] = sex;"
-CHANNEL = re.sub(r"<script>.*?</script>", f"<script>{STEP}</script>",
-                 (TESTS / "cases" / "adt_mllp_basic" / "channel.xml").read_text(), count=1, flags=re.S)
+CHANNEL = re.sub(
+    r"<script>.*?</script>",
+    f"<script>{STEP}</script>",
+    (TESTS / "cases" / "adt_mllp_basic" / "channel.xml").read_text(),
+    count=1,
+    flags=re.S,
+)
 CHANNEL = CHANNEL.replace("<password>anonymous<", "<password>hunter2<")
 NAME = ["--channel", "adt_mllp_basic"]
 MESSAGE = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\nPID|1||7||DOE^JO||19700101|{}\n"
@@ -21,10 +32,22 @@ MESSAGE = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\nPID|1||7||DOE^JO||197001
 
 def git(folder, *args):
     """Runs git with the line ending conversion that is usual on Windows."""
-    settings = ["-c", "core.autocrlf=true", "-c", "user.name=Test", "-c", "user.email=test@example.org"]
+    settings = [
+        "-c",
+        "core.autocrlf=true",
+        "-c",
+        "user.name=Test",
+        "-c",
+        "user.email=test@example.org",
+    ]
     environment = {**os.environ, "GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
-    return subprocess.run(["git", *settings, "-C", folder, *args], env=environment, check=True,
-                          capture_output=True, text=True).stdout
+    return subprocess.run(
+        ["git", *settings, "-C", folder, *args],
+        env=environment,
+        check=True,
+        capture_output=True,
+        text=True,
+    ).stdout
 
 
 def commit(folder):
@@ -49,11 +72,17 @@ def one_script_line_is_one_line_in_git(w):
     assert git(folder, "diff", "--numstat") == f"1\t1\t{step.relative_to(folder)}\n"
     assert not git(folder, "ls-files", "--others")
     assert "hunter2" not in git(folder, "log", "--patch")
-    assert "- 2  var unused = 1;\n+ 2  var unused = 2;" in w.run("history", *NAME, "--diff", "1").stdout
+    assert (
+        "- 2  var unused = 1;\n+ 2  var unused = 2;"
+        in w.run("history", *NAME, "--diff", "1").stdout
+    )
     w.run("history", *NAME, "--revert", "1")
     assert not git(folder, "status", "--porcelain")
     assert [json.loads(line)["cause"] for line in w.run("history", *NAME).stdout.splitlines()] == [
-        "reverted", "imported", "imported"]
+        "reverted",
+        "imported",
+        "imported",
+    ]
     w.run("history", "--revert", "1", code=2)
     w.run("history", *NAME, "--diff", "9", code=1)
 
@@ -65,10 +94,23 @@ def a_clone_passes_its_tests(w):
     test.mkdir(parents=True)
     (test / "input.hl7").write_text(MESSAGE.format("F"))
     (test / "encoded.hl7").write_text(MESSAGE.format("U"))
-    (test / "test.json").write_text(json.dumps({
-        "name": "Admission", "input": {"file": "input.hl7", "form": "cr"},
-        "ignore": ["source/response", "d1", "d2"],  # These contain the time and local paths.
-        "expected": {"source/status": "TRANSFORMED", "source/encoded": {"file": "encoded.hl7", "form": "cr"}}}))
+    (test / "test.json").write_text(
+        json.dumps(
+            {
+                "name": "Admission",
+                "input": {"file": "input.hl7", "form": "cr"},
+                "ignore": [
+                    "source/response",
+                    "d1",
+                    "d2",
+                ],  # These contain the time and local paths.
+                "expected": {
+                    "source/status": "TRANSFORMED",
+                    "source/encoded": {"file": "encoded.hl7", "form": "cr"},
+                },
+            }
+        )
+    )
     w.run("folder")
     assert "1 passed" in w.run("test").stdout
     commit(folder)
@@ -76,8 +118,14 @@ def a_clone_passes_its_tests(w):
     clone = w.folder / "clone"
 
     def run_tests(*args, cwd, code):
-        done = subprocess.run([w.binary, "test", *args], cwd=cwd, capture_output=True, text=True, timeout=60,
-                              env={**os.environ, "XDG_DATA_HOME": str(w.folder / "unused")})
+        done = subprocess.run(
+            [w.binary, "test", *args],
+            cwd=cwd,
+            capture_output=True,
+            text=True,
+            timeout=60,
+            env={**os.environ, "XDG_DATA_HOME": str(w.folder / "unused")},
+        )
         assert done.returncode == code, (done.returncode, done.stdout, done.stderr)
         return done.stdout + done.stderr
 
@@ -88,7 +136,9 @@ def a_clone_passes_its_tests(w):
     shutil.copytree(cloned.parents[2], other)
     xml = (other / "channel.xml").read_text()
     xml = re.sub("<id>.*?</id>", "<id>other</id>", xml, count=1)
-    (other / "channel.xml").write_text(re.sub("<name>.*?</name>", "<name>Other</name>", xml, count=1))
+    (other / "channel.xml").write_text(
+        re.sub("<name>.*?</name>", "<name>Other</name>", xml, count=1)
+    )
     assert "2 passed, 0 failed" in run_tests(cwd=clone / "channels", code=0)
     assert "PASS Other: Admission\n1 passed" in run_tests(cwd=other / "tests", code=0)
     assert "PASS Other: Admission\n1 passed" in run_tests("--folder", other, cwd=w.folder, code=0)
@@ -97,9 +147,13 @@ def a_clone_passes_its_tests(w):
     cloned.write_text(STEP.replace("'U'", "'X'"))
     assert "PID-8: expected 'U', got 'X'" in run_tests("--folder", clone, cwd=w.folder, code=1)
     cloned.write_text("<<<<<<< HEAD\n")
-    assert f"{cloned.name}: line 1 has a conflict marker" in run_tests("--junit", w.folder / "junit.xml", cwd=clone, code=1)
+    assert f"{cloned.name}: line 1 has a conflict marker" in run_tests(
+        "--junit", w.folder / "junit.xml", cwd=clone, code=1
+    )
     suite = ElementTree.parse(w.folder / "junit.xml").find("testsuite")
-    assert suite.get("errors") == "1" and "conflict marker" in suite.find("testcase/error").get("message")
+    assert suite.get("errors") == "1" and "conflict marker" in suite.find("testcase/error").get(
+        "message"
+    )
     run_tests("--folder", clone, "--data-dir", w.data, cwd=w.folder, code=2)
 
 
@@ -109,7 +163,10 @@ def a_password_in_a_script_is_reported_but_not_printed(w):
     step.write_text("var a;\nvar password = 'swordfish';")
     done = w.run("folder")
     place = f"{step.relative_to(folder)}:2"
-    assert json.loads(done.stdout)["possibleSecrets"] == [place] and f"warning: {place}: " in done.stderr, done
+    assert (
+        json.loads(done.stdout)["possibleSecrets"] == [place]
+        and f"warning: {place}: " in done.stderr
+    ), done
     assert "swordfish" not in done.stdout + done.stderr
 
 
@@ -120,7 +177,7 @@ def a_running_engine_shows_conflicts_and_runs_nothing(w):
     (step.parents[2] / "deploy.js").write_text(w.mark("deployed"))
     w.imports(CHANNEL.replace("unused = 1", "unused = 2"), "--replace")
     with w.running_xml():
-        issue, = json.loads(w.run("folder", code=1).stdout)["issues"]
+        (issue,) = json.loads(w.run("folder", code=1).stdout)["issues"]
         assert issue["kind"] == "conflict" and "+ 1  theirs();" in issue["differences"], issue
         w.run("folder", "--take", issue["item"])
         assert "theirs();" in w.run("export", *NAME).stdout
@@ -133,19 +190,31 @@ def a_running_engine_shows_conflicts_and_runs_nothing(w):
 
 def survives(w, file):
     """Returns how many channels of `file` were imported, and how many of them came back unchanged."""
-    subprocess.run([w.binary, "import", "--data-dir", w.data, "--accept", "all", file], capture_output=True)
+    subprocess.run(
+        [w.binary, "import", "--data-dir", w.data, "--accept", "all", file], capture_output=True
+    )
     if not (w.data / "millrace.db").exists():
         return 0, 0
-    names = [row["name"] for row in map(json.loads, w.run("history").stdout.splitlines()) if row["kind"] == "channel"]
+    names = [
+        row["name"]
+        for row in map(json.loads, w.run("history").stdout.splitlines())
+        if row["kind"] == "channel"
+    ]
     if not names:
         return 0, 0
     w.run("folder", "--link", w.folder / "files")
     commit(w.folder / "files")
     git(w.folder, "clone", "files", "clone")
     other = w.enter_context(ImportSandbox(w.options))
-    status = subprocess.run([w.binary, "folder", "--data-dir", other.data, "--link", w.folder / "clone"], capture_output=True)
+    status = subprocess.run(
+        [w.binary, "folder", "--data-dir", other.data, "--link", w.folder / "clone"],
+        capture_output=True,
+    )
     for issue in json.loads(status.stdout)["issues"]:
-        subprocess.run([w.binary, "folder", "--data-dir", other.data, "--take", issue["item"]], capture_output=True)
+        subprocess.run(
+            [w.binary, "folder", "--data-dir", other.data, "--take", issue["item"]],
+            capture_output=True,
+        )
     other.run("folder")
 
     def exported(workspace, name):
@@ -156,7 +225,9 @@ def survives(w, file):
     def is_same(name):
         ours, theirs = exported(w, name).split("\n"), exported(other, name).split("\n")
         return len(ours) == len(theirs) and all(
-            a == b or re.fullmatch(".+".join(map(re.escape, b.split("__SECRET__"))), a) for a, b in zip(ours, theirs))
+            a == b or re.fullmatch(".+".join(map(re.escape, b.split("__SECRET__"))), a)
+            for a, b in zip(ours, theirs)
+        )
 
     return len(names), sum(map(is_same, names))
 

@@ -2,16 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Follows a marked value through the engine to check the promises of docs/security.md.
 
-    privacy.py --millrace BIN
+privacy.py --millrace BIN
 """
-import contextlib, json, os, pathlib, pwd, sqlite3, sys
+import contextlib
+import json
+import os
+import pathlib
+import pwd
+import sqlite3
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS
-from driver import until
-from harness import Sandbox
-from harness import check, main
+from driver import TESTS, until
+from harness import Sandbox, check, main
 
 MARK = "Qz7Marked"
 CHANNEL = (TESTS / "cases/raw_raw/channel.xml").read_text()
@@ -33,17 +37,25 @@ class ScriptSandbox(Sandbox):
         return self.output(*words, "--channel", "raw_raw", stdin=stdin)
 
     def evaluate(self, script, *options):
-        return json.loads(self.on_channel("send", *options, "-", stdin=script.encode()))["messageId"]
+        return json.loads(self.on_channel("send", *options, "-", stdin=script.encode()))[
+            "messageId"
+        ]
 
     def attempt(self, scripts):
         """Returns the result or exception of each script, as text."""
-        number = self.evaluate("JSON.stringify(%s.map(function (s) { try { return String(eval(s)); } "
-                           "catch (e) { return 'threw ' + e; } }))" % json.dumps(scripts))
+        number = self.evaluate(
+            "JSON.stringify(%s.map(function (s) { try { return String(eval(s)); } "
+            "catch (e) { return 'threw ' + e; } }))" % json.dumps(scripts)
+        )
         message = json.loads(self.on_channel("messages", "--id", number))
-        return zip(scripts, json.loads(message["connectorMessages"][0]["maps"]["channel"]["result"]))
+        return zip(
+            scripts, json.loads(message["connectorMessages"][0]["maps"]["channel"]["result"])
+        )
 
     def marked_files(self):
-        return [f.name for f in self.data.rglob("*") if f.is_file() and MARK.encode() in f.read_bytes()]
+        return [
+            f.name for f in self.data.rglob("*") if f.is_file() and MARK.encode() in f.read_bytes()
+        ]
 
     def wait_until_erased(self):
         until(lambda: not self.marked_files(), "the value to be erased", seconds=20)
@@ -56,7 +68,9 @@ def own_files_are_private(w):
     w.on_channel("export-messages", "--all", w.data / "export")
     w.on_channel("export-messages", "--all", "--content", "raw", w.data / "contents")
     w.engine.cli("import", "--data-dir", str(w.data / "new"), str(w.folder / "channel.xml"))
-    shared = [f.name for f in w.data.rglob("*") if f.stat().st_mode & 0o077 and f.name != "serve.log"]
+    shared = [
+        f.name for f in w.data.rglob("*") if f.stat().st_mode & 0o077 and f.name != "serve.log"
+    ]
     assert not shared, shared
     assert (w.folder / "output").stat().st_mode & 0o777 == 0o644
     assert "other users" not in (w.data / "serve.log").read_text()
@@ -71,7 +85,9 @@ def a_shared_workspace_is_reported(w):
 
 @check
 def errors_do_not_quote_messages(w):
-    w.start(("return message;", "if (message.indexOf('early') == 0) throw message; return message;"))
+    w.start(
+        ("return message;", "if (message.indexOf('early') == 0) throw message; return message;")
+    )
     w.evaluate(f"new java.text.SimpleDateFormat('yyyy').parse('{MARK}')")
     w.evaluate(f"early {MARK}")
     w.evaluate(f"logger.error('jdbc:postgresql://a:{MARK}@host/db?password={MARK}')")
@@ -92,11 +108,18 @@ def values_cannot_forge_log_lines(w):
 
 @check
 def deleted_content_is_gone(w):
-    w.start(("</channel>", "<exportData><metadata><enabled>true</enabled><pruningSettings><pruneMetaDataDays>0"
-             "</pruneMetaDataDays></pruningSettings></metadata></exportData></channel>"))
-    for delete in (lambda: w.on_channel("delete-messages", "--text", MARK),
-                   lambda: w.on_channel("delete-messages", "--all", "--restart"),
-                   lambda: w.output("prune")):
+    w.start(
+        (
+            "</channel>",
+            "<exportData><metadata><enabled>true</enabled><pruningSettings><pruneMetaDataDays>0"
+            "</pruneMetaDataDays></pruningSettings></metadata></exportData></channel>",
+        )
+    )
+    for delete in (
+        lambda: w.on_channel("delete-messages", "--text", MARK),
+        lambda: w.on_channel("delete-messages", "--all", "--restart"),
+        lambda: w.output("prune"),
+    ):
         w.evaluate("'another patient'")
         w.evaluate(f"'{MARK}'")
         assert w.marked_files()
@@ -125,11 +148,13 @@ def events_say_who_did_what(w):
     output = w.output("events")
     assert MARK not in output
     events = [json.loads(line) for line in output.splitlines()]
-    for name, wanted in {"View messages": {"messageIds": "1-3", "count": "3"},
-                         "Reprocess messages": {"messageIds": "2", "count": "1"},
-                         "Remove messages": {"messageIds": "1,3", "count": "2"},
-                         "Export messages": {"messageIds": "2,4", "count": "2", "criteria": "content"},
-                         "Save settings": {"changes": "scriptSeconds: 0 -> 7"}}.items():
+    for name, wanted in {
+        "View messages": {"messageIds": "1-3", "count": "3"},
+        "Reprocess messages": {"messageIds": "2", "count": "1"},
+        "Remove messages": {"messageIds": "1,3", "count": "2"},
+        "Export messages": {"messageIds": "2,4", "count": "2", "criteria": "content"},
+        "Save settings": {"changes": "scriptSeconds: 0 -> 7"},
+    }.items():
         found = [e["attributes"] for e in events if e["name"] == name]
         assert len(found) == 1 and wanted.items() <= found[0].items(), (name, found)
         assert found[0]["user"] == pwd.getpwuid(os.geteuid()).pw_name
@@ -139,8 +164,13 @@ def events_say_who_did_what(w):
 @check
 def exports_mask_credentials(w):
     w.start()
-    w.evaluate("sourceMap.get('Authorization')", "--source-map", f"Authorization=Bearer {MARK}",
-           "--source-map", f"headers=Host: lab\nCookie: id={MARK}")
+    w.evaluate(
+        "sourceMap.get('Authorization')",
+        "--source-map",
+        f"Authorization=Bearer {MARK}",
+        "--source-map",
+        f"headers=Host: lab\nCookie: id={MARK}",
+    )
     w.on_channel("export-messages", "--all", w.folder / "masked")
     text = (w.folder / "masked").read_text()
     assert MARK not in text and "Host: lab" in text
@@ -163,19 +193,30 @@ def file_scripts(folder):
         return f"if (__steps.xslt('<a/>', {json.dumps(sheet % body)}).indexOf('{MARK}') < 0) throw 'empty'"
 
     def document(url):
-        return xslt(f"<x:template match='/'><a><x:value-of select=\"document('{url}')\"/></a></x:template>")
+        return xslt(
+            f"<x:template match='/'><a><x:value-of select=\"document('{url}')\"/></a></x:template>"
+        )
 
     def sql(name, statement="CREATE TABLE IF NOT EXISTS b (a)"):
-        return (f"DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite:{name}')"
-                f".executeUpdate({json.dumps(statement)})")
+        return (
+            f"DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite:{name}')"
+            f".executeUpdate({json.dumps(statement)})"
+        )
 
-    return [f"FileUtil.read('{folder}/a.xsl')", f"FileUtil.read('{link}/a.xsl')",
-            f"FileUtil.read('/proc/self/root{folder}/a.xsl')", f"FileUtil.write('{folder}/b', false, 'x')",
-            f"new java.net.URL('file://{folder}/a.xsl').openStream()",
-            document(f"{folder}/a.xsl"), document(f"file://{folder}/%61.xsl"), document(entity),
-            xslt(f"<x:include href='{folder}/a.xsl'/>"),
-            sql(f"{folder}/a.db"), sql(":memory:", f"ATTACH '{folder}/a.db' AS a"),
-            sql(":memory:", f"VACUUM INTO '{folder}/b.db'")], sql
+    return [
+        f"FileUtil.read('{folder}/a.xsl')",
+        f"FileUtil.read('{link}/a.xsl')",
+        f"FileUtil.read('/proc/self/root{folder}/a.xsl')",
+        f"FileUtil.write('{folder}/b', false, 'x')",
+        f"new java.net.URL('file://{folder}/a.xsl').openStream()",
+        document(f"{folder}/a.xsl"),
+        document(f"file://{folder}/%61.xsl"),
+        document(entity),
+        xslt(f"<x:include href='{folder}/a.xsl'/>"),
+        sql(f"{folder}/a.db"),
+        sql(":memory:", f"ATTACH '{folder}/a.db' AS a"),
+        sql(":memory:", f"VACUUM INTO '{folder}/b.db'"),
+    ], sql
 
 
 @check
@@ -185,17 +226,27 @@ def sandboxed_scripts_reach_no_secrets(w):
     w.on_channel("deploy")
     (w.folder / "data2").mkdir()
     allowed, _ = file_scripts(w.folder / "data2")
-    broken = [(script, result) for script, result in w.attempt(allowed) if result.startswith("threw")]
+    broken = [
+        (script, result) for script, result in w.attempt(allowed) if result.startswith("threw")
+    ]
     assert not broken, broken
 
     refused, sql = file_scripts(w.data)
-    refused += ["java.lang.System.getenv('SECRET')", "java.lang.System.getenv().get('SECRET').trim()",
-                "FileUtil.read('/proc/self/environ')", sql(f"file:file:{w.folder}/%64ata/a.db"),
-                sql(":memory:", f"ATTACH '{w.data}' || '/a.db' AS a"),
-                sql(":memory:", f"ATTACH 'file:{w.data}/a.db' AS a"),
-                f"var a = new java.io.File('{w.folder}'), b = new java.io.File('{w.folder}.moved');"
-                "a.renameTo(b); b.renameTo(a)"]
-    leaks = [script for script, result in w.attempt(refused) if not result.startswith("threw") or MARK in result]
+    refused += [
+        "java.lang.System.getenv('SECRET')",
+        "java.lang.System.getenv().get('SECRET').trim()",
+        "FileUtil.read('/proc/self/environ')",
+        sql(f"file:file:{w.folder}/%64ata/a.db"),
+        sql(":memory:", f"ATTACH '{w.data}' || '/a.db' AS a"),
+        sql(":memory:", f"ATTACH 'file:{w.data}/a.db' AS a"),
+        f"var a = new java.io.File('{w.folder}'), b = new java.io.File('{w.folder}.moved');"
+        "a.renameTo(b); b.renameTo(a)",
+    ]
+    leaks = [
+        script
+        for script, result in w.attempt(refused)
+        if not result.startswith("threw") or MARK in result
+    ]
     assert not leaks, f"{len(leaks)} of {len(refused)}: {leaks}"
 
 

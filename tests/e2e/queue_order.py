@@ -9,24 +9,34 @@ The peer fails one send in five. Halfway through, the engine is stopped or kille
 restarted. Every acknowledged message must arrive, in order per record number. A stop must cause no
 duplicates, and a kill at most one per sending thread.
 """
-import argparse, collections, os, pathlib, random, socketserver, sys, tempfile, threading, time
+import argparse
+import collections
+import os
+import pathlib
+import random
+import socketserver
+import sys
+import tempfile
+import threading
+import time
 import xml.etree.ElementTree as xml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Millrace, Mllp, Tally, accepted, reserve_port, load_channel
-from driver import poll
-
+from driver import TESTS, Millrace, Mllp, Tally, accepted, load_channel, poll, reserve_port
 
 
 def message(key, number):
     control = b"R%05dN%05d" % (key, number)
-    return control, (b"MSH|^~\\&|APP|FAC|PEER|FAC|20260102030405||ADT^A01^ADT_A01|" + control + b"|P|2.5\r"
-                     b"PID|1||REC%05d^^^HOSP^MR||FAMILY^GIVEN\rPV1|1|I|WARD\r" % key)
+    return control, (
+        b"MSH|^~\\&|APP|FAC|PEER|FAC|20260102030405||ADT^A01^ADT_A01|" + control + b"|P|2.5\r"
+        b"PID|1||REC%05d^^^HOSP^MR||FAMILY^GIVEN\rPV1|1|I|WARD\r" % key
+    )
 
 
 class Peer(socketserver.ThreadingTCPServer):
     """Takes messages in and acknowledges them, but for one in five. Keeps the control ids it has said AA to, in order."""
+
     allow_reuse_address = daemon_threads = True
 
     def __init__(self, chance):
@@ -57,7 +67,13 @@ class PeerConnection(socketserver.StreamRequestHandler):
                         self.server.take(control, frame)
                 if fate < 0.1:
                     return
-                reply = b"what?" if fate < 0.2 else b"MSH|^~\\&|PEER|FAC|APP|FAC|20260102||ACK|1|P|2.5\rMSA|AA|" + control + b"\r"
+                reply = (
+                    b"what?"
+                    if fate < 0.2
+                    else b"MSH|^~\\&|PEER|FAC|APP|FAC|20260102||ACK|1|P|2.5\rMSA|AA|"
+                    + control
+                    + b"\r"
+                )
                 self.request.sendall(b"\x0b" + reply + b"\x1c\r")
 
 
@@ -69,10 +85,17 @@ def channel_file(folder, port, peer_port, threads):
     destinations = channel.find("destinationConnectors")
     destinations.remove(destinations[0])
     sender = destinations[0]
-    properties = xml.parse(TESTS / "engine/connectors" / "data" / "TcpDispatcherProperties.xml").getroot()
+    properties = xml.parse(
+        TESTS / "engine/connectors" / "data" / "TcpDispatcherProperties.xml"
+    ).getroot()
     kind, properties.tag = properties.tag, "properties"
     properties.set("class", kind)
-    for key, value in {"queueEnabled": "true", "retryIntervalMillis": "20", "threadCount": threads, "threadAssignmentVariable": "mrn"}.items():
+    for key, value in {
+        "queueEnabled": "true",
+        "retryIntervalMillis": "20",
+        "threadCount": threads,
+        "threadAssignmentVariable": "mrn",
+    }.items():
         properties.find("destinationConnectorProperties/" + key).text = str(value)
     properties.find("remotePort").text = str(peer_port)
     properties.find("keepConnectionOpen").text = "true"
@@ -159,11 +182,20 @@ def one_run(binary, end, keys, each, threads, chance):
             peer.shutdown()
             peer.server_close()
         problems, again, disordered, missing = judge(end, peer, messages, acknowledged, threads)
-        return {"messages": len(messages), "failed": peer.failed, "missing": missing, "disordered": disordered, "again": again, "problems": problems}
+        return {
+            "messages": len(messages),
+            "failed": peer.failed,
+            "missing": missing,
+            "disordered": disordered,
+            "again": again,
+            "problems": problems,
+        }
 
 
 def main():
-    p = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    p = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     p.add_argument("--millrace", required=True)
     p.add_argument("--keys", type=int, default=200)
     p.add_argument("--messages", type=int, default=50)
@@ -172,11 +204,16 @@ def main():
     p.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
     a = p.parse_args()
     print(f"seed {a.seed}")
-    print(f"{'end':6} {'messages':>8} {'sends that failed':>17} {'missing':>7} {'out of order':>12} {'sent again':>10}")
+    print(
+        f"{'end':6} {'messages':>8} {'sends that failed':>17} {'missing':>7} {'out of order':>12} {'sent again':>10}"
+    )
     tally, chance = Tally(), random.Random(a.seed)
     for end in a.ends.split(","):
         r = one_run(a.millrace, end, a.keys, a.messages, a.threads, chance)
-        print(f"{end:6} {r['messages']:8d} {r['failed']:17d} {r['missing']:7d} {r['disordered']:12d} {r['again']:10d}", flush=True)
+        print(
+            f"{end:6} {r['messages']:8d} {r['failed']:17d} {r['missing']:7d} {r['disordered']:12d} {r['again']:10d}",
+            flush=True,
+        )
         for problem in r["problems"]:
             print(f"      FAIL {problem}")
         tally.add(not r["problems"])

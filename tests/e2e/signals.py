@@ -6,7 +6,12 @@
 
 Each check starts its own engine on a scratch folder. Closes with 'N passed, N failed'. Standard library only.
 """
-import argparse, pathlib, signal, subprocess, sys, tempfile
+import argparse
+import pathlib
+import signal
+import subprocess
+import sys
+import tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -20,18 +25,27 @@ class Serve:
     def __init__(self, binary, folder, xml):
         self.binary, self.data = binary, folder + "/data"
         pathlib.Path(folder, "channel.xml").write_text(xml)
-        self.process = subprocess.Popen([binary, "serve", "--data-dir", self.data, "--deploy", folder + "/channel.xml"],
-                                        stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        self.process = subprocess.Popen(
+            [binary, "serve", "--data-dir", self.data, "--deploy", folder + "/channel.xml"],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+        )
 
     def ready(self):
         assert self.process.stdout.readline() == b"ready\n", "not ready"
 
     def command(self, *words):
-        return subprocess.run([self.binary, *words, "--data-dir", self.data], capture_output=True, timeout=30)
+        return subprocess.run(
+            [self.binary, *words, "--data-dir", self.data], capture_output=True, timeout=30
+        )
 
     def send(self):
-        client = subprocess.Popen([self.binary, "send", "--data-dir", self.data, "--channel", "raw_raw", "-"],
-                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+        client = subprocess.Popen(
+            [self.binary, "send", "--data-dir", self.data, "--channel", "raw_raw", "-"],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+        )
         client.stdin.write(b"x")
         client.stdin.close()
         return client
@@ -47,12 +61,19 @@ class Serve:
 
 
 def a_pending_send_is_answered(start):
-    serve = start(CHANNEL.replace(STEP, "var end = Date.now() + 2000; while (Date.now() != end) { if (Date.now() > end) break; }"))
+    serve = start(
+        CHANNEL.replace(
+            STEP,
+            "var end = Date.now() + 2000; while (Date.now() != end) { if (Date.now() > end) break; }",
+        )
+    )
     serve.ready()
     client = serve.send()
     serve.wait_for(b'"received":1')
     serve.terminate()
-    assert client.wait(30) == 0 and b'"messageId":1' in client.stdout.read(), "the sender got no answer"
+    assert (
+        client.wait(30) == 0 and b'"messageId":1' in client.stdout.read()
+    ), "the sender got no answer"
     assert serve.exit_code() == 0
 
 
@@ -69,7 +90,11 @@ def a_second_signal_cuts_an_endless_script(start):
 
 
 def an_endless_deploy_script_can_be_halted(start):
-    serve = start(CHANNEL.replace("<deployScript>return;</deployScript>", "<deployScript>while (true) {}</deployScript>"))
+    serve = start(
+        CHANNEL.replace(
+            "<deployScript>return;</deployScript>", "<deployScript>while (true) {}</deployScript>"
+        )
+    )
     serve.wait_for(b"DEPLOYING")
     serve.command("halt", "--channel", "raw_raw")
     assert serve.exit_code() == 3
@@ -79,18 +104,31 @@ def full_output_is_an_error(start):
     serve = start(CHANNEL)
     serve.ready()
     with open("/dev/full", "w") as full:
-        assert subprocess.run([serve.binary, "status", "--data-dir", serve.data], stdout=full, stderr=subprocess.DEVNULL).returncode == 1
+        assert (
+            subprocess.run(
+                [serve.binary, "status", "--data-dir", serve.data],
+                stdout=full,
+                stderr=subprocess.DEVNULL,
+            ).returncode
+            == 1
+        )
     serve.terminate()
     assert serve.exit_code() == 0
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True)
     binary = parser.parse_args().millrace
     passed = failed = 0
-    for check in (a_pending_send_is_answered, a_second_signal_cuts_an_endless_script, an_endless_deploy_script_can_be_halted,
-                  full_output_is_an_error):
+    for check in (
+        a_pending_send_is_answered,
+        a_second_signal_cuts_an_endless_script,
+        an_endless_deploy_script_can_be_halted,
+        full_output_is_an_error,
+    ):
         with tempfile.TemporaryDirectory(prefix="millrace-signals-") as folder:
             started = []
 

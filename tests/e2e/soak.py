@@ -7,17 +7,34 @@ The memory, descriptors and threads of the engine and of the first window must s
 window must keep its connection. The other --windows are killed and started again now and then.
 Threads and connections are created on first use, so a run of only a few --minutes may not be flat.
 """
-import collections, concurrent.futures, contextlib, csv, http.client, itertools, os, pathlib, re, signal
-import socket, socketserver, sqlite3, statistics, struct, sys, tempfile, threading, time
+import collections
+import concurrent.futures
+import contextlib
+import csv
+import http.client
+import itertools
+import os
+import pathlib
+import re
+import signal
+import socket
+import socketserver
+import sqlite3
+import statistics
+import struct
+import sys
+import tempfile
+import threading
+import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, until
 from as4_partner import FRAGMENT, SPLIT, Partner
 from database_checks import MARK_EACH, UNREAD, Sqlite
 from driver import Mllp, Window, accepted, adt, reserve_port
+from harness import QUEUED, check, expect, main, until
 
-TIMEOUT = 10    # Seconds that the engine waits for a peer's answer.
+TIMEOUT = 10  # Seconds that the engine waits for a peer's answer.
 PATIENCE = 300  # Seconds that the test waits for the engine, on a machine that may be busy.
 RETRYING = QUEUED | {"retryIntervalMillis": 1000}
 FAULTS = "down", "reset before receiving", "reset after receiving", "no answer", "server error"
@@ -39,7 +56,11 @@ class FailingPeer:
 
     def __init__(self, box):
         self.port, self.server, self.fault = reserve_port(), None, None
-        self.arrived, self.unanswered, self.failures = [], collections.Counter(), collections.Counter()
+        self.arrived, self.unanswered, self.failures = (
+            [],
+            collections.Counter(),
+            collections.Counter(),
+        )
         self.set_fault(None)
         box.callback(self.set_fault, "down")
 
@@ -51,11 +72,17 @@ class FailingPeer:
             self.server = None
             self.failures[fault] += 1
         elif fault != "down" and not self.server:
-            self.server = Server(("127.0.0.1", self.port), lambda connection, *_: self.serve(connection))
+            self.server = Server(
+                ("127.0.0.1", self.port), lambda connection, *_: self.serve(connection)
+            )
             threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
     def serve(self, connection):
-        with contextlib.suppress(OSError, http.client.HTTPException), connection, connection.makefile("rb") as stream:
+        with (
+            contextlib.suppress(OSError, http.client.HTTPException),
+            connection,
+            connection.makefile("rb") as stream,
+        ):
             while request := self.read(stream):
                 fault = self.fault
                 if fault is None:
@@ -70,12 +97,16 @@ class FailingPeer:
                 elif fault == "server error":
                     connection.sendall(self.server_error)
                 else:
-                    connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                    connection.setsockopt(
+                        socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0)
+                    )
                 return
 
 
 class MllpPeer(FailingPeer):
-    server_error = b""    # A negative acknowledgment is final, so this peer just closes the connection.
+    server_error = (
+        b""  # A negative acknowledgment is final, so this peer just closes the connection.
+    )
 
     def read(self, stream):
         frame = b""
@@ -87,11 +118,16 @@ class MllpPeer(FailingPeer):
 
     def answer(self, request):
         self.arrived.append(request[1])
-        return b"\x0bMSH|^~\\&|||||20260102030405||ACK|1|P|2.5\rMSA|AA|%s\r\x1c\r" % request[1].split(b"|")[9]
+        return (
+            b"\x0bMSH|^~\\&|||||20260102030405||ACK|1|P|2.5\rMSA|AA|%s\r\x1c\r"
+            % request[1].split(b"|")[9]
+        )
 
 
 class HttpPeer(FailingPeer):
-    server_error = b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+    server_error = (
+        b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+    )
 
     def read(self, stream):
         if not stream.readline():
@@ -106,13 +142,23 @@ class HttpPeer(FailingPeer):
         return b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"
 
     def sender(self):
-        return "HTTP Sender", "HttpDispatcher", RETRYING | {
-            "host": f"http://127.0.0.1:{self.port}/", "content": "${message.encodedData}", "socketTimeout": TIMEOUT * 1000}
+        return (
+            "HTTP Sender",
+            "HttpDispatcher",
+            RETRYING
+            | {
+                "host": f"http://127.0.0.1:{self.port}/",
+                "content": "${message.encodedData}",
+                "socketTimeout": TIMEOUT * 1000,
+            },
+        )
 
 
 def post(port, body, headers=(), path="/"):
     """Returns the response and its body."""
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as connection:
+    with contextlib.closing(
+        http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
+    ) as connection:
         connection.request("POST", path, body, dict(headers))
         response = connection.getresponse()
         return response, response.read()
@@ -126,12 +172,16 @@ class As4Proxy(HttpPeer):
     def answer(self, request):
         response, body = post(self.partner.port, request[1], request[0], "/as4")
         head = f"HTTP/1.1 {response.status} {response.reason}\r\nContent-Length: {len(body)}\r\n"
-        return f"{head}Content-Type: {response.getheader('Content-Type', 'text/plain')}\r\n\r\n".encode() + body
+        return (
+            f"{head}Content-Type: {response.getheader('Content-Type', 'text/plain')}\r\n\r\n".encode()
+            + body
+        )
 
 
 class Route:
     """One way through the engine. A subclass sets `channels`, and has submit(), which takes a message's number."""
-    interval = 2    # Seconds between messages.
+
+    interval = 2  # Seconds between messages.
     submitted = 0
 
     def set_fault(self, fault):
@@ -153,24 +203,36 @@ class Route:
         runs = [(content, len(list(run))) for content, run in itertools.groupby(self.arrived())]
         for number, (content, times) in enumerate(runs, 1):
             expect(content, text(number))
-            assert times - 1 <= self.allowed_repeats(content), f"message {number} arrived {times} times"
+            assert times - 1 <= self.allowed_repeats(
+                content
+            ), f"message {number} arrived {times} times"
         expect(len(runs), self.submitted)
 
 
 class MllpRoute(Route):
     def __init__(self, box):
         self.peer, self.port, self.client = MllpPeer(box), reserve_port(), None
-        sender = RETRYING | {"remotePort": self.peer.port, "keepConnectionOpen": True, "responseTimeout": TIMEOUT * 1000}
-        source = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": self.port, "responseVariable": "ack"}
+        sender = RETRYING | {
+            "remotePort": self.peer.port,
+            "keepConnectionOpen": True,
+            "responseTimeout": TIMEOUT * 1000,
+        }
+        source = (
+            "TCP Listener",
+            "TcpReceiver",
+            {"host": "127.0.0.1", "port": self.port, "responseVariable": "ack"},
+        )
         step = r"responseMap.put('ack', 'MSH|^~\\&\rMSA|AA|' + msg.split('|')[9]);"
         self.channels = [box.channel("mllp", source, ("TCP Sender", "TcpDispatcher", sender), step)]
 
     def submit(self, number):
         self.client = self.client or Mllp(self.port, PATIENCE)
         assert accepted(self.client.send(text(number)), b"%d" % number)
-        if number % 10 == 0:    # The sender fails too, in the middle of a frame.
+        if number % 10 == 0:  # The sender fails too, in the middle of a frame.
             self.client.socket.sendall(b"\x0bMSH|")
-            self.client.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            self.client.socket.setsockopt(
+                socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0)
+            )
             self.client.close()
             self.client = None
 
@@ -178,7 +240,9 @@ class MllpRoute(Route):
 class HttpRoute(Route):
     def __init__(self, box):
         self.peer, self.port = HttpPeer(box), reserve_port()
-        self.channels = self.make_channels(box, ("HTTP Listener", "HttpReceiver", {"host": "127.0.0.1", "port": self.port}))
+        self.channels = self.make_channels(
+            box, ("HTTP Listener", "HttpReceiver", {"host": "127.0.0.1", "port": self.port})
+        )
 
     def make_channels(self, box, listener):
         return [box.channel("http", listener, self.peer.sender())]
@@ -190,8 +254,10 @@ class HttpRoute(Route):
 class BrokerRoute(HttpRoute):
     def make_channels(self, box, listener):
         queue = {"destinationName": "soak"}
-        return [box.channel("to_broker", listener, ("JMS Sender", "JmsDispatcher", queue | RETRYING)),
-                box.channel("from_broker", ("JMS Listener", "JmsReceiver", queue), self.peer.sender())]
+        return [
+            box.channel("to_broker", listener, ("JMS Sender", "JmsDispatcher", queue | RETRYING)),
+            box.channel("from_broker", ("JMS Listener", "JmsReceiver", queue), self.peer.sender()),
+        ]
 
 
 class DatabaseRoute(Route):
@@ -203,9 +269,14 @@ class DatabaseRoute(Route):
         self.target.url = f"jdbc:sqlite:{self.target.file}?busy_timeout=1000"
         self.source.sql("CREATE TABLE t (id INTEGER PRIMARY KEY, done INTEGER)")
         self.target.sql("CREATE TABLE copied (id INTEGER)")
-        self.channels = [box.channel("database", self.source.reader(UNREAD, pollingFrequency=2000, **MARK_EACH),
-                                     self.target.writer("INSERT INTO copied VALUES (${id})", **RETRYING),
-                                     r"$c('id', String(/<id>(\d+)/.exec(msg)[1]));")]
+        self.channels = [
+            box.channel(
+                "database",
+                self.source.reader(UNREAD, pollingFrequency=2000, **MARK_EACH),
+                self.target.writer("INSERT INTO copied VALUES (${id})", **RETRYING),
+                r"$c('id', String(/<id>(\d+)/.exec(msg)[1]));",
+            )
+        ]
 
     def submit(self, number):
         self.source.sql(f"INSERT INTO t VALUES ({number}, 0)")
@@ -230,13 +301,16 @@ class DatabaseRoute(Route):
 
 class As4Route(Route):
     """Sends signed and encrypted files to a second engine, which is killed while the proxy is down. Some are split."""
+
     interval = 6
 
     def __init__(self, box):
         self.sender, self.receiver = sender, receiver = Partner.pair(box)
         self.peer, self.contents = As4Proxy(box, receiver), {}
         policy = SPLIT | {"receipts": {"reply": "callback", "timeoutSec": 60}}
-        outbound = sender.profile("files", "outbound", receiver.name, f"http://127.0.0.1:{self.peer.port}/as4")
+        outbound = sender.profile(
+            "files", "outbound", receiver.name, f"http://127.0.0.1:{self.peer.port}/as4"
+        )
         outbound["http"]["timeoutSec"] = TIMEOUT
         sender.configure(policy, outbound)
         receiver.configure(policy, receiver.profile("files", "inbound", sender.name, sender.url))
@@ -259,12 +333,27 @@ class As4Route(Route):
         return len(list(self.receiver.inbox.glob("[0-9]*[0-9]")))
 
     def arrived(self):
-        return [each["connectorMessages"][0]["maps"]["source"]["originalFilename"] for each in self.receiver.box.engine.messages("in")]
+        return [
+            each["connectorMessages"][0]["maps"]["source"]["originalFilename"]
+            for each in self.receiver.box.engine.messages("in")
+        ]
 
     def verify(self):
         expect(self.arrived(), list(self.contents))
-        expect([name for name, content in self.contents.items() if (self.receiver.inbox / name).read_bytes() != content], [])
-        until(lambda: self.sender.count_acknowledged() == self.submitted, "the receipts", PATIENCE, pause=2)
+        expect(
+            [
+                name
+                for name, content in self.contents.items()
+                if (self.receiver.inbox / name).read_bytes() != content
+            ],
+            [],
+        )
+        until(
+            lambda: self.sender.count_acknowledged() == self.submitted,
+            "the receipts",
+            PATIENCE,
+            pause=2,
+        )
         until(lambda: not self.sender.spool_files(), "an empty spool", PATIENCE)
 
 
@@ -273,8 +362,12 @@ def usage(process):
     folder = pathlib.Path(f"/proc/{process.pid}")
     status = dict(re.findall(r"(\w+):\s*(\d+)", (folder / "status").read_text()))
     ticks = sum(map(int, (folder / "stat").read_text().rpartition(")")[2].split()[11:13]))
-    return {"rss_kib": int(status["VmRSS"]) + int(status["VmSwap"]), "descriptors": len(os.listdir(folder / "fd")),
-            "threads": int(status["Threads"]), "cpu_seconds": ticks / os.sysconf("SC_CLK_TCK")}
+    return {
+        "rss_kib": int(status["VmRSS"]) + int(status["VmSwap"]),
+        "descriptors": len(os.listdir(folder / "fd")),
+        "threads": int(status["Threads"]),
+        "cpu_seconds": ticks / os.sysconf("SC_CLK_TCK"),
+    }
 
 
 def fill_page_cache(box):
@@ -285,7 +378,12 @@ def fill_page_cache(box):
 
 def run_load(box, routes, windows):
     """Submits messages and causes outages for --minutes. Returns the samples."""
-    seconds, start, stop, samples = 60 * box.options.minutes, time.monotonic(), threading.Event(), []
+    seconds, start, stop, samples = (
+        60 * box.options.minutes,
+        time.monotonic(),
+        threading.Event(),
+        [],
+    )
     period = min(60, seconds / len(FAULTS))
     watched = {"engine": box.engine.process} | {"ui": window.process for window in windows[:1]}
     connections = [window.connections(box.engine) for window in windows[:1]]
@@ -316,20 +414,32 @@ def run_load(box, routes, windows):
                 window.wait_for(box.engine)
 
     def measure():
-        with tempfile.NamedTemporaryFile("w", buffering=1, prefix="millrace-soak-", suffix=".csv", delete=False) as file:
+        with tempfile.NamedTemporaryFile(
+            "w", buffering=1, prefix="millrace-soak-", suffix=".csv", delete=False
+        ) as file:
             print("samples are in", file.name, flush=True)
             while not stop.wait(min(10, seconds / 20)):
                 sample = {"seconds": round(time.monotonic() - start)}
                 for name, process in watched.items():
                     sample |= {f"{name}_{key}": value for key, value in usage(process).items()}
-                sample["reconnected"] = int(connections != [window.connections(box.engine) for window in windows[:1]])
+                sample["reconnected"] = int(
+                    connections != [window.connections(box.engine) for window in windows[:1]]
+                )
                 for name, route in routes.items():
-                    sample |= {f"{name}_submitted": route.submitted, f"{name}_arrived": route.count()}
-                csv.writer(file).writerows([sample.values()] if samples else [sample, sample.values()])
+                    sample |= {
+                        f"{name}_submitted": route.submitted,
+                        f"{name}_arrived": route.count(),
+                    }
+                csv.writer(file).writerows(
+                    [sample.values()] if samples else [sample, sample.values()]
+                )
                 samples.append(sample)
 
     with concurrent.futures.ThreadPoolExecutor(len(routes) + 3) as threads:
-        tasks = [*(threads.submit(feed, route) for route in routes.values()), *map(threads.submit, (disturb, restart_windows, measure))]
+        tasks = [
+            *(threads.submit(feed, route) for route in routes.values()),
+            *map(threads.submit, (disturb, restart_windows, measure)),
+        ]
         try:
             concurrent.futures.wait(tasks, seconds, concurrent.futures.FIRST_EXCEPTION)
         finally:
@@ -344,8 +454,16 @@ def growing_resources(samples):
     growing, count = [], len(samples)
     for process, (resource, limit) in itertools.product(("engine", "ui"), MAX_GROWTH.items()):
         if (name := f"{process}_{resource}") in samples[0]:
-            medians = [statistics.median_low(each[name] for each in samples[count * n // 4:count * (n + 1) // 4]) for n in range(4)]
-            print(f"     {name}: medians of the quarters {medians}, growth {medians[3] - medians[1]:+} (limit {limit})", flush=True)
+            medians = [
+                statistics.median_low(
+                    each[name] for each in samples[count * n // 4 : count * (n + 1) // 4]
+                )
+                for n in range(4)
+            ]
+            print(
+                f"     {name}: medians of the quarters {medians}, growth {medians[3] - medians[1]:+} (limit {limit})",
+                flush=True,
+            )
             if medians[3] - medians[1] > limit:
                 growing.append(name)
     return growing
@@ -353,29 +471,49 @@ def growing_resources(samples):
 
 @check
 def soak(box):
-    routes = {"mllp": MllpRoute(box), "http": HttpRoute(box), "database": DatabaseRoute(box), "broker": BrokerRoute(box),
-              "as4": As4Route(box)}
+    routes = {
+        "mllp": MllpRoute(box),
+        "http": HttpRoute(box),
+        "database": DatabaseRoute(box),
+        "broker": BrokerRoute(box),
+        "as4": As4Route(box),
+    }
     channels = [channel for route in routes.values() for channel in route.channels]
     box.serve(box.channel("ballast"), *channels, options=["--broker-port", "0"])
     fill_page_cache(box)
     windows = []
     for number in range(box.options.windows):
-        windows.append(window := Window(box.options.millrace, box.data, box.folder / f"window{number + 1}"))
+        windows.append(
+            window := Window(box.options.millrace, box.data, box.folder / f"window{number + 1}")
+        )
         box.callback(window.kill)
         window.wait_for(box.engine)
     samples = run_load(box, routes, windows)
     growing = growing_resources(samples)
     for name, route in routes.items():
-        until(lambda: route.count() >= route.submitted, f"the messages of {name}", PATIENCE, pause=1)
-        print(f"     {name}: {route.submitted} submitted, {len(route.arrived())} arrived, failures {route.failures()}", flush=True)
+        until(
+            lambda: route.count() >= route.submitted, f"the messages of {name}", PATIENCE, pause=1
+        )
+        print(
+            f"     {name}: {route.submitted} submitted, {len(route.arrived())} arrived, failures {route.failures()}",
+            flush=True,
+        )
         route.verify()
     for name in "mllp", "http", "database", "broker":
         for channel in routes[name].channels:
-            box.wait_for(channel.stem, received=routes[name].submitted, sent=routes[name].submitted, queued=0, error=0)
+            box.wait_for(
+                channel.stem,
+                received=routes[name].submitted,
+                sent=routes[name].submitted,
+                queued=0,
+                error=0,
+            )
     assert not any(sample["reconnected"] for sample in samples), "the window lost its connection"
     assert not growing, f"not flat: {growing}"
 
 
 if __name__ == "__main__":
-    signal.signal(signal.SIGTERM, signal.default_int_handler)    # Also stops the engines and the windows.
+    signal.signal(
+        signal.SIGTERM, signal.default_int_handler
+    )  # Also stops the engines and the windows.
     sys.exit(main(__doc__, minutes=60, windows=2))

@@ -1,7 +1,11 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the file connectors time out and halt while a server says nothing."""
-import json, os, pathlib, socket, sys
+import json
+import os
+import pathlib
+import socket
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -22,7 +26,12 @@ class Silent(files.FileServer):
 def times_out(box, server):
     server.start()
     schemes = SCHEMES[:-1]  # libsmbclient has its own limit for connecting.
-    box.serve(*(server.writer(scheme, scheme=scheme, timeout=100, queueEnabled=False) for scheme in schemes))
+    box.serve(
+        *(
+            server.writer(scheme, scheme=scheme, timeout=100, queueEnabled=False)
+            for scheme in schemes
+        )
+    )
     for scheme in schemes:
         box.send(scheme, b"a=")
         box.wait_for(scheme, error=1)
@@ -35,8 +44,15 @@ def halts(box, server):
         box.send(scheme, b"a=")
         box.enter_context(listener.accept()[0])
         box.engine.cli("halt", "--data-dir", str(box.data), "--channel", scheme)
-        until(lambda: any((row["name"], row["state"]) == (scheme, "STOPPED") for row in
-                          json.loads(box.engine.cli("status", "--data-dir", str(box.data)))["channels"]), "the halt")
+        until(
+            lambda: any(
+                (row["name"], row["state"]) == (scheme, "STOPPED")
+                for row in json.loads(box.engine.cli("status", "--data-dir", str(box.data)))[
+                    "channels"
+                ]
+            ),
+            "the halt",
+        )
         box.wait_for(scheme, queued=1)
 
 

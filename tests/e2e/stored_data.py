@@ -7,15 +7,33 @@
 
 The fixture in tests/engine/store/data was written by commit 5f6e235.
 """
-import contextlib, ctypes, ctypes.util, gzip, json, os, pathlib, random, re, shutil
-import sys, threading
+import contextlib
+import ctypes
+import ctypes.util
+import gzip
+import json
+import os
+import pathlib
+import random
+import re
+import shutil
+import sys
+import threading
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import TESTS, Mllp, accepted
-from driver import until
-from queue_sandbox import ATTACHED, CHANNEL, COLUMN, ENCRYPTION, PASSWORD, PATIENT, QueueSandbox, message
+from driver import TESTS, Mllp, accepted, until
 from harness import check, option_parser, run_checks
+from queue_sandbox import (
+    ATTACHED,
+    CHANNEL,
+    COLUMN,
+    ENCRYPTION,
+    PASSWORD,
+    PATIENT,
+    QueueSandbox,
+    message,
+)
 
 SENT_CONTENT = 5
 FIXTURE_MESSAGES = 5
@@ -27,14 +45,18 @@ def searchable(content):
     decompress.argtypes = [ctypes.c_char_p, ctypes.c_size_t] * 2
     parts = [content]
     for frame in re.finditer(re.escape(b"\x28\xb5\x2f\xfd"), content):
-        source, target = content[frame.start():frame.start() + 65536], ctypes.create_string_buffer(65536)
+        source, target = content[
+            frame.start() : frame.start() + 65536
+        ], ctypes.create_string_buffer(65536)
         decompress(target, len(target), source, len(source))  # Fails on the bytes after the frame.
         parts.append(target.raw)
     return b"".join(parts)
 
 
 def marks_in(*folders):
-    text = b"".join(searchable(f.read_bytes()) for folder in folders for f in folder.rglob("*") if f.is_file())
+    text = b"".join(
+        searchable(f.read_bytes()) for folder in folders for f in folder.rglob("*") if f.is_file()
+    )
     return {mark for mark in (PATIENT, PASSWORD, ATTACHED, COLUMN) if mark in text}
 
 
@@ -46,15 +68,27 @@ def flipped_bits(w, encrypted=(), flips=None):
     w.queue(len(every), encrypted)
     with w.sql() as db:
         for number in damaged:
-            table, rows = chance.choice([("d_ma1", "TRUE"), ("d_mc1", f"content_type = {SENT_CONTENT}"), ("d_mc1", "metadata_id = 1")])
-            row, content = chance.choice(db.execute(f"SELECT rowid, content FROM {table} WHERE message_id = {number} AND {rows}").fetchall())
+            table, rows = chance.choice(
+                [
+                    ("d_ma1", "TRUE"),
+                    ("d_mc1", f"content_type = {SENT_CONTENT}"),
+                    ("d_mc1", "metadata_id = 1"),
+                ]
+            )
+            row, content = chance.choice(
+                db.execute(
+                    f"SELECT rowid, content FROM {table} WHERE message_id = {number} AND {rows}"
+                ).fetchall()
+            )
             content = bytearray(content)
             content[chance.randrange(len(content))] ^= 1 << chance.randrange(8)
             db.execute(f"UPDATE {table} SET content = ? WHERE rowid = ?", (content, row))
     assert w.deliver() == (set(every) - damaged, flips)
     assert len(w.json("messages", "--channel", CHANNEL, code=1)) == len(every)
     w.run("export-messages", "--channel", CHANNEL, "--text", PATIENT, "export", code=1)
-    exported = {json.loads(line)["messageId"] for line in (w.folder / "export").read_bytes().splitlines()}
+    exported = {
+        json.loads(line)["messageId"] for line in (w.folder / "export").read_bytes().splitlines()
+    }
     assert exported >= set(every) - damaged
     assert w.json("check", code=1)[0]["problemCount"] == len(every) - len(exported)
 
@@ -68,13 +102,17 @@ def flipped_bits_in_ciphertext(w):
 def content_in_the_wrong_row(w):
     w.queue(3)
     with w.sql() as db:
-        db.execute("UPDATE d_ma1 SET content = (SELECT content FROM d_ma1 WHERE message_id = 3) WHERE message_id = 2")
+        db.execute(
+            "UPDATE d_ma1 SET content = (SELECT content FROM d_ma1 WHERE message_id = 3) WHERE message_id = 2"
+        )
     assert w.deliver() == ({1, 3}, 1)
 
 
 def zero_a_content_page(w):
     with w.sql() as db:
-        pages = db.execute("SELECT pgoffset, pgsize FROM dbstat WHERE name = 'd_mc1' AND pagetype = 'leaf'").fetchall()
+        pages = db.execute(
+            "SELECT pgoffset, pgsize FROM dbstat WHERE name = 'd_mc1' AND pagetype = 'leaf'"
+        ).fetchall()
     offset, size = pages[len(pages) // 2]
     with open(w.database, "r+b") as file:
         file.seek(offset)
@@ -104,9 +142,16 @@ def failed_extraction_is_stored_with_its_message(w):
     w.run("settings", "--set", "messageMegabytes=1")
     w.queue(1)
     with w.sql() as db:  # Has the effect of a crash just before ERROR is committed.
-        db.execute("CREATE TRIGGER crash BEFORE UPDATE ON d_mm1 WHEN new.status = 'E' BEGIN SELECT raise(ABORT, 'crash'); END")
+        db.execute(
+            "CREATE TRIGGER crash BEFORE UPDATE ON d_mm1 WHEN new.status = 'E' BEGIN SELECT raise(ABORT, 'crash'); END"
+        )
     with w.running():
-        assert b"crash" in w.run("send", "--channel", CHANNEL, "-", stdin=message(2) + b"ZAT|x|" * 50000, code=1).stderr
+        assert (
+            b"crash"
+            in w.run(
+                "send", "--channel", CHANNEL, "-", stdin=message(2) + b"ZAT|x|" * 50000, code=1
+            ).stderr
+        )
     with w.sql() as db:
         assert not db.execute("SELECT message_id FROM d_mm1 WHERE status = 'R'").fetchall()
 
@@ -115,10 +160,15 @@ def failed_extraction_is_stored_with_its_message(w):
 def queue_waits_if_no_status_can_be_stored(w):
     w.queue(3)
     with w.sql() as db:
-        db.execute("CREATE TRIGGER broken BEFORE UPDATE ON d_mm1 BEGIN SELECT raise(ABORT, 'broken'); END")
+        db.execute(
+            "CREATE TRIGGER broken BEFORE UPDATE ON d_mm1 BEGIN SELECT raise(ABORT, 'broken'); END"
+        )
     w.out.unlink()
     with w.running() as engine:
-        until(lambda: (w.out / "2").exists() or b"storageProblem" in w.run("status").stdout, seconds=240)
+        until(
+            lambda: (w.out / "2").exists() or b"storageProblem" in w.run("status").stdout,
+            seconds=240,
+        )
         assert os.listdir(w.out) == ["1"]
         with w.sql() as db:
             db.execute("DROP TRIGGER broken")
@@ -153,7 +203,9 @@ def truncated_or_missing_database(w):
 def copy_without_its_log(w):
     with w.running(w.queue_channel()):
         w.send_messages(3)
-        shutil.copytree(w.data, "copy", ignore=shutil.ignore_patterns("*-wal", "*-shm", "*.sock", "*.reserve"))
+        shutil.copytree(
+            w.data, "copy", ignore=shutil.ignore_patterns("*-wal", "*-shm", "*.sock", "*.reserve")
+        )
     assert b"write-ahead log" not in w.run("events").stderr
     w.data = w.folder / "copy"
     assert b"write-ahead log" in w.run("events").stderr
@@ -181,7 +233,9 @@ def nothing_is_readable_with_encryption(w):
         w.run("pruner-settings", "--archive", w.data / "archive")
         w.run("prune")
         w.run("import-messages", "--channel", CHANNEL, *(w.data / "archive").rglob("*.jsonl"))
-        assert [m["connectorMessages"][0]["metaData"] for m in engine.messages(CHANNEL)] == [{"MRN": COLUMN.decode()}] * 3
+        assert [m["connectorMessages"][0]["metaData"] for m in engine.messages(CHANNEL)] == [
+            {"MRN": COLUMN.decode()}
+        ] * 3
         assert not marks_in(w.data)
     assert not marks_in(w.data) and not (w.data / "millrace.key").exists()
     assert PASSWORD in w.run("export", "--channel", CHANNEL).stdout
@@ -199,7 +253,11 @@ def wrong_or_missing_key(w):
         before = list(db.iterdump())
     for command in "serve", "check":
         assert b"is missing" in w.run(command, code=1).stderr
-        for file, text in ("absent", b"is missing"), ("wrong", b"wrong key"), ("short", b"64 hexadecimal"):
+        for file, text in (
+            ("absent", b"is missing"),
+            ("wrong", b"wrong key"),
+            ("short", b"64 hexadecimal"),
+        ):
             assert text in w.run(command, "--key-file", file, code=1).stderr
     with w.sql() as db:
         assert list(db.iterdump()) == before
@@ -261,7 +319,9 @@ def write_fixture(w, path):
 
 
 def install_fixture(w):
-    w.database.write_bytes(gzip.decompress((TESTS / "engine/store" / "data" / "version1.db.gz").read_bytes()))
+    w.database.write_bytes(
+        gzip.decompress((TESTS / "engine/store" / "data" / "version1.db.gz").read_bytes())
+    )
 
 
 @check
@@ -278,8 +338,13 @@ def interrupted_upgrade_of_a_damaged_workspace(w):
     with w.sql() as db:
         db.execute("DROP TABLE event")  # The earliest workspaces had none.
         huge_frame = b"\x28\xb5\x2f\xfd\xe0" + (1 << 46).to_bytes(8, "little") + bytes(8)
-        db.execute(f"UPDATE d_mc1 SET content = ?, is_compressed = 1 WHERE message_id = 2 AND content_type = {SENT_CONTENT}", (huge_frame,))
-        db.execute("CREATE TRIGGER last_step BEFORE UPDATE ON schema_version BEGIN SELECT raise(ABORT, 'interrupted'); END")
+        db.execute(
+            f"UPDATE d_mc1 SET content = ?, is_compressed = 1 WHERE message_id = 2 AND content_type = {SENT_CONTENT}",
+            (huge_frame,),
+        )
+        db.execute(
+            "CREATE TRIGGER last_step BEFORE UPDATE ON schema_version BEGIN SELECT raise(ABORT, 'interrupted'); END"
+        )
         before = sorted(db.iterdump())
     assert b"interrupted" in w.run("messages", "--channel", CHANNEL, code=1).stderr
     with w.sql() as db:

@@ -1,7 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that run_cases.py accepts exactly the failures listed in expected_failures.txt."""
-import argparse, json, pathlib, shutil, subprocess, sys, tempfile
+import argparse
+import json
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -20,7 +26,14 @@ def main():
 
         def expect(entry, exit_code, text, binary=millrace):
             (case.parent / "expected_failures.txt").write_text(f"A reason.\n    {entry}\n")
-            command = [sys.executable, TESTS / "tools/run_cases.py", "--millrace", binary, "--cases", cases]
+            command = [
+                sys.executable,
+                TESTS / "tools/run_cases.py",
+                "--millrace",
+                binary,
+                "--cases",
+                cases,
+            ]
             run = subprocess.run(command, capture_output=True, text=True)
             ok = run.returncode == exit_code and text in run.stdout + run.stderr
             tally.add(ok)

@@ -1,13 +1,19 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that `status`, metrics, events and alerts show what is stuck or has failed, in every store."""
-import contextlib, http.client, json, pathlib, re, sqlite3, sys
+import contextlib
+import http.client
+import json
+import pathlib
+import re
+import sqlite3
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import DESTINATION, QUEUED, SOURCE, check, expect, main, until
 from as4_partner import Partner
 from driver import reserve_port
+from harness import DESTINATION, QUEUED, SOURCE, check, expect, main, until
 
 ALERT = """<alertModel version="4.5.2"><id>a</id><name>a</name><enabled>true</enabled><trigger class="defaultTrigger">
 <alertChannels>{}</alertChannels><errorEventTypes><errorEventType>DESTINATION_CONNECTOR</errorEventType></errorEventTypes>
@@ -33,33 +39,53 @@ def add_alert(box, channels):
 
 def expect_undelivered(box, *items):
     """Waits until `status` and the metrics have exactly these items: (store, name, waiting, failed)."""
+
     def in_status():
         work = json.loads(run(box, "status"))["undelivered"]
         for state in "waiting", "failed":
             expect(work[state], sum(each[state] for each in work["items"]))
-        return "problem" not in work and {(each["store"], each["name"], each["waiting"], each["failed"]) for each in work["items"]}
+        return "problem" not in work and {
+            (each["store"], each["name"], each["waiting"], each["failed"]) for each in work["items"]
+        }
 
     def in_metrics():
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", box.metrics_port, timeout=60)) as client:
+        with contextlib.closing(
+            http.client.HTTPConnection("127.0.0.1", box.metrics_port, timeout=60)
+        ) as client:
             client.request("GET", "/metrics")
-            return set(re.findall(r'undelivered_messages{store="(.*)",name="(.*)",state="(.*)"} (\d+)', client.getresponse().read().decode()))
+            return set(
+                re.findall(
+                    r'undelivered_messages{store="(.*)",name="(.*)",state="(.*)"} (\d+)',
+                    client.getresponse().read().decode(),
+                )
+            )
 
     until(lambda: in_status() == set(items), f"{items} in the status")
-    series = {(store, name, state, str(count)) for store, name, *counts in items for state, count in zip(("waiting", "failed"), counts)}
+    series = {
+        (store, name, state, str(count))
+        for store, name, *counts in items
+        for state, count in zip(("waiting", "failed"), counts)
+    }
     until(lambda: in_metrics() == series, f"{series} in the metrics")
 
 
 def expect_reported(box, name, count):
     until(lambda: name in run(box, "events", "--level", "WARNING"), "the event")
     until(lambda: name in json.dumps(box.engine.messages("alerts")), "the alert")
-    box.engine.stop()   # Reports the failures that followed the first.
+    box.engine.stop()  # Reports the failures that followed the first.
     events = map(json.loads, run(box, "events", "--level", "WARNING").splitlines())
     expect(sum(int(each["attributes"]["count"]) for each in events if each["name"] == name), count)
 
 
 def queue_one_and_undeploy(box):
-    serve(box, box.channel("out", destination=("TCP Sender", "TcpDispatcher", QUEUED | {"remotePort": reserve_port()}),
-                           settings={DESTINATION + "name": "lab"}))
+    serve(
+        box,
+        box.channel(
+            "out",
+            destination=("TCP Sender", "TcpDispatcher", QUEUED | {"remotePort": reserve_port()}),
+            settings={DESTINATION + "name": "lab"},
+        ),
+    )
     box.send("out", b"1")
     run(box, "undeploy", "--channel", "out")
 
@@ -67,20 +93,30 @@ def queue_one_and_undeploy(box):
 @check
 def queues_of_undeployed_channels(box):
     queue_one_and_undeploy(box)
-    serve(box, box.channel("slow", step="while (true) java.lang.Thread.sleep(50);",
-                           settings={SOURCE + "properties//respondAfterProcessing": False}))
+    serve(
+        box,
+        box.channel(
+            "slow",
+            step="while (true) java.lang.Thread.sleep(50);",
+            settings={SOURCE + "properties//respondAfterProcessing": False},
+        ),
+    )
     for _ in range(3):
         box.send("slow", b"1")
     for command in "halt", "undeploy":
         run(box, command, "--channel", "slow")
-        expect_undelivered(box, ("destination_queue", "out / lab", 1, 0), ("source_queue", "slow / Source", 3, 0))
+        expect_undelivered(
+            box, ("destination_queue", "out / lab", 1, 0), ("source_queue", "slow / Source", 3, 0)
+        )
 
 
 @check
 def counters_return_after_a_failed_read(box):
     def rename(old, new):
         with contextlib.closing(sqlite3.connect(box.data / "millrace.db", timeout=60)) as database:
-            (local,), = database.execute("SELECT local_channel_id FROM d_channels WHERE channel_id = 'out'")
+            ((local,),) = database.execute(
+                "SELECT local_channel_id FROM d_channels WHERE channel_id = 'out'"
+            )
             database.execute(f"ALTER TABLE {old}{local} RENAME TO {new}{local}")
 
     queue_one_and_undeploy(box)
@@ -101,12 +137,27 @@ def waiting_and_dead_broker_messages(box):
         run(box, "broker", "send", "queue://" + queue, "-", stdin=b"1")
     expect_reported(box, "Message moved to the dead message queue", 2)
     serve(box)  # Nothing starts the broker now.
-    expect_undelivered(box, ("broker", "queue://orders", 1, 0), ("broker", "other", 1, 0), ("dead_message_queue", "queue://mq.sys.dmq", 0, 2))
+    expect_undelivered(
+        box,
+        ("broker", "queue://orders", 1, 0),
+        ("broker", "other", 1, 0),
+        ("dead_message_queue", "queue://mq.sys.dmq", 0, 2),
+    )
 
 
 @check
 def stored_and_parked_documents(box):
-    serve(box, box.channel("out", destination=("Document Publisher", "DocumentPublisher", {"documentType": "order", "recipient": "lab"})))
+    serve(
+        box,
+        box.channel(
+            "out",
+            destination=(
+                "Document Publisher",
+                "DocumentPublisher",
+                {"documentType": "order", "recipient": "lab"},
+            ),
+        ),
+    )
     add_alert(box, ONLY_OUT)
     run(box, "document-types", "--save", "order", "--format", "text")
     run(box, "broker", "save", "queue://client.lab", "maxBytesPerMsg=1")
@@ -121,9 +172,14 @@ def stored_and_parked_documents(box):
 @check
 def waiting_and_failed_transfers(box):
     sender = Partner(box, "alpha")
-    unreachable = sender.profile("files", "outbound", "alpha", f"http://127.0.0.1:{reserve_port()}/")
+    unreachable = sender.profile(
+        "files", "outbound", "alpha", f"http://127.0.0.1:{reserve_port()}/"
+    )
     sender.configure({"retry": {"count": 1000, "intervalSec": 1, "factor": 1}}, unreachable)
-    serve(box, box.channel("out", destination=("AS4 Sender", "As4Sender", {"exchangeProfile": "files"})))
+    serve(
+        box,
+        box.channel("out", destination=("AS4 Sender", "As4Sender", {"exchangeProfile": "files"})),
+    )
     add_alert(box, ONLY_OUT)
     for content in b"1", b"2":
         box.send("out", content)

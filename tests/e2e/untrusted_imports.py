@@ -1,13 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that importing runs nothing and that a restart restores exactly what was deployed."""
-import contextlib, json, pathlib, sqlite3, sys
+import contextlib
+import json
+import pathlib
+import sqlite3
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import StartupError
-from import_sandbox import ImportSandbox, channel, libraries
 from harness import check, main
+from import_sandbox import ImportSandbox, channel, libraries
+
 
 def backup(content):
     return f'<serverConfiguration version="4.5.2"><channels>{channel("other")}</channels>{content}</serverConfiguration>'
@@ -19,7 +24,9 @@ def global_deploy(script):
 
 @check
 def an_imported_channel_waits(w):
-    w.imports(channel("theirs", w.mark("theirs"), "<dependentIds><string>mine</string></dependentIds>"))
+    w.imports(
+        channel("theirs", w.mark("theirs"), "<dependentIds><string>mine</string></dependentIds>")
+    )
     watchdog = "ChannelUtil.deployChannel('theirs');"
     assert w.restart(channel("mine", watchdog + w.mark("mine"))) == {"mine"}
     assert w.restart(options=["--deploy-all"]) == {"mine", "theirs"}
@@ -30,7 +37,7 @@ def a_replaced_channel_keeps_its_previous_version(w):
     w.restart(channel("lab", w.mark("old")))
     pruning = "<metadata><pruningSettings><pruneMetaDataDays>1</pruneMetaDataDays></pruningSettings></metadata>"
     w.imports(channel("lab", w.mark("first")).replace("<name>lab<", "<name>renamed<"), "--replace")
-    w.run("export", "--channel", "lab")     # The running version keeps its name.
+    w.run("export", "--channel", "lab")  # The running version keeps its name.
     w.imports(channel("lab", w.mark("new"), pruning), "--replace")
     assert w.restart() == {"old"}
     with w.running_xml():
@@ -44,14 +51,19 @@ def a_replaced_channel_keeps_its_previous_version(w):
 
 @check
 def shared_code_is_held_back(w):
-    w.restart(backup(global_deploy("var mine;")), channel("lab", "var mine;", libraries("common", w.mark("mine"))))
+    w.restart(
+        backup(global_deploy("var mine;")),
+        channel("lab", "var mine;", libraries("common", w.mark("mine"))),
+    )
     everywhere = "<includeNewChannels>true</includeNewChannels>"
     for_lab = "<enabledChannelIds><string>lab</string></enabledChannelIds>"
     files = {
         "newer": channel("a", export=libraries("common", w.mark("newer"), revision=9)),
         "everywhere": channel("b", export=libraries("b", w.mark("everywhere"), extra=everywhere)),
         "for_lab": backup(libraries("c", w.mark("for_lab"), extra=for_lab)),
-        "global_library": channel("d", export=libraries("d", w.mark("global_library"), "GLOBAL_DEPLOY")),
+        "global_library": channel(
+            "d", export=libraries("d", w.mark("global_library"), "GLOBAL_DEPLOY")
+        ),
         "global_script": backup(global_deploy(w.mark("global_script"))),
     }
     warnings = [w.imports(text, "--replace") for text in files.values()]
@@ -66,9 +78,16 @@ def shared_code_is_held_back(w):
 def planted_code_does_not_join_a_trusted_file(w):
     for_lab = "<enabledChannelIds><string>lab</string></enabledChannelIds>"
     for planted, trusted in [
-            (backup(libraries("a", w.mark("a"), extra=for_lab)), channel("lab", "var mine;")),
-            (channel("b", export=libraries("b", w.mark("b"), revision=9)), channel("ward", "var mine;", libraries("b", "var b;"))),
-            (channel("c", export=libraries("c", w.mark("c"), "GLOBAL_DEPLOY")), backup(global_deploy("var mine;")))]:
+        (backup(libraries("a", w.mark("a"), extra=for_lab)), channel("lab", "var mine;")),
+        (
+            channel("b", export=libraries("b", w.mark("b"), revision=9)),
+            channel("ward", "var mine;", libraries("b", "var b;")),
+        ),
+        (
+            channel("c", export=libraries("c", w.mark("c"), "GLOBAL_DEPLOY")),
+            backup(global_deploy("var mine;")),
+        ),
+    ]:
         w.imports(planted)
         with contextlib.suppress(StartupError):
             assert not w.restart(trusted)
@@ -85,12 +104,17 @@ def configuration_is_held_back(w):
         "<alerts><alertModel><id>a</id><name>a</name><enabled>true</enabled></alertModel></alerts>"
         f"<configurationMap><entry><string>host</string><{entry}><value>secret</value></{entry}></entry></configurationMap>"
         '<pluginProperties><entry><string>Millrace</string><properties><property name="pruner.enabled">true</property>'
-        "</properties></entry></pluginProperties>")
+        "</properties></entry></pluginProperties>"
+    )
 
     def applied():
         w.run("deploy", "--channel", "lab")
-        return (json.loads(w.run("settings").stdout)["scriptsMayRunPrograms"], json.loads(w.run("alerts").stdout)["enabled"],
-                json.loads(w.run("pruner-settings").stdout)["enabled"], bool(w.take_marks()))
+        return (
+            json.loads(w.run("settings").stdout)["scriptsMayRunPrograms"],
+            json.loads(w.run("alerts").stdout)["enabled"],
+            json.loads(w.run("pruner-settings").stdout)["enabled"],
+            bool(w.take_marks()),
+        )
 
     with w.running_xml(channel("lab", "if ($cfg('host')) " + w.mark("host"))):
         warnings = w.imports(text)
@@ -132,8 +156,10 @@ def a_workspace_without_a_record_restores_what_has_run(w):
     w.restart(channel("ran", w.mark("ran")))
     w.imports(channel("imported", w.mark("imported")))
     with contextlib.closing(sqlite3.connect(w.data / "millrace.db")) as database, database:
-        database.execute("DELETE FROM configuration WHERE name = 'recordsDeployments'"
-                         " OR category IN ('deployments', 'unreviewedChannels')")
+        database.execute(
+            "DELETE FROM configuration WHERE name = 'recordsDeployments'"
+            " OR category IN ('deployments', 'unreviewedChannels')"
+        )
     assert w.restart() == {"ran"}
 
 

@@ -1,35 +1,79 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that Windows paths are reported and refused, unless the workspace maps them."""
-import os, pathlib, sqlite3, subprocess, sys
+import os
+import pathlib
+import sqlite3
+import subprocess
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import FAST_POLLING, check, expect, main, until
 from driver import StartupError
+from harness import FAST_POLLING, check, expect, main, until
 
 
 def run(box, command, *arguments):
-    done = subprocess.run([box.options.millrace, command, "--data-dir", box.data, *arguments],
-                          capture_output=True, text=True, timeout=120)
+    done = subprocess.run(
+        [box.options.millrace, command, "--data-dir", box.data, *arguments],
+        capture_output=True,
+        text=True,
+        timeout=120,
+    )
     return done.stdout + done.stderr
 
 
 def writer(box, folder, name="a", step="1;"):
-    return box.channel("writer", step=step, destination=(
-        "File Writer", "FileDispatcher", {"host": folder, "outputPattern": name, "template": "${message.rawData}"}))
+    return box.channel(
+        "writer",
+        step=step,
+        destination=(
+            "File Writer",
+            "FileDispatcher",
+            {"host": folder, "outputPattern": name, "template": "${message.rawData}"},
+        ),
+    )
 
 
 def channels(box):
     os.chdir(box.folder)
     external = box.channel("external", step=r"C:\hl7\step.js")
-    external.write_text(external.read_text().replace("javascriptstep.JavaScriptStep", "scriptfilestep.ExternalScriptStep")
-                        .replace("<script>C", "<scriptPath>C").replace(".js</script>", ".js</scriptPath>"))
-    return [writer(box, "c:/HL7/out", "${name}", "$c('name', String(msg));"), external,
-            box.channel("reader", ("File Reader", "FileReceiver", FAST_POLLING | {
-                "host": r"\\nas\lab", "checkFileAge": False, "afterProcessingAction": "MOVE", "moveToDirectory": r"C:\hl7\done"})),
-            box.channel("database", destination=("Database Writer", "DatabaseDispatcher", {
-                "url": r"jdbc:sqlite:C:\hl7\a.db", "driver": "org.sqlite.JDBC", "query": "INSERT INTO t VALUES (1)"}))]
+    external.write_text(
+        external.read_text()
+        .replace("javascriptstep.JavaScriptStep", "scriptfilestep.ExternalScriptStep")
+        .replace("<script>C", "<scriptPath>C")
+        .replace(".js</script>", ".js</scriptPath>")
+    )
+    return [
+        writer(box, "c:/HL7/out", "${name}", "$c('name', String(msg));"),
+        external,
+        box.channel(
+            "reader",
+            (
+                "File Reader",
+                "FileReceiver",
+                FAST_POLLING
+                | {
+                    "host": r"\\nas\lab",
+                    "checkFileAge": False,
+                    "afterProcessingAction": "MOVE",
+                    "moveToDirectory": r"C:\hl7\done",
+                },
+            ),
+        ),
+        box.channel(
+            "database",
+            destination=(
+                "Database Writer",
+                "DatabaseDispatcher",
+                {
+                    "url": r"jdbc:sqlite:C:\hl7\a.db",
+                    "driver": "org.sqlite.JDBC",
+                    "query": "INSERT INTO t VALUES (1)",
+                },
+            ),
+        ),
+    ]
 
 
 @check
@@ -42,15 +86,29 @@ def are_reported_at_import_and_refused_at_deployment(box):
             assert "is a Windows path" in str(error), error
         else:
             raise AssertionError(f"{file} was deployed")
-    assert "is a Windows path" in run(box, "import", box.channel("script", step=r"FileUtil.read('D:\\a');"))
-    assert "Windows" not in run(box, "import", box.channel("other", step=r"var a = ['\\d+', '//PID', 'a:b'];"))
+    assert "is a Windows path" in run(
+        box, "import", box.channel("script", step=r"FileUtil.read('D:\\a');")
+    )
+    assert "Windows" not in run(
+        box, "import", box.channel("other", step=r"var a = ['\\d+', '//PID', 'a:b'];")
+    )
 
 
 @check
 def are_ignored_in_a_setting_that_is_not_in_use(box):
     def reader(action):
-        return box.channel(action, ("File Reader", "FileReceiver", {
-            "host": box.folder / "in", "errorReadingAction": action, "errorMoveToDirectory": "C:/error"}))
+        return box.channel(
+            action,
+            (
+                "File Reader",
+                "FileReceiver",
+                {
+                    "host": box.folder / "in",
+                    "errorReadingAction": action,
+                    "errorMoveToDirectory": "C:/error",
+                },
+            ),
+        )
 
     assert "is a Windows path" in run(box, "import", reader("MOVE"))
     assert "Windows" not in run(box, "import", reader("NONE"))
@@ -61,10 +119,15 @@ def are_ignored_in_a_setting_that_is_not_in_use(box):
 def are_refused_at_use(box):
     os.chdir(box.folder)
     box.serve(writer(box, "${folder}", step="$c('folder', 'C:/out'); eval(String(msg));"))
-    scripts = [b"1", rb"FileUtil.write('C:\\a', false, 'x')", b"new java.io.File('C:/a').getAbsoluteFile().mkdirs()",
-               b"java.nio.file.Files.createDirectories(java.nio.file.Paths.get('C:/a').toAbsolutePath())",
-               b"FileUtil.read('//nas/lab/a')", b"java.lang.Runtime.getRuntime().exec('C:/a.exe')",
-               b"DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite:C:a.db', '', '')"]
+    scripts = [
+        b"1",
+        rb"FileUtil.write('C:\\a', false, 'x')",
+        b"new java.io.File('C:/a').getAbsoluteFile().mkdirs()",
+        b"java.nio.file.Files.createDirectories(java.nio.file.Paths.get('C:/a').toAbsolutePath())",
+        b"FileUtil.read('//nas/lab/a')",
+        b"java.lang.Runtime.getRuntime().exec('C:/a.exe')",
+        b"DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite:C:a.db', '', '')",
+    ]
     for script in scripts:
         box.send("writer", script)
     for script, message in zip(scripts, box.engine.messages("writer"), strict=True):
@@ -78,12 +141,19 @@ def work_when_mapped(box):
     root = box.folder / "hl7"
     (root / "in").mkdir(parents=True)
     (root / "in/a").write_text("a")
-    (root / "step.js").write_text(r"new java.io.File('C:\\hl7\\x\\y').mkdirs(); FileUtil.write('C:\\hl7\\x\\y\\z', false, 'z');")
+    (root / "step.js").write_text(
+        r"new java.io.File('C:\\hl7\\x\\y').mkdirs(); FileUtil.write('C:\\hl7\\x\\y\\z', false, 'z');"
+    )
     database = sqlite3.connect(root / "a.db")
     database.execute("CREATE TABLE t (n)")
     box.serve()
     assert "must be a Windows path" in run(box, "settings", "--set", "pathMappings=/a=/b")
-    run(box, "settings", "--set", rf"pathMappings=C:={box.folder}/wrong; C:\hl7={root}; //nas/lab={root}/in")
+    run(
+        box,
+        "settings",
+        "--set",
+        rf"pathMappings=C:={box.folder}/wrong; C:\hl7={root}; //nas/lab={root}/in",
+    )
     box.serve(*channels(box))
     for name in "writer", "external", "database":
         box.send(name, b"a")
@@ -99,15 +169,26 @@ def are_mapped_or_refused_on_the_jvm(box):
     os.chdir(box.folder)
     box.serve()
     run(box, "settings", "--set", f"pathMappings=C:={box.folder}/c")
-    box.serve(box.channel("jvm", step="new java.util.concurrent.Phaser(); var drive = String(msg)[0] + ':'; eval(String(msg).slice(1));"))
-    scripts = [rb"new java.io.File(drive + '\\', 'a\\b').mkdirs()", rb"new java.io.FileWriter(drive + '\\a\\c', true).close()",
-               rb"java.io.RandomAccessFile(new java.lang.String(drive + '/a/d'), 'rw').close()",
-               rb"java.nio.file.Files.createDirectories(java.nio.file.Paths.get(drive, 'a', 'e'))",
-               rb"java.nio.file.Files.createFile(java.nio.file.FileSystems.getDefault().getPath(drive + '\\a\\f'))"]
+    box.serve(
+        box.channel(
+            "jvm",
+            step="new java.util.concurrent.Phaser(); var drive = String(msg)[0] + ':'; eval(String(msg).slice(1));",
+        )
+    )
+    scripts = [
+        rb"new java.io.File(drive + '\\', 'a\\b').mkdirs()",
+        rb"new java.io.FileWriter(drive + '\\a\\c', true).close()",
+        rb"java.io.RandomAccessFile(new java.lang.String(drive + '/a/d'), 'rw').close()",
+        rb"java.nio.file.Files.createDirectories(java.nio.file.Paths.get(drive, 'a', 'e'))",
+        rb"java.nio.file.Files.createFile(java.nio.file.FileSystems.getDefault().getPath(drive + '\\a\\f'))",
+    ]
     for script in scripts:
         box.send("jvm", b"C" + script)
         box.send("jvm", b"D" + script)
-    expect(["is a Windows path; change" in str(message) for message in box.engine.messages("jvm")], [False, True] * len(scripts))
+    expect(
+        ["is a Windows path; change" in str(message) for message in box.engine.messages("jvm")],
+        [False, True] * len(scripts),
+    )
     expect(sorted(os.listdir("c/a")), list("bcdef"))
     expect(list(box.folder.glob("?:*")), [])
 

@@ -5,14 +5,25 @@
 
 They are fetched from Maven Central and crates.io. asx-rs needs a `cargo` with Rust 1.88 or later.
 """
-import email, functools, hashlib, http.server, pathlib, random, shutil, subprocess, sys, threading, urllib.error, urllib.request
+import email
+import functools
+import hashlib
+import http.server
+import pathlib
+import random
+import shutil
+import subprocess
+import sys
+import threading
+import urllib.error
+import urllib.request
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import TESTS, check, expect, main, program, until
 from as4_partner import Partner, rsa_certificate
 from certificates import openssl
 from driver import reserve_port
+from harness import TESTS, check, expect, main, program, until
 
 DATA = TESTS / "interop/data"
 CACHE = pathlib.Path.home() / ".cache/millrace-interop"
@@ -30,11 +41,27 @@ def phase4_classpath():
     classes = CACHE / "phase4"
     services = classes / "META-INF/services"
     services.mkdir(parents=True, exist_ok=True)
-    (services / "com.helger.phase4.incoming.spi.IAS4IncomingPullRequestProcessorSPI").write_text("Phase4Peer\n")
-    subprocess.run([program("mvn"), "-q", "-B", "-f", DATA / "phase4_pom.xml", "dependency:build-classpath",
-                    f"-Dmdep.outputFile={classes}/jars"], check=True, stdout=sys.stderr)
+    (services / "com.helger.phase4.incoming.spi.IAS4IncomingPullRequestProcessorSPI").write_text(
+        "Phase4Peer\n"
+    )
+    subprocess.run(
+        [
+            program("mvn"),
+            "-q",
+            "-B",
+            "-f",
+            DATA / "phase4_pom.xml",
+            "dependency:build-classpath",
+            f"-Dmdep.outputFile={classes}/jars",
+        ],
+        check=True,
+        stdout=sys.stderr,
+    )
     jars = (classes / "jars").read_text()
-    subprocess.run([program("javac"), "-proc:none", "-cp", jars, "-d", classes, DATA / "Phase4Peer.java"], check=True)
+    subprocess.run(
+        [program("javac"), "-proc:none", "-cp", jars, "-d", classes, DATA / "Phase4Peer.java"],
+        check=True,
+    )
     return f"{classes}:{jars}"
 
 
@@ -52,18 +79,50 @@ class Phase4:
         self.box, port = millrace.box, reserve_port()
         self.url = f"http://127.0.0.1:{port}/"
         certificate, store = rsa_certificate(self.box.folder, "peer"), self.box.folder / "peer.p12"
-        openssl("pkcs12", "-export", "-in", certificate.pem, "-name", "peer", "-passout", "pass:secret", "-out", store)
+        openssl(
+            "pkcs12",
+            "-export",
+            "-in",
+            certificate.pem,
+            "-name",
+            "peer",
+            "-passout",
+            "pass:secret",
+            "-out",
+            store,
+        )
         millrace.trust("peer", certificate.cert)
         self.process = self.box.peer(
-            ["java", "-XX:TieredStopAtLevel=1", "-Dphase4.manager.inmemory=true", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-             "-cp", phase4_classpath(), "Phase4Peer", port, store, millrace.certificate.cert, millrace.url],
-            port, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+            [
+                "java",
+                "-XX:TieredStopAtLevel=1",
+                "-Dphase4.manager.inmemory=true",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                "-cp",
+                phase4_classpath(),
+                "Phase4Peer",
+                port,
+                store,
+                millrace.certificate.cert,
+                millrace.url,
+            ],
+            port,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        )
 
     def ask(self, command, content=b"", **options):
         """Runs a command of the peer on a payload, and returns the answer."""
         file = self.box.folder / "payload"
         file.write_bytes(content)
-        print(command, f"file={file}", *(f"{key}={value}" for key, value in options.items()), file=self.process.stdin, flush=True)
+        print(
+            command,
+            f"file={file}",
+            *(f"{key}={value}" for key, value in options.items()),
+            file=self.process.stdin,
+            flush=True,
+        )
         return self.process.stdout.readline().strip()
 
 
@@ -76,7 +135,13 @@ def start(box, policy, binding="push"):
 
 
 def serve(millrace, url, policy, binding="push", **sender):
-    millrace.configure(policy, *(millrace.profile(direction, direction, "peer", url, binding) for direction in ("inbound", "outbound")))
+    millrace.configure(
+        policy,
+        *(
+            millrace.profile(direction, direction, "peer", url, binding)
+            for direction in ("inbound", "outbound")
+        ),
+    )
     millrace.box.serve(millrace.receiving_channel(), millrace.sending_channel("outbound", **sender))
 
 
@@ -87,7 +152,11 @@ def described(content, compressed=True):
 
 def take_delivery(millrace):
     """Returns the content of the one file that the channel writes, and removes it."""
-    until(lambda: (counts := millrace.box.engine.statistics("in"))["sent"] == counts["received"] and any(millrace.inbox.iterdir()), "a delivery")
+    until(
+        lambda: (counts := millrace.box.engine.statistics("in"))["sent"] == counts["received"]
+        and any(millrace.inbox.iterdir()),
+        "a delivery",
+    )
     [file] = millrace.inbox.iterdir()
     content = file.read_bytes()
     file.unlink()
@@ -110,7 +179,9 @@ def phase4_pushes(box):
         (XML, {"type": "application/xml", "uncompressed": True}),
         (TEXT, {"type": "text/plain", "uncompressed": True}),
     ]:
-        expect((options, peer.ask("send", content, **options)), (options, "matching signed receipt"))
+        expect(
+            (options, peer.ask("send", content, **options)), (options, "matching signed receipt")
+        )
         expect(take_delivery(millrace), content)
     document = b'<p:a xmlns:p="urn:p"><p:b>text</p:b></p:a>'
     expect(peer.ask("sendInBody", document), "matching signed receipt")
@@ -123,13 +194,19 @@ def phase4_pushes(box):
 def phase4_receives(box):
     millrace = Partner(box, "millrace")
     peer = Phase4(millrace)
-    for count, (token, cipher, content, mime_type) in enumerate([
-        ("bst-x509v3", "aes128-gcm", BINARY, None),
-        ("bst-pkipath", "aes256-gcm", BINARY, None),
-        ("issuer-serial", "aes128-gcm", XML, "application/xml"),
-        ("key-identifier", "aes128-gcm", TEXT, "text/plain"),
-    ], 1):
-        policy = {"security": {"sign": {"token": token}, "encrypt": {"alg": cipher}}, "compressPayloads": not mime_type}
+    for count, (token, cipher, content, mime_type) in enumerate(
+        [
+            ("bst-x509v3", "aes128-gcm", BINARY, None),
+            ("bst-pkipath", "aes256-gcm", BINARY, None),
+            ("issuer-serial", "aes128-gcm", XML, "application/xml"),
+            ("key-identifier", "aes128-gcm", TEXT, "text/plain"),
+        ],
+        1,
+    ):
+        policy = {
+            "security": {"sign": {"token": token}, "encrypt": {"alg": cipher}},
+            "compressPayloads": not mime_type,
+        }
         serve(millrace, peer.url, policy, **({"payloadMimeType": mime_type} if mime_type else {}))
         peer.ask("agree", cipher=f"AES_{cipher[3:6]}_GCM")
         millrace.drop(token, content)
@@ -142,7 +219,10 @@ def phase4_pulls_and_is_pulled(box):
     millrace, peer = start(box, CALLBACK, "pull")
     assert peer.ask("pull").endswith("EBMS:0006")
     millrace.drop("file", BINARY)
-    until(lambda: [each["state"] for each in millrace.transfers()] == ["WAITING_FOR_PULL"], "the submission")
+    until(
+        lambda: [each["state"] for each in millrace.transfers()] == ["WAITING_FOR_PULL"],
+        "the submission",
+    )
     expect(peer.ask("pull"), described(BINARY))
     wait_for_receipts(millrace, 1)
 
@@ -153,7 +233,12 @@ def phase4_pulls_and_is_pulled(box):
 
 @check
 def wss4j_joins_and_splits(box):
-    splitting = {"splitJoin": True, "fragmentSize": FRAGMENT_SIZE, "applySecurityToSource": True, "compressBeforeSplit": True}
+    splitting = {
+        "splitJoin": True,
+        "fragmentSize": FRAGMENT_SIZE,
+        "applySecurityToSource": True,
+        "compressBeforeSplit": True,
+    }
     millrace, peer = start(box, CALLBACK | {"fileSize": splitting})
     millrace.drop("file", BINARY)
     expect(peer.ask("event"), "joined 4")
@@ -171,7 +256,11 @@ def asx_joins(box):
 
     class Collector(http.server.BaseHTTPRequestHandler):
         def do_POST(self):
-            fragments.append(self.headers["Content-Type"].encode() + b"\n" + self.rfile.read(int(self.headers["Content-Length"])))
+            fragments.append(
+                self.headers["Content-Type"].encode()
+                + b"\n"
+                + self.rfile.read(int(self.headers["Content-Length"]))
+            )
             self.send_response(202)
             self.end_headers()
 
@@ -184,14 +273,27 @@ def asx_joins(box):
     millrace = Partner(box, "millrace")
     millrace.trust("peer", millrace.certificate.cert)
     # Its joiner neither verifies nor decrypts fragments.
-    unsecured = {"security": {"sign": {"enabled": False}, "encrypt": {"enabled": False}}, "receipts": {"enabled": False}}
-    serve(millrace, f"http://127.0.0.1:{server.server_port}/",
-          unsecured | {"compressPayloads": False, "fileSize": {"splitJoin": True, "fragmentSize": FRAGMENT_SIZE}})
+    unsecured = {
+        "security": {"sign": {"enabled": False}, "encrypt": {"enabled": False}},
+        "receipts": {"enabled": False},
+    }
+    serve(
+        millrace,
+        f"http://127.0.0.1:{server.server_port}/",
+        unsecured
+        | {
+            "compressPayloads": False,
+            "fileSize": {"splitJoin": True, "fragmentSize": FRAGMENT_SIZE},
+        },
+    )
     millrace.drop("file", BINARY)
     until(lambda: len(fragments) == 4, "the fragments")
     for number, fragment in enumerate(reversed(fragments)):
         (box.folder / f"fragment{number}").write_bytes(fragment)
-    subprocess.run([asx_program(), "join", box.folder / "joined", *sorted(box.folder.glob("fragment*"))], check=True)
+    subprocess.run(
+        [asx_program(), "join", box.folder / "joined", *sorted(box.folder.glob("fragment*"))],
+        check=True,
+    )
     content_type, body = (box.folder / "joined").read_bytes().split(b"\n", 1)
     source = email.message_from_bytes(b"Content-Type: " + content_type + b"\r\n\r\n" + body)
     expect(source.get_payload(1).get_payload(decode=True), BINARY)
@@ -201,7 +303,9 @@ def asx_joins(box):
     subprocess.run([asx_program(), "split", box.folder / "payload", box.folder], check=True)
     content_type, body = (box.folder / "1").read_bytes().split(b"\n", 1)
     try:
-        reply = urllib.request.urlopen(urllib.request.Request(millrace.url, body, {"Content-Type": content_type.decode()})).read()
+        reply = urllib.request.urlopen(
+            urllib.request.Request(millrace.url, body, {"Content-Type": content_type.decode()})
+        ).read()
     except urllib.error.HTTPError as response:
         reply = response.read()
     assert b"EBMS:0009" in reply and b"has no ConversationId" in reply, reply

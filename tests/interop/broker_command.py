@@ -2,19 +2,30 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
 """Tests `millrace broker` and `serve --broker-port`, with Qpid Proton as the client."""
-import contextlib, json, pathlib, socket, sqlite3, subprocess, sys
+import contextlib
+import json
+import pathlib
+import socket
+import sqlite3
+import subprocess
+import sys
 
 import proton
 from proton.utils import BlockingConnection
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main
 from amqp_peer import Client
+from harness import check, expect, main
 
 
 def run(box, *arguments, stdin=b""):
-    done = subprocess.run([box.options.millrace, "--data-dir", box.data, *arguments], capture_output=True, input=stdin, timeout=120)
+    done = subprocess.run(
+        [box.options.millrace, "--data-dir", box.data, *arguments],
+        capture_output=True,
+        input=stdin,
+        timeout=120,
+    )
     return done.returncode, (done.stdout + done.stderr).decode()
 
 
@@ -25,7 +36,10 @@ def broker(box, *arguments, stdin=b""):
 
 
 def bodies(box, queue):
-    return [broker(box, "show", queue, str(each["number"]))["body"] for each in broker(box, "browse", queue)["messages"]]
+    return [
+        broker(box, "show", queue, str(each["number"]))["body"]
+        for each in broker(box, "browse", queue)["messages"]
+    ]
 
 
 def is_refused(url, **login):
@@ -39,8 +53,15 @@ def is_refused(url, **login):
 @check
 def two_channels_cannot_have_one_durable_subscription(box):
     def listener(topic):
-        return box.channel(topic, ("JMS Listener", "JmsReceiver",
-                                   {"destinationName": topic, "topic": True, "durableTopic": True, "clientId": "lab"}))
+        return box.channel(
+            topic,
+            (
+                "JMS Listener",
+                "JmsReceiver",
+                {"destinationName": topic, "topic": True, "durableTopic": True, "clientId": "lab"},
+            ),
+        )
+
     broker(box, "settings", "port=0")
     box.serve(listener("first"))
     run(box, "import", listener("second"))
@@ -60,7 +81,9 @@ def default_limits_discard_nothing(box):
     # Together, these dead messages would also exceed the broker's memory.
     ticks = client.sender("ticks")
     for _ in range(11):
-        for delivery in [client.transfer(ticks, proton.Message("tick", expiry_time=1)) for _ in range(100)]:
+        for delivery in [
+            client.transfer(ticks, proton.Message("tick", expiry_time=1)) for _ in range(100)
+        ]:
             expect(client.outcome(delivery), "accepted")
         expect(client.bodies("ticks"), [])
     first = broker(box, "browse", "queue://mq.sys.dmq")["messages"][0]
@@ -74,20 +97,42 @@ def default_limits_discard_nothing(box):
 @check
 def default_limits_of_version_1_0_are_lifted(box):
     def limits():
-        return {each["address"]: [int(each["settings"][key]) for key in ("maxNumMsgs", "maxTotalMsgBytes", "maxBytesPerMsg")]
-                for each in broker(box, "status")["destinations"]}
+        return {
+            each["address"]: [
+                int(each["settings"][key])
+                for key in ("maxNumMsgs", "maxTotalMsgBytes", "maxBytesPerMsg")
+            ]
+            for each in broker(box, "status")["destinations"]
+        }
 
     former, dead, none = [100000, 10 << 20, 10 << 20], [1000, 10 << 20, -1], [-1] * 3
     broker(box, "send", "queue://used", "-", stdin=b"1")
     for name in "saved", "chosen", "mq.sys.dmq":
         broker(box, "save", "queue://" + name, "useDMQ=true")
-    text = ("consumerFlowLimit=1000 limitBehavior={3} maxBytesPerMsg={2} maxNumActiveConsumers=-1 maxNumBackupConsumers=0 "
-            "maxNumMsgs={0} maxNumProducers=100 maxRedeliveries=5 maxTotalMsgBytes={1} pause=NONE redeliveryDelay=0 useDMQ=true")
+    text = (
+        "consumerFlowLimit=1000 limitBehavior={3} maxBytesPerMsg={2} maxNumActiveConsumers=-1 maxNumBackupConsumers=0 "
+        "maxNumMsgs={0} maxNumProducers=100 maxRedeliveries=5 maxTotalMsgBytes={1} pause=NONE redeliveryDelay=0 useDMQ=true"
+    )
     with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
-        for name, *values in (("used", *former, "REJECT_NEWEST"), ("saved", *former, "REJECT_NEWEST"),
-                              ("chosen", *former, "FLOW_CONTROL"), ("mq.sys.dmq", *dead, "REMOVE_OLDEST")):
-            database.execute("UPDATE broker_destination SET settings = ? WHERE name = ?", (text.format(*values), name))
-    expect(limits(), {"queue://used": none, "queue://saved": none, "queue://chosen": former, "queue://mq.sys.dmq": none})
+        for name, *values in (
+            ("used", *former, "REJECT_NEWEST"),
+            ("saved", *former, "REJECT_NEWEST"),
+            ("chosen", *former, "FLOW_CONTROL"),
+            ("mq.sys.dmq", *dead, "REMOVE_OLDEST"),
+        ):
+            database.execute(
+                "UPDATE broker_destination SET settings = ? WHERE name = ?",
+                (text.format(*values), name),
+            )
+    expect(
+        limits(),
+        {
+            "queue://used": none,
+            "queue://saved": none,
+            "queue://chosen": former,
+            "queue://mq.sys.dmq": none,
+        },
+    )
     broker(box, "save", "queue://mq.sys.dmq", "maxNumMsgs=1000", "maxTotalMsgBytes=10m")
     expect(limits()["queue://mq.sys.dmq"], dead)
 
@@ -102,11 +147,15 @@ def administers_a_workspace_with_and_without_an_engine(box):
     client.create_sender("orders").send(proton.Message("Smith, John", durable=True))
     client.close()
     expect(broker(box, "purge", "queue://orders", "keep"), {"done": 2})
-    dead = broker(box, "browse", "queue://mq.sys.dmq", "JMS_SUN_DMQ_UNDELIVERED_REASON = 'PURGED'")["messages"]
+    dead = broker(box, "browse", "queue://mq.sys.dmq", "JMS_SUN_DMQ_UNDELIVERED_REASON = 'PURGED'")[
+        "messages"
+    ]
     broker(box, "resend", *(str(each["number"]) for each in dead))
     assert "Purge broker destination" in run(box, "events")[1]
     box.kill()
-    assert not any(b"Smith, John" in file.read_bytes() for file in box.data.rglob("*") if file.is_file())
+    assert not any(
+        b"Smith, John" in file.read_bytes() for file in box.data.rglob("*") if file.is_file()
+    )
 
     expect(run(box, "backup", box.folder / "backup")[0], 0)
     box.data = box.folder / "restored"
@@ -126,15 +175,27 @@ def goes_offline_and_requires_a_login(box):
     broker(box, "online")
     url = broker(box, "status")["url"]
     login = {"user": "lab", "allowed_mechs": "PLAIN", "allow_insecure_mechs": True}
-    expect([is_refused(url), is_refused(url, password="wrong", **login), is_refused(url, password="secret", **login)], [True, True, False])
+    expect(
+        [
+            is_refused(url),
+            is_refused(url, password="wrong", **login),
+            is_refused(url, password="secret", **login),
+        ],
+        [True, True, False],
+    )
 
 
 @check
 def names_what_is_wrong(box):
     box.serve()
-    for arguments, code, text in [(["settings", "host=0.0.0.0"], 1, "certificate"), (["settings", "prot=1"], 1, '"prot"'),
-                                  (["save", "queue://q", "maxNumMsgs=many"], 1, "maxNumMsgs"), (["purge", "queue://q"], 2, "discard|keep"),
-                                  (["purge", "queue://q", "keep"], 1, "does not exist"), (["browse", "1", "a ="], 1, "character 4")]:
+    for arguments, code, text in [
+        (["settings", "host=0.0.0.0"], 1, "certificate"),
+        (["settings", "prot=1"], 1, '"prot"'),
+        (["save", "queue://q", "maxNumMsgs=many"], 1, "maxNumMsgs"),
+        (["purge", "queue://q"], 2, "discard|keep"),
+        (["purge", "queue://q", "keep"], 1, "does not exist"),
+        (["browse", "1", "a ="], 1, "character 4"),
+    ]:
         result = run(box, "broker", *arguments)
         assert result[0] == code and text in result[1], (arguments, result)
     expect(broker(box, "status")["state"], "STOPPED")

@@ -4,15 +4,21 @@
 
 It runs tests/broker_host from the build folder of --millrace.
 """
-import collections, contextlib, pathlib, random, signal, socket, sys
+import collections
+import contextlib
+import pathlib
+import random
+import signal
+import socket
+import sys
 
 from proton import Condition, Delivery, Described, Message, symbol, uint, ulong
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main
 from amqp_peer import PATIENCE, BrokerHost, Refused, frame, talk
 from certificates import Authority
+from harness import check, expect, main
 
 AMQP, SASL = b"AMQP\x00\x01\x00\x00", b"AMQP\x03\x01\x00\x00"
 OPEN, BEGIN = frame(0x10, ["raw"]), frame(0x11, [None, uint(0), uint(100000), uint(100000)])
@@ -21,8 +27,21 @@ DEAD, REASON = "mq.sys.dmq", "JMS_SUN_DMQ_UNDELIVERED_REASON"
 
 
 def attach_sender(address, handle=0):
-    return frame(0x12, [f"raw-{handle}", uint(handle), False, None, None, None, Described(ulong(0x29), [address]),
-                        None, None, uint(0)])
+    return frame(
+        0x12,
+        [
+            f"raw-{handle}",
+            uint(handle),
+            False,
+            None,
+            None,
+            None,
+            Described(ulong(0x29), [address]),
+            None,
+            None,
+            uint(0),
+        ],
+    )
 
 
 def transfer(number, body):
@@ -55,9 +74,11 @@ def queues(box):
     with running(box) as broker:
         client = broker.client(sasl=None)
         expect(client.connection.remote_properties["product"], "Millrace")
-        expect(list(client.connection.remote_offered_capabilities), ["ANONYMOUS-RELAY", "SHARED-SUBS"])
+        expect(
+            list(client.connection.remote_offered_capabilities), ["ANONYMOUS-RELAY", "SHARED-SUBS"]
+        )
         sender = client.sender("orders")
-        client.send(sender, *range(600))    # More than one grant of credit.
+        client.send(sender, *range(600))  # More than one grant of credit.
         expect(client.bodies("queue://orders", browse=True), list(range(600)))
         expect(client.bodies("orders"), list(range(600)))
         expect(client.bodies("orders"), [])
@@ -79,13 +100,20 @@ def queues(box):
         client.send(client.sender(None), "relayed", address="orders")
         client.transfer(sender, Message("presettled")).settle()
         link = client.receiver("orders", presettled=True)
-        expect([(each.message.body, each.delivery.settled) for each in (client.receive(link), client.receive(link))],
-               [("relayed", True), ("presettled", True)])
+        expect(
+            [
+                (each.message.body, each.delivery.settled)
+                for each in (client.receive(link), client.receive(link))
+            ],
+            [("relayed", True), ("presettled", True)],
+        )
         client.close(link)
         expect(client.bodies("orders"), [])
 
         unknown = Described(symbol("example:filter"), "x")
-        link = client.receiver("orders", filters={"a": unknown, "b": Described(ulong(0x468C00000004), "n = 1")})
+        link = client.receiver(
+            "orders", filters={"a": unknown, "b": Described(ulong(0x468C00000004), "n = 1")}
+        )
         link.remote_source.filter.rewind()
         link.remote_source.filter.next()
         expect(list(link.remote_source.filter.get_object()), ["b"])
@@ -117,7 +145,7 @@ def outcomes(box):
         [dead] = client.consume(DEAD)
         expect((dead.body, dead.properties[REASON]), ("b", "UNDELIVERABLE"))
         assert "cannot read it" in dead.properties["JMS_SUN_DMQ_UNDELIVERED_EXCEPTION"]
-        expect_next("c", 0).delivery.settle()    # Without an outcome.
+        expect_next("c", 0).delivery.settle()  # Without an outcome.
         expect_next("c", 1)
         client.socket.close()
         other = broker.client()
@@ -135,12 +163,18 @@ def topics(box):
         first, second = (client.receiver("topic://news", credit=0) for _ in range(2))
         no_local = {"no-local": Described(symbol("apache.org:no-local-filter:list"), [])}
         foreign = client.receiver("news", "topic", credit=0, filters=no_local)
-        shared = [client.receiver("news", "topic shared", name=name, credit=0) for name in ("s|volatile1", "s|volatile2")]
+        shared = [
+            client.receiver("news", "topic shared", name=name, credit=0)
+            for name in ("s|volatile1", "s|volatile2")
+        ]
         client.detach(client.receiver("news", **durable))
         client.send(sender, "own")
         other = broker.client()
         other.send(other.sender("topic://news"), "other")
-        expect([bodies(client.drain(link)) for link in (first, second, foreign)], [["own", "other"]] * 2 + [["other"]])
+        expect(
+            [bodies(client.drain(link)) for link in (first, second, foreign)],
+            [["own", "other"]] * 2 + [["other"]],
+        )
         expect([bodies(client.drain(link, 1)) for link in shared], [["own"], ["other"]])
     with running(box) as broker:
         client = broker.client(container="ward")
@@ -181,7 +215,12 @@ def transactions(box):
             client.settle(received, transaction=transaction)
             client.send(sender, f"reply {count}", transaction=transaction)
             expect(observer.bodies("out"), [])
-            expect(observer.outcome(observer.transfer(observer.sender("out"), Message("foreign"), transaction)), "rejected")
+            expect(
+                observer.outcome(
+                    observer.transfer(observer.sender("out"), Message("foreign"), transaction)
+                ),
+                "rejected",
+            )
             expect(client.discharge(transaction, fail), "accepted")
         expect(client.discharge(transaction), "amqp:transaction:unknown-id")
 
@@ -195,13 +234,27 @@ def transactions(box):
 
 @check
 def limits(box):
-    with running(box, "--max-message-bytes", 1 << 20, "--reject-newest", "small=2", "--flow-control", "slow=300") as broker:
+    with running(
+        box,
+        "--max-message-bytes",
+        1 << 20,
+        "--reject-newest",
+        "small=2",
+        "--flow-control",
+        "slow=300",
+    ) as broker:
         client = broker.client()
         sender = client.sender("large")
         expect(sender.remote_max_message_size, 1 << 20)
         content = random.randbytes(900_000)
-        expect(client.outcome(client.transfer(sender, Message(content * 3))), "amqp:link:message-size-exceeded")
-        expect(client.outcome(client.transfer(sender, b"\x00\x53\x77\xb0garbage")), "amqp:invalid-field")
+        expect(
+            client.outcome(client.transfer(sender, Message(content * 3))),
+            "amqp:link:message-size-exceeded",
+        )
+        expect(
+            client.outcome(client.transfer(sender, b"\x00\x53\x77\xb0garbage")),
+            "amqp:invalid-field",
+        )
         aborted = sender.delivery("aborted")
         sender.stream(Message(content).encode()[:200_000])
         client.write()
@@ -209,12 +262,19 @@ def limits(box):
         client.send(sender, content)
         assert client.bodies("large") == [content]
 
-        for address, second, condition in (("small", "x", "amqp:resource-limit-exceeded"),
-                                           ("large", content * 2, "amqp:link:message-size-exceeded")):
+        for address, second, condition in (
+            ("small", "x", "amqp:resource-limit-exceeded"),
+            ("large", content * 2, "amqp:link:message-size-exceeded"),
+        ):
             client = broker.client()
-            links = [client.sender(name, properties={"x-ordered": True}) for name in (address, "free")]
+            links = [
+                client.sender(name, properties={"x-ordered": True}) for name in (address, "free")
+            ]
             client.send(links[0], "a", "b")
-            deliveries = [client.transfer(link, Message(body, durable=True)) for link, body in zip(links, (second, "y"))]
+            deliveries = [
+                client.transfer(link, Message(body, durable=True))
+                for link, body in zip(links, (second, "y"))
+            ]
             expect([client.outcome(delivery) for delivery in deliveries], [condition, "released"])
 
         client = broker.client()
@@ -224,7 +284,7 @@ def limits(box):
             client.send(sender, *range(sent, sent + credit))
             sent += credit
             assert sent < 1000
-            client.bodies("free")    # Any credit arrives before this answer.
+            client.bodies("free")  # Any credit arrives before this answer.
         assert sent >= 300
         expect(client.bodies("slow"), list(range(sent)))
         client.until(lambda: sender.credit)
@@ -234,7 +294,9 @@ def limits(box):
 def login(box):
     authority = Authority(box.folder)
     tls = authority.client_context()
-    with running(box, "--certificate", authority.issue("broker").pem, "--login", "ann:secret") as broker:
+    with running(
+        box, "--certificate", authority.issue("broker").pem, "--login", "ann:secret"
+    ) as broker:
         client = broker.client(tls=tls, user="ann", password="secret")
         content = random.randbytes(300_000)
         client.send(client.sender("private"), content)
@@ -262,37 +324,75 @@ def hostile_clients(box):
         sender = client.sender("calm")
         start = AMQP + OPEN + BEGIN
         for request, answer in (
-                (b"GET / HTTP/1.1\r\n\r\n", b"AMQP"),
-                (AMQP + BEGIN + attach_sender("calm"), b""),
-                (start + b"\x7f\xff\xff\xff\x02\x00\x00\x00", b"amqp:connection:framing-error"),
-                (start + BEGIN, b"Channel 0 is already in use"),
-                (start + OPEN, b"exactly one open frame"),
-                (start + attach_sender("calm") * 2, b"Handle 0 is"),
-                (start + attach_sender("calm", 2**32 - 2), b"Handle 4294967294 is"),
-                (start + attach_sender("calm") + frame(0x14, [uint(0), None, b"t", uint(0), False, True]), b"no delivery-id"),
-                (start + attach_sender("calm") + frame(0x14, [uint(0), "0", b"t", uint(0), False, True]), b"Field 2 of"),
-                (start + frame(0x12, ["in", uint(0), True]) + transfer(0, "x"), b"no sending link"),
-                (start + (frame(0x17, []) + BEGIN) * 300, b"amqp:resource-limit-exceeded"),
-                (start + b"".join(attach_sender(None, handle) for handle in range(1100)), b"amqp:resource-limit-exceeded")):
+            (b"GET / HTTP/1.1\r\n\r\n", b"AMQP"),
+            (AMQP + BEGIN + attach_sender("calm"), b""),
+            (start + b"\x7f\xff\xff\xff\x02\x00\x00\x00", b"amqp:connection:framing-error"),
+            (start + BEGIN, b"Channel 0 is already in use"),
+            (start + OPEN, b"exactly one open frame"),
+            (start + attach_sender("calm") * 2, b"Handle 0 is"),
+            (start + attach_sender("calm", 2**32 - 2), b"Handle 4294967294 is"),
+            (
+                start
+                + attach_sender("calm")
+                + frame(0x14, [uint(0), None, b"t", uint(0), False, True]),
+                b"no delivery-id",
+            ),
+            (
+                start
+                + attach_sender("calm")
+                + frame(0x14, [uint(0), "0", b"t", uint(0), False, True]),
+                b"Field 2 of",
+            ),
+            (start + frame(0x12, ["in", uint(0), True]) + transfer(0, "x"), b"no sending link"),
+            (start + (frame(0x17, []) + BEGIN) * 300, b"amqp:resource-limit-exceeded"),
+            (
+                start + b"".join(attach_sender(None, handle) for handle in range(1100)),
+                b"amqp:resource-limit-exceeded",
+            ),
+        ):
             assert answer in talk(broker.port, request + CLOSE), answer
 
         greedy = broker.client()
         link = greedy.sender("flood")
-        greedy.socket.sendall(b"".join(transfer(number, "beyond its credit") for number in range(600)))
+        greedy.socket.sendall(
+            b"".join(transfer(number, "beyond its credit") for number in range(600))
+        )
         with refused("amqp:link:transfer-limit-exceeded"):
             greedy.until(lambda: False, link)
 
         chance = random.Random(1)
-        source = Described(ulong(0x28), ["noise", None, None, None, None, None, None,
-                                         {symbol("s"): Described(ulong(0x468C00000004), "a = 1")}])
-        valid = (OPEN + BEGIN + attach_sender("noise") + frame(0x12, ["in", uint(1), True, None, None, source])
-                 + transfer(0, "x") + frame(0x15, [True, uint(0), uint(5), True, Described(ulong(0x24), [])])
-                 + frame(0x16, [uint(1), True]) + frame(0x17, []) + CLOSE)
+        source = Described(
+            ulong(0x28),
+            [
+                "noise",
+                None,
+                None,
+                None,
+                None,
+                None,
+                None,
+                {symbol("s"): Described(ulong(0x468C00000004), "a = 1")},
+            ],
+        )
+        valid = (
+            OPEN
+            + BEGIN
+            + attach_sender("noise")
+            + frame(0x12, ["in", uint(1), True, None, None, source])
+            + transfer(0, "x")
+            + frame(0x15, [True, uint(0), uint(5), True, Described(ulong(0x24), [])])
+            + frame(0x16, [uint(1), True])
+            + frame(0x17, [])
+            + CLOSE
+        )
         for _ in range(box.options.mutations):
             damaged = bytearray(valid)
             for _ in range(chance.randint(1, 4)):
                 damaged[chance.randrange(len(damaged))] = chance.randrange(256)
-            with socket.create_connection(("127.0.0.1", broker.port), PATIENCE) as peer, contextlib.suppress(ConnectionError):
+            with (
+                socket.create_connection(("127.0.0.1", broker.port), PATIENCE) as peer,
+                contextlib.suppress(ConnectionError),
+            ):
                 peer.sendall(AMQP + damaged)
                 peer.shutdown(socket.SHUT_WR)
                 while peer.recv(65536):
@@ -325,10 +425,16 @@ def full_disk(box):
         sender = client.sender("orders")
         client.send(sender, "before")
         broker.set_disk_full(True)
-        expect(client.outcome(client.transfer(sender, Message("lost", durable=True))), "amqp:internal-error")
+        expect(
+            client.outcome(client.transfer(sender, Message("lost", durable=True))),
+            "amqp:internal-error",
+        )
         received = client.receive(client.receiver("orders", second=True, credit=1))
         received.delivery.update(Delivery.ACCEPTED)
-        expect(client.outcome(client.transfer(sender, Message("lost", durable=True))), "amqp:internal-error")
+        expect(
+            client.outcome(client.transfer(sender, Message("lost", durable=True))),
+            "amqp:internal-error",
+        )
         assert not received.delivery.settled
         broker.set_disk_full(False)
         expect(client.outcome(received.delivery), "accepted")
@@ -360,12 +466,16 @@ def kill_after_each_step(box):
 @check
 def random_kills(box):
     """The producer repeats what was not confirmed, and the consumer checks every delivery."""
-    confirmed = seen = 0    # The numbers below these are confirmed to the producer, and have been received.
+    confirmed = (
+        seen
+    ) = 0  # The numbers below these are confirmed to the producer, and have been received.
     finished = set()
     for remaining in range(box.options.kills, -1, -1):
         broker = BrokerHost(box)
         client = broker.client()
-        sender = client.sender("load", properties={"x-ordered": True, "x-deduplication-name": "load"})
+        sender = client.sender(
+            "load", properties={"x-ordered": True, "x-deduplication-name": "load"}
+        )
         link = client.receiver("load", second=True, credit=random.choice((1, 20, 200)))
         sending, accepting, previous = collections.deque(), collections.deque(), -1
         kill_at = confirmed + random.randint(1, 300)
@@ -373,7 +483,9 @@ def random_kills(box):
             while remaining or seen < kill_at or accepting:
                 while len(sending) < 50 and (remaining or confirmed + len(sending) < kill_at):
                     number = confirmed + len(sending)
-                    sending.append(client.transfer(sender, Message(number, id=str(number), durable=True)))
+                    sending.append(
+                        client.transfer(sender, Message(number, id=str(number), durable=True))
+                    )
                 if remaining and confirmed >= kill_at:
                     with contextlib.suppress(ConnectionError):
                         client.write()
@@ -387,9 +499,13 @@ def random_kills(box):
                     finished.add(accepting.popleft().message.body)
                 while received := client.take(link):
                     number = received.message.body
-                    assert previous < number <= seen, f"{number} arrived after {previous}, and {seen} is the next new one"
+                    assert (
+                        previous < number <= seen
+                    ), f"{number} arrived after {previous}, and {seen} is the next new one"
                     assert number not in finished, f"{number} came back after its confirmation"
-                    assert number == seen or received.message.delivery_count > 0, f"{number} is not flagged"
+                    assert (
+                        number == seen or received.message.delivery_count > 0
+                    ), f"{number} is not flagged"
                     previous, seen = number, max(seen, number + 1)
                     received.delivery.update(Delivery.ACCEPTED)
                     accepting.append(received)

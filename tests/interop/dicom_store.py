@@ -2,24 +2,45 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: dcmtk iproute2 openssl
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
-import base64, json, pathlib, random, re, socket, subprocess, sys
+import base64
+import json
+import pathlib
+import random
+import re
+import socket
+import subprocess
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main, program
 import dicom_wire as wire
 from certificates import Authority
 from driver import reserve_port
+from harness import check, expect, main, program
 
 IDENTITY = {0x00080016: wire.CAPTURE, 0x00080018: b"1.2.3.4"}
 SMALL = wire.elements(IDENTITY)
-IMAGE = wire.elements(IDENTITY | {
-    0x00100010: b"DOE^JANE", 0x00280002: 1, 0x00280004: b"MONOCHROME2 ", 0x00280010: 256, 0x00280011: 256,
-    0x00280100: 16, 0x00280101: 16, 0x00280102: 15, 0x00280103: 0, 0x7fe00010: random.Random(1).randbytes(1 << 17)})
+IMAGE = wire.elements(
+    IDENTITY
+    | {
+        0x00100010: b"DOE^JANE",
+        0x00280002: 1,
+        0x00280004: b"MONOCHROME2 ",
+        0x00280010: 256,
+        0x00280011: 256,
+        0x00280100: 16,
+        0x00280101: 16,
+        0x00280102: 15,
+        0x00280103: 0,
+        0x7FE00010: random.Random(1).randbytes(1 << 17),
+    }
+)
 
 
 def tool(name, *arguments, succeeds=True):
-    done = subprocess.run([program(name), *map(str, arguments)], capture_output=True, text=True, timeout=90)
+    done = subprocess.run(
+        [program(name), *map(str, arguments)], capture_output=True, text=True, timeout=90
+    )
     assert (done.returncode == 0) == succeeds, done.stdout + done.stderr
     return done.stdout + done.stderr
 
@@ -31,16 +52,31 @@ def image(box, *converter):
 
 
 def data_set(file):
-    return file[144 + int.from_bytes(file[140:144], "little"):]
+    return file[144 + int.from_bytes(file[140:144], "little") :]
 
 
 def listener(port, **settings):
-    return "DICOM Listener", "DICOMReceiver", {"host": "127.0.0.1", "port": port, "requestTo": 0} | settings
+    return (
+        "DICOM Listener",
+        "DICOMReceiver",
+        {"host": "127.0.0.1", "port": port, "requestTo": 0} | settings,
+    )
 
 
 def sender(port, **settings):
-    return "DICOM Sender", "DICOMDispatcher", {"port": port, "template": "${message.rawData}", "acceptTo": 0,
-        "queueEnabled": True, "sendFirst": True, "retryIntervalMillis": 600000} | settings
+    return (
+        "DICOM Sender",
+        "DICOMDispatcher",
+        {
+            "port": port,
+            "template": "${message.rawData}",
+            "acceptTo": 0,
+            "queueEnabled": True,
+            "sendFirst": True,
+            "retryIntervalMillis": 600000,
+        }
+        | settings,
+    )
 
 
 def archive(box, *options):
@@ -54,7 +90,9 @@ def archive(box, *options):
 
 def expect_outcome(box, channel, status, reason):
     result = box.engine.messages(channel)[-1]["connectorMessages"][1]
-    assert result["status"] == status and reason in json.dumps(result["content"]["response"]), result["content"]["response"]
+    assert result["status"] == status and reason in json.dumps(
+        result["content"]["response"]
+    ), result["content"]["response"]
 
 
 def connect(box, port):
@@ -64,25 +102,65 @@ def connect(box, port):
 @check
 def objects_pass_through_unchanged(box):
     port, (target, stored) = reserve_port(), archive(box, "+xa", "--max-pdu", 4096)
-    box.serve(box.channel("c", listener(port, applicationEntity="LAB", bigEndian=True), sender(target, ts1=True)))
+    box.serve(
+        box.channel(
+            "c", listener(port, applicationEntity="LAB", bigEndian=True), sender(target, ts1=True)
+        )
+    )
     assert "Echo Response (Success)" in tool("echoscu", "-v", "-aec", "LAB", "127.0.0.1", port)
     assert "Called AE Title Not Recognized" in tool("echoscu", "127.0.0.1", port, succeeds=False)
-    box.engine.cli("connector-action", "--data-dir", str(box.data), "--channel", "c", "--connector", "1", "test-connection")
-    for proposal, *converter in ("-xi", "dcmconv", "+ti"), ("-xe", "dcmconv", "+te"), ("-xb", "dcmconv", "+tb"), ("-xr", "dcmcrle"):
+    box.engine.cli(
+        "connector-action",
+        "--data-dir",
+        str(box.data),
+        "--channel",
+        "c",
+        "--connector",
+        "1",
+        "test-connection",
+    )
+    for proposal, *converter in (
+        ("-xi", "dcmconv", "+ti"),
+        ("-xe", "dcmconv", "+te"),
+        ("-xb", "dcmconv", "+tb"),
+        ("-xr", "dcmcrle"),
+    ):
         file = image(box, *converter)
-        tool("storescu", proposal, "-aec", "LAB", "--user", "ann", "--password", "x", "127.0.0.1", port, file)
+        tool(
+            "storescu",
+            proposal,
+            "-aec",
+            "LAB",
+            "--user",
+            "ann",
+            "--password",
+            "x",
+            "127.0.0.1",
+            port,
+            file,
+        )
         expect(data_set(stored.read_bytes()), data_set(file.read_bytes()))
     expect_outcome(box, "c", "SENT", "tag00000900")
     values = box.engine.messages("c")[0]["connectorMessages"][0]["maps"]["source"]
-    expect([values[key] for key in ("remoteApplicationEntityTitle", "localPort", "username", "userIdentityType")],
-           ["STORESCU", port, "ann", "USERNAME_PASSCODE"])
+    expect(
+        [
+            values[key]
+            for key in ("remoteApplicationEntityTitle", "localPort", "username", "userIdentityType")
+        ],
+        ["STORESCU", port, "ann", "USERNAME_PASSCODE"],
+    )
 
 
 @check
 def transformed_images_keep_their_pixels(box):
     port, (target, stored) = reserve_port(), archive(box)
-    file = box.channel("c", listener(port), sender(target, template="${DICOMMESSAGE}"), "msg.tag00100010 = 'ROE^MARY';",
-                       {"storeAttachments": True, "attachmentProperties/type": "DICOM"})
+    file = box.channel(
+        "c",
+        listener(port),
+        sender(target, template="${DICOMMESSAGE}"),
+        "msg.tag00100010 = 'ROE^MARY';",
+        {"storeAttachments": True, "attachmentProperties/type": "DICOM"},
+    )
     text = file.read_text().replace(">RAW<", ">DICOM<").replace("raw.RawData", "dicom.DICOMData")
     file.write_text(re.sub("(?s)<batchProperties.*?</batchProperties>", "", text))
     box.serve(file)
@@ -94,15 +172,20 @@ def transformed_images_keep_their_pixels(box):
 @check
 def sender_converts_or_fails(box):
     port, stored = archive(box, "+xi")
-    box.serve(box.channel("c", destination=sender(port)),
-              box.channel("user", destination=sender(port, username="ann", uidnegrsp=True)))
+    box.serve(
+        box.channel("c", destination=sender(port)),
+        box.channel("user", destination=sender(port, username="ann", uidnegrsp=True)),
+    )
     for syntax in "+tb", "+td":
         box.send("c", base64.b64encode(image(box, "dcmconv", syntax).read_bytes()))
         expect(data_set(stored.read_bytes()), IMAGE)
         stored.unlink()
     for channel, content, status, reason in [
-            ("c", b"plain text", "ERROR", "DICOM file"), ("c", IMAGE[:-2], "ERROR", "DICOM file"),
-            ("c", image(box, "dcmcrle").read_bytes(), "QUEUED", "does not accept"), ("user", SMALL, "QUEUED", "identity")]:
+        ("c", b"plain text", "ERROR", "DICOM file"),
+        ("c", IMAGE[:-2], "ERROR", "DICOM file"),
+        ("c", image(box, "dcmcrle").read_bytes(), "QUEUED", "does not accept"),
+        ("user", SMALL, "QUEUED", "identity"),
+    ]:
         box.send(channel, base64.b64encode(content))
         expect_outcome(box, channel, status, reason)
     assert not stored.exists()
@@ -111,10 +194,21 @@ def sender_converts_or_fails(box):
 @check
 def listener_confirms_only_what_it_stored(box):
     port = reserve_port()
-    box.serve(box.channel("c", listener(port, responseVariable="d1"), sender(reserve_port(), queueEnabled=False)))
-    for hostile in [wire.store(SMALL)[:-1], wire.store(SMALL, context=3), wire.pdu(wire.DATA, b""), b"\4\0\xff\xff\xff\xff",
-                    wire.pdu(wire.DATA, b"\xff" * 8), wire.pdu(wire.DATA, b"\0\0\0\4\1\3ab"), wire.request(),
-                    wire.message(1, {0x100: 0x30, 0x00081199: b""})]:
+    box.serve(
+        box.channel(
+            "c", listener(port, responseVariable="d1"), sender(reserve_port(), queueEnabled=False)
+        )
+    )
+    for hostile in [
+        wire.store(SMALL)[:-1],
+        wire.store(SMALL, context=3),
+        wire.pdu(wire.DATA, b""),
+        b"\4\0\xff\xff\xff\xff",
+        wire.pdu(wire.DATA, b"\xff" * 8),
+        wire.pdu(wire.DATA, b"\0\0\0\4\1\3ab"),
+        wire.request(),
+        wire.message(1, {0x100: 0x30, 0x00081199: b""}),
+    ]:
         peer = connect(box, port)
         peer.sendall(wire.request() + hostile)
         peer.shutdown(socket.SHUT_WR)
@@ -122,9 +216,9 @@ def listener_confirms_only_what_it_stored(box):
             expect([wire.read(stream)[0] for _ in range(2)], [wire.ACCEPT, wire.ABORT])
     for size in 0, 67, 70, 100, 160:
         peer = connect(box, port)
-        peer.sendall(wire.pdu(1, wire.request()[6:6 + size]))
+        peer.sendall(wire.pdu(1, wire.request()[6 : 6 + size]))
         expect(peer.recv(1)[0], wire.ABORT)
-    for data, count in (None, 0), (SMALL, 1):   # The second is stored, but its destination fails.
+    for data, count in (None, 0), (SMALL, 1):  # The second is stored, but its destination fails.
         peer = connect(box, port)
         peer.sendall(wire.request() + wire.store(data))
         with peer.makefile("rb") as stream:
@@ -135,10 +229,17 @@ def listener_confirms_only_what_it_stored(box):
 
 @check
 def packs_a_command_with_its_data(box):
-    server, (target, stored) = box.enter_context(socket.create_server(("127.0.0.1", 0))), archive(box, "--max-pdu", 4096)
+    server, (target, stored) = box.enter_context(socket.create_server(("127.0.0.1", 0))), archive(
+        box, "--max-pdu", 4096
+    )
     server.settimeout(60)
-    box.serve(box.channel("c", destination=sender(target, pdv1=True)),
-              box.channel("wire", destination=sender(server.getsockname()[1], pdv1=True, sndpdulen=2, sendFirst=False)))
+    box.serve(
+        box.channel("c", destination=sender(target, pdv1=True)),
+        box.channel(
+            "wire",
+            destination=sender(server.getsockname()[1], pdv1=True, sndpdulen=2, sendFirst=False),
+        ),
+    )
     for channel in "c", "wire":
         box.send(channel, base64.b64encode(IMAGE))
     expect(data_set(stored.read_bytes()), IMAGE)
@@ -146,7 +247,7 @@ def packs_a_command_with_its_data(box):
         wire.read(stream)
         peer.sendall(wire.acceptance(1))
         body = wire.read(stream)[1]
-    data = body[4 + int.from_bytes(body[:4], "big") + 6:]
+    data = body[4 + int.from_bytes(body[:4], "big") + 6 :]
     assert len(body) == 2048 and data and IMAGE.startswith(data), body
 
 
@@ -158,25 +259,43 @@ def socket_settings(box):
     peer.sendall(2 * wire.request())
     with peer.makefile("rb") as stream:
         expect([wire.read(stream)[0] for _ in range(2)], [wire.ACCEPT, wire.ABORT])
-    peer.sendall(bytes(16 << 20))   # A closed socket would reset the connection.
+    peer.sendall(bytes(16 << 20))  # A closed socket would reset the connection.
     memory = tool("ss", "-tmn", "state", "connected", f"sport = :{port}")
-    assert f"rb{2 * 48 * 1024}," in memory and "tb80000," in memory, memory     # Linux doubles the sizes.
+    assert (
+        f"rb{2 * 48 * 1024}," in memory and "tb80000," in memory
+    ), memory  # Linux doubles the sizes.
 
 
 @check
 def mutual_tls(box):
     ca = Authority(box.folder)
     good, port = ca.issue("good"), reserve_port()
-    tls = {"tls": "aes", "keyStore": good.pkcs12("pw"), "keyStorePW": "pw", "trustStore": "file:" + ca.cert}
-    failures = {"expired": (ca.issue("old", days=-1), {}), "host": (ca.issue("elsewhere", hosts=["b.test"]), {}),
-                "trust": (good, {"trustStore": ""}), "certificate": (good, {"keyStore": ""})}
+    tls = {
+        "tls": "aes",
+        "keyStore": good.pkcs12("pw"),
+        "keyStorePW": "pw",
+        "trustStore": "file:" + ca.cert,
+    }
+    failures = {
+        "expired": (ca.issue("old", days=-1), {}),
+        "host": (ca.issue("elsewhere", hosts=["b.test"]), {}),
+        "trust": (good, {"trustStore": ""}),
+        "certificate": (good, {"keyStore": ""}),
+    }
 
     def options(certificate):
         return "+tls", certificate.key, certificate.cert, "+cf", ca.cert
+
     target, stored = archive(box, *options(good))
-    box.serve(box.channel("c", listener(port, **tls), sender(target, **tls)),
-              *(box.channel(reason, destination=sender(archive(box, *options(certificate))[0], **tls | changes))
-                for reason, (certificate, changes) in failures.items()))
+    box.serve(
+        box.channel("c", listener(port, **tls), sender(target, **tls)),
+        *(
+            box.channel(
+                reason, destination=sender(archive(box, *options(certificate))[0], **tls | changes)
+            )
+            for reason, (certificate, changes) in failures.items()
+        ),
+    )
     file = image(box, "dcmconv")
     tool("storescu", "127.0.0.1", port, file, succeeds=False)
     tool("storescu", "+tla", "+cf", ca.cert, "127.0.0.1", port, file, succeeds=False)
@@ -192,20 +311,43 @@ def storage_commitment(box):
     """DCMTK has no tool that commits, so this plays the archive. Each failure leads to a retry."""
     server, callback = box.enter_context(socket.create_server(("127.0.0.1", 0))), reserve_port()
     server.settimeout(60)
-    box.serve(box.channel("c", destination=sender(server.getsockname()[1], stgcmt=True, localHost="127.0.0.1",
-                                                  localPort=callback, sendFirst=False, retryIntervalMillis=1)))
+    box.serve(
+        box.channel(
+            "c",
+            destination=sender(
+                server.getsockname()[1],
+                stgcmt=True,
+                localHost="127.0.0.1",
+                localPort=callback,
+                sendFirst=False,
+                retryIntervalMillis=1,
+            ),
+        )
+    )
     failed, committed = 0x00081198, 0x00081199
 
     def report(context, transaction, outcome):
-        objects = wire.elements({wire.ITEM: wire.elements({0x00081150: wire.CAPTURE, 0x00081155: b"1.2.3.4"})})
-        return wire.message(context, {0x100: 0x100, 0x110: 1}, wire.elements({0x00081195: transaction, outcome: objects}))
+        objects = wire.elements(
+            {wire.ITEM: wire.elements({0x00081150: wire.CAPTURE, 0x00081155: b"1.2.3.4"})}
+        )
+        return wire.message(
+            context,
+            {0x100: 0x100, 0x110: 1},
+            wire.elements({0x00081195: transaction, outcome: objects}),
+        )
 
     def attempt(status, outcome=None, calls_back=False):
         with server.accept()[0] as peer, peer.makefile("rb") as stream:
+
             def answer(context, kind, code):
                 command, data = wire.read(stream)[1], wire.read(stream)[1]
-                peer.sendall(wire.message(context, {0x100: kind, 0x120: wire.value_of(command, 0x110), 0x900: code}))
+                peer.sendall(
+                    wire.message(
+                        context, {0x100: kind, 0x120: wire.value_of(command, 0x110), 0x900: code}
+                    )
+                )
                 return data
+
             peer.settimeout(60)
             wire.read(stream)
             peer.sendall(wire.acceptance(1, 5))
@@ -213,7 +355,11 @@ def storage_commitment(box):
             if outcome:
                 transaction = wire.value_of(answer(5, 0x8130, 0), 0x00081195)
                 if calls_back:
-                    connect(box, callback).sendall(wire.request(wire.COMMITMENT) + report(1, transaction, outcome) + wire.pdu(wire.RELEASE))
+                    connect(box, callback).sendall(
+                        wire.request(wire.COMMITMENT)
+                        + report(1, transaction, outcome)
+                        + wire.pdu(wire.RELEASE)
+                    )
                 else:
                     peer.sendall(report(5, b"1.2.9", committed) + report(5, transaction, outcome))
             while wire.read(stream)[0] != wire.RELEASE:
@@ -222,9 +368,9 @@ def storage_commitment(box):
 
     for count, calls_back in (1, False), (2, True):
         box.send("c", base64.b64encode(SMALL))
-        attempt(0xa700)
+        attempt(0xA700)
         attempt(0, failed, calls_back)
-        attempt(0xb000, committed, calls_back)
+        attempt(0xB000, committed, calls_back)
         box.wait_for("c", sent=count)
     expect_outcome(box, "c", "SENT", "0xB000")
 

@@ -1,20 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: poppler-utils unrtf
 """Reads the Document Writer's output with Poppler and UnRTF."""
-import base64, os, pathlib, re, shutil, subprocess, sys
+import base64
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, program, until
 from driver import StartupError
+from harness import QUEUED, check, expect, main, program, until
 
 PIXEL = "R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs="
 
 
 def writer(box, name, stores=True, **settings):
     defaults = {"host": box.folder / "out", "outputPattern": name, "template": "${message.rawData}"}
-    return box.channel(name, destination=("Document Writer", "DocumentDispatcher", defaults | settings),
-                       settings={"storeAttachments": stores})
+    return box.channel(
+        name,
+        destination=("Document Writer", "DocumentDispatcher", defaults | settings),
+        settings={"storeAttachments": stores},
+    )
 
 
 def write(box, name, html, status="SENT"):
@@ -26,36 +35,66 @@ def write(box, name, html, status="SENT"):
 
 
 def run(box, name, *arguments):
-    return subprocess.run([program(name), *arguments], cwd=box.folder / "out", capture_output=True, errors="replace").stdout
+    return subprocess.run(
+        [program(name), *arguments], cwd=box.folder / "out", capture_output=True, errors="replace"
+    ).stdout
 
 
 @check
 def pdf_keeps_all_text(box):
     box.serve(writer(box, "pdf", pageWidth=210, pageHeight=297, pageUnit="MM"))
     rows = "".join(f"<tr><td>row{i}</td><td>x</td></tr>" for i in range(150))
-    write(box, "pdf", '<html><head><title/></head><body><h1>Zoë Ω</h1><p><![CDATA[CRP <5 & rising]]></p>'
-          f'<p style="display: none">internal</p><table border="1">{rows}</table></body></html>')
+    write(
+        box,
+        "pdf",
+        "<html><head><title/></head><body><h1>Zoë Ω</h1><p><![CDATA[CRP <5 & rising]]></p>"
+        f'<p style="display: none">internal</p><table border="1">{rows}</table></body></html>',
+    )
     text = run(box, "pdftotext", "-layout", "pdf", "-")
-    assert "Zoë Ω CRP <5 & rising" in " ".join(text.split()) and "internal" not in text and text.count("\f") > 2, text
+    assert (
+        "Zoë Ω CRP <5 & rising" in " ".join(text.split())
+        and "internal" not in text
+        and text.count("\f") > 2
+    ), text
     expect(re.findall(r"row(\d+)", text), [str(i) for i in range(150)])
     assert "(A4)" in run(box, "pdfinfo", "pdf")
 
-    write(box, "pdf", '<style>@page { @top-left { margin: 9in } size: letter landscape; margin: 1cm 0 }</style>'
-          f'<pre>{"wide " * 60}end</pre>')
+    write(
+        box,
+        "pdf",
+        "<style>@page { @top-left { margin: 9in } size: letter landscape; margin: 1cm 0 }</style>"
+        f'<pre>{"wide " * 60}end</pre>',
+    )
     assert "792 x 612" in run(box, "pdfinfo", "pdf")
     assert "end" in run(box, "pdftotext", "pdf", "-")
 
 
 @check
 def pdf_needs_its_password(box):
-    box.serve(writer(box, "pdf", encrypt=True, password="s3cret", output="BOTH"), writer(box, "unset", encrypt=True, password="${pw}"))
+    box.serve(
+        writer(box, "pdf", encrypt=True, password="s3cret", output="BOTH"),
+        writer(box, "unset", encrypt=True, password="${pw}"),
+    )
     write(box, "unset", "x", "ERROR")
-    assert "is not set" in box.engine.messages("unset")[0]["connectorMessages"][-1]["errors"]["processing"]
+    assert (
+        "is not set"
+        in box.engine.messages("unset")[0]["connectorMessages"][-1]["errors"]["processing"]
+    )
     attachment = re.search(r"ATTACH:([^}]+)", write(box, "pdf", "diagnosis")).group(1)
     expect(run(box, "pdftotext", "pdf", "-"), "")
     expect(run(box, "pdftotext", "-upw", "s3cret", "pdf", "-").strip(), "diagnosis")
     assert "AES-256" in run(box, "pdfinfo", "-upw", "s3cret", "pdf")
-    stored = box.engine.cli("attachment", "--data-dir", str(box.data), "--channel", "pdf", "--id", "1", "--attachment", attachment)
+    stored = box.engine.cli(
+        "attachment",
+        "--data-dir",
+        str(box.data),
+        "--channel",
+        "pdf",
+        "--id",
+        "1",
+        "--attachment",
+        attachment,
+    )
     expect(base64.b64decode(stored), (box.folder / "out/pdf").read_bytes())
     try:
         box.serve(writer(box, "rtf", encrypt=True, password="s3cret", documentType="rtf"))
@@ -67,12 +106,26 @@ def pdf_needs_its_password(box):
 @check
 def rtf_keeps_structure(box):
     box.serve(writer(box, "rtf", documentType="rtf"))
-    write(box, "rtf", '<p><b>bold</b> {\\v shown} Ω😀</p><ol><li>first</li></ol><table><tr><td rowspan="2">left</td><td>right</td></tr>'
-          f'<tr><td><table><tr><td>inner</td></tr></table></td></tr></table><img src="data:image/gif;base64,{PIXEL}"/>')
+    write(
+        box,
+        "rtf",
+        '<p><b>bold</b> {\\v shown} Ω😀</p><ol><li>first</li></ol><table><tr><td rowspan="2">left</td><td>right</td></tr>'
+        f'<tr><td><table><tr><td>inner</td></tr></table></td></tr></table><img src="data:image/gif;base64,{PIXEL}"/>',
+    )
     html = run(box, "unrtf", "--nopict", "rtf")
-    assert re.search(r"<b>bold.*\{\\v shown\}.*1\..*first.*<td>.*left.*<td>.*right.*<tr>.*inner", html, re.S), html
+    assert re.search(
+        r"<b>bold.*\{\\v shown\}.*1\..*first.*<td>.*left.*<td>.*right.*<tr>.*inner", html, re.S
+    ), html
     rtf = (box.folder / "out/rtf").read_text("ascii")
-    assert all(part in rtf for part in (r"\u937?\u-10179?\u-8704?", r"\paperw12240\paperh15840", r"\pngblip", "89504e47")), rtf
+    assert all(
+        part in rtf
+        for part in (
+            r"\u937?\u-10179?\u-8704?",
+            r"\paperw12240\paperh15840",
+            r"\pngblip",
+            "89504e47",
+        )
+    ), rtf
 
 
 @check
@@ -80,12 +133,29 @@ def message_cannot_load_files_or_lose_text(box):
     logo, private = box.folder / "logo.gif", box.folder / "private.gif"
     for file in logo, private:
         file.write_bytes(base64.b64decode(PIXEL))
-    box.serve(writer(box, "pdf", template=f'<img src="{logo}"/>${{message.rawData}}', sendFirst=True, **QUEUED),
-              writer(box, "unstored", stores=False, output="ATTACHMENT"))
-    for html in [f'<img src="{private}"/>', '<IMG SRC="http://127.0.0.1:1/"/>', f'<link rel="stylesheet" href="{private}"/>',
-                 f'<style>@import "{private}";</style>', f'<table background="{private}"><tr><td>x</td></tr></table>',
-                 f'<p style="background-image: url(\'{private}\')">x</p>', '<img src="data:image/png;base64,AAAA"/>',
-                 "CRP <5", "<table>stray<tr><td>x</td></tr></table>", "<style>p { display: none }</style>", '<input value="5"/>']:
+    box.serve(
+        writer(
+            box,
+            "pdf",
+            template=f'<img src="{logo}"/>${{message.rawData}}',
+            sendFirst=True,
+            **QUEUED,
+        ),
+        writer(box, "unstored", stores=False, output="ATTACHMENT"),
+    )
+    for html in [
+        f'<img src="{private}"/>',
+        '<IMG SRC="http://127.0.0.1:1/"/>',
+        f'<link rel="stylesheet" href="{private}"/>',
+        f'<style>@import "{private}";</style>',
+        f'<table background="{private}"><tr><td>x</td></tr></table>',
+        f"<p style=\"background-image: url('{private}')\">x</p>",
+        '<img src="data:image/png;base64,AAAA"/>',
+        "CRP <5",
+        "<table>stray<tr><td>x</td></tr></table>",
+        "<style>p { display: none }</style>",
+        '<input value="5"/>',
+    ]:
         write(box, "pdf", html, "ERROR")
     assert not (box.folder / "out").exists()
     write(box, "pdf", "x")
@@ -120,8 +190,23 @@ def halt_ends_rendering(box):
 @check
 def tests_the_directory(box):
     box.serve(writer(box, "good"), writer(box, "bad", host="/dev/null/out"))
-    codes = [subprocess.run([box.binary, "connector-action", "--data-dir", box.data, "--channel", name,
-                             "--connector", "1", "test-write"], capture_output=True).returncode for name in ("good", "bad")]
+    codes = [
+        subprocess.run(
+            [
+                box.binary,
+                "connector-action",
+                "--data-dir",
+                box.data,
+                "--channel",
+                name,
+                "--connector",
+                "1",
+                "test-write",
+            ],
+            capture_output=True,
+        ).returncode
+        for name in ("good", "bad")
+    ]
     expect(codes, [0, 1])
 
 

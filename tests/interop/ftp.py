@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-pyftpdlib python3-openssl openssl
 """Tests the file connectors against pyftpdlib, with and without TLS."""
-import pathlib, sys
+import pathlib
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
-from harness import expect, main, until
 from certificates import Authority, tls_plugin
+from harness import expect, main, until
 from scripted_peers import outcomes
 
 SERVER = """
@@ -65,8 +66,19 @@ class Ftp(files.FileServer):
     scheme, denial, certificate, unsupported = "FTP", "denied the login", "", ()
 
     def start(self):
-        return self.box.peer([sys.executable, "-Xutf8", "-c", SERVER, self.port, files.PASSWORD, self.certificate,
-                              *self.unsupported], self.port)
+        return self.box.peer(
+            [
+                sys.executable,
+                "-Xutf8",
+                "-c",
+                SERVER,
+                self.port,
+                files.PASSWORD,
+                self.certificate,
+                *self.unsupported,
+            ],
+            self.port,
+        )
 
 
 class ActiveFtpWithoutMlsd(Ftp):
@@ -97,7 +109,13 @@ class Ftps(Ftp):
 def sends_only_the_configured_commands(box, server):
     server.start()
     server.put("victim", [b""])
-    box.serve(server.writer(**files.scheme_properties("FTP", initialCommands="<string>NONSENSE</string><string>MKD made</string>")))
+    box.serve(
+        server.writer(
+            **files.scheme_properties(
+                "FTP", initialCommands="<string>NONSENSE</string><string>MKD made</string>"
+            )
+        )
+    )
     box.send("writer", b"a\r\nDELE victim=")
     box.send("writer", b"b=")
     box.wait_for("writer", error=1, sent=1)
@@ -132,8 +150,12 @@ def tells_a_refused_listing_from_an_empty_one(box, server):
 def finishes_an_interrupted_upload(box, server):
     server.start()
     server.put("out/append", [b"old"])
-    box.serve(server.writer("append", outputAppend=True), server.writer("part", errorOnExists=True),
-              server.writer("whole", errorOnExists=True), server.writer("replaced", outputAppend=True))
+    box.serve(
+        server.writer("append", outputAppend=True),
+        server.writer("part", errorOnExists=True),
+        server.writer("whole", errorOnExists=True),
+        server.writer("replaced", outputAppend=True),
+    )
     for name in "append", "part", "whole", "replaced":
         (box.folder / "cut").write_text("9" if name == "whole" else "5")
         box.send(name, name.encode() + b"=123")
@@ -156,7 +178,10 @@ def warns_of_a_fragment_that_it_cannot_read(box, server):
     box.serve()
     box.send("writer", b"a=4")
     box.wait_for("writer", sent=2)
-    expect((server.get("out/a"), outcomes(box, "writer")), (b"olda=a=123a=4", [("SENT", 1), ("SENT", 0)]))
+    expect(
+        (server.get("out/a"), outcomes(box, "writer")),
+        (b"olda=a=123a=4", [("SENT", 1), ("SENT", 0)]),
+    )
     offset = "an unknown offset" if "SIZE" in server.unsupported else "offset 3"
     assert f"at {offset}. File: /out/a" in str(box.engine.messages("writer")[0])
     assert "/out/a" not in (box.data / "serve.log").read_text()
@@ -168,7 +193,10 @@ def appends_without_listing(box, server):
     box.serve(server.writer(outputAppend=True))
     box.send("writer", b"a=1")
     box.wait_for("writer", sent=1)
-    expect((server.get("out/a"), outcomes(box, "writer"), list(box.folder.glob("saw *"))), (b"olda=1", [("SENT", 0)], []))
+    expect(
+        (server.get("out/a"), outcomes(box, "writer"), list(box.folder.glob("saw *"))),
+        (b"olda=1", [("SENT", 0)], []),
+    )
 
 
 def a_wrong_size_holds_up_no_other_file(box, server):
@@ -185,8 +213,11 @@ def requires_a_valid_certificate(box, server):
     good = server.certificate
     box.serve(server.writer())
     box.send("writer", b"a=1")
-    for server.certificate, reason in (("", "does not offer TLS"), (server.authority.issue("old", days=-1).pem, "expired"),
-                                       (server.authority.issue("other", hosts=["other.test"]).pem, "subject name")):
+    for server.certificate, reason in (
+        ("", "does not offer TLS"),
+        (server.authority.issue("old", days=-1).pem, "expired"),
+        (server.authority.issue("other", hosts=["other.test"]).pem, "subject name"),
+    ):
         process = server.start()
         files.stays_queued(box, reason)
         box.stop_peer(process)
@@ -196,13 +227,32 @@ def requires_a_valid_certificate(box, server):
     expect(server.files(), {"out/a": b"a=1"})
 
 
-files.check_server(Ftp, [*files.COMMON, files.an_outage_is_no_reading_error, sends_only_the_configured_commands,
-                         files.reports_a_name_that_the_server_garbles, tells_a_refused_listing_from_an_empty_one,
-                         a_wrong_size_holds_up_no_other_file, finishes_an_interrupted_upload, warns_of_a_fragment_that_it_cannot_read])
+files.check_server(
+    Ftp,
+    [
+        *files.COMMON,
+        files.an_outage_is_no_reading_error,
+        sends_only_the_configured_commands,
+        files.reports_a_name_that_the_server_garbles,
+        tells_a_refused_listing_from_an_empty_one,
+        a_wrong_size_holds_up_no_other_file,
+        finishes_an_interrupted_upload,
+        warns_of_a_fragment_that_it_cannot_read,
+    ],
+)
 files.check_server(FtpWithoutMdtm, [appends_without_listing, finishes_an_interrupted_upload])
-files.check_server(FtpWithOnlyList, [files.reads_and_moves, appends_without_listing, warns_of_a_fragment_that_it_cannot_read])
-files.check_server(ActiveFtpWithoutMlsd, [files.reads_and_moves, files.keeps_spaces_in_names,
-                                          files.reports_a_name_that_the_server_garbles])
+files.check_server(
+    FtpWithOnlyList,
+    [files.reads_and_moves, appends_without_listing, warns_of_a_fragment_that_it_cannot_read],
+)
+files.check_server(
+    ActiveFtpWithoutMlsd,
+    [
+        files.reads_and_moves,
+        files.keeps_spaces_in_names,
+        files.reports_a_name_that_the_server_garbles,
+    ],
+)
 files.check_server(Ftps, [files.reads_and_moves, requires_a_valid_certificate])
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=17))

@@ -12,7 +12,17 @@ seeded values from the java_tables_*.py files. Each call has one of these outcom
 
 A class passes if it has only the first two.
 """
-import argparse, collections, contextlib, importlib, json, os, pathlib, random, re, subprocess, sys
+import argparse
+import collections
+import contextlib
+import importlib
+import json
+import os
+import pathlib
+import random
+import re
+import subprocess
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -20,8 +30,14 @@ from harness import Sandbox, Tally, maven_classpath, program
 
 HERE = pathlib.Path(__file__).resolve().parent
 # The versions that OIE 4.5.2 ships.
-ARTIFACTS = ["org.mozilla:rhino:1.7.13", "org.apache.commons:commons-lang3:3.13.0", "commons-codec:commons-codec:1.16.0",
-             "commons-io:commons-io:2.13.0", "joda-time:joda-time:2.9.9", "com.google.guava:guava:28.2-jre"]
+ARTIFACTS = [
+    "org.mozilla:rhino:1.7.13",
+    "org.apache.commons:commons-lang3:3.13.0",
+    "commons-codec:commons-codec:1.16.0",
+    "commons-io:commons-io:2.13.0",
+    "joda-time:joda-time:2.9.9",
+    "com.google.guava:guava:28.2-jre",
+]
 OUTCOMES = "equal", "unsupported", "error", "different"
 OBJECT_METHODS = {"wait", "notify", "notifyAll", "getClass"}
 BATCH = 4000
@@ -44,17 +60,41 @@ def rhino(box, script):
     """Runs a script with OIE's language version and returns what it prints, parsed as JSON."""
     file = box.folder / "rhino.js"
     file.write_text(script, encoding="utf-8")
-    return json.loads(subprocess.run(
-        [program("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-Dfile.encoding=UTF-8", "-Duser.language=en",
-         "-Duser.country=US", *(f"--add-exports=java.base/sun.{name}=ALL-UNNAMED" for name in ("util.calendar", "nio.cs")),
-         "-cp", maven_classpath(ARTIFACTS), "org.mozilla.javascript.tools.shell.Main", "-version", "200", "-opt", "-1", str(file)],
-        stdout=subprocess.PIPE, check=True).stdout)
+    return json.loads(
+        subprocess.run(
+            [
+                program("java"),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx1g",
+                "-Dfile.encoding=UTF-8",
+                "-Duser.language=en",
+                "-Duser.country=US",
+                *(
+                    f"--add-exports=java.base/sun.{name}=ALL-UNNAMED"
+                    for name in ("util.calendar", "nio.cs")
+                ),
+                "-cp",
+                maven_classpath(ARTIFACTS),
+                "org.mozilla.javascript.tools.shell.Main",
+                "-version",
+                "200",
+                "-opt",
+                "-1",
+                str(file),
+            ],
+            stdout=subprocess.PIPE,
+            check=True,
+        ).stdout
+    )
 
 
 def arguments(table, name, member, chance):
     """Returns expressions for the arguments of one call, or None if the table lacks a type."""
     method, _, types, has_variable_arguments = member
-    values = table.VALUES | table.OVERRIDES.get(name, {}) | table.OVERRIDES.get(f"{name}.{method}", {})
+    values = (
+        table.VALUES | table.OVERRIDES.get(name, {}) | table.OVERRIDES.get(f"{name}.{method}", {})
+    )
     if has_variable_arguments and chance.random() < 0.7:
         types = types[:-1] + [types[-1][:-2]] * chance.randrange(4)
     # A key such as "int#1" applies only to the parameter at that index.
@@ -73,7 +113,10 @@ def generate(table, name, members, options):
         receivers = ["Packages." + name] if is_static else table.CLASSES[name]
         chance = random.Random(f"{options.seed} {signature}")
         if receivers and not any(re.match(pattern, signature) for pattern in table.EXCLUDED):
-            made = [(chance.choice(receivers), method, arguments(table, name, member, chance)) for _ in range(options.calls)]
+            made = [
+                (chance.choice(receivers), method, arguments(table, name, member, chance))
+                for _ in range(options.calls)
+            ]
             calls.update((call, None) for call in made if call[2] is not None)
             if any(call[2] is not None for call in made):
                 continue
@@ -84,22 +127,31 @@ def generate(table, name, members, options):
 def evaluate(box, calls):
     """Returns the outcome texts of Rhino and of Millrace."""
     index = {}
-    rows = [[method, *(index.setdefault(e, len(index)) for e in (receiver, *args))] for receiver, method, args in calls]
+    rows = [
+        [method, *(index.setdefault(e, len(index)) for e in (receiver, *args))]
+        for receiver, method, args in calls
+    ]
     makers = ",\n".join(f"function () {{ return {expression}; }}" for expression in index)
     script = (HERE / "data/java_calls.js").read_text() + f"var makers = [{makers}];\n"
-    theirs = rhino(box, script + f"print(runCalls(makers, JSON.parse(readFile({json.dumps(str(write_rows(box, rows)))}))));")
+    theirs = rhino(
+        box,
+        script
+        + f"print(runCalls(makers, JSON.parse(readFile({json.dumps(str(write_rows(box, rows)))}))));",
+    )
     result = box.folder / "result.json"
     # After an unsupported call, only another script can write a file.
     step = script + "$gc('result', runCalls(makers, JSON.parse(connectorMessage.getRawData())));"
     write = f"var text = $gc('result'); globalChannelMap.remove('result'); if (text) FileUtil.write({json.dumps(str(result))}, false, text);"
-    os.environ["JAVA_HOME"] = "/nonexistent"    # Or Automatic would compare the JVM with itself.
+    os.environ["JAVA_HOME"] = "/nonexistent"  # Or Automatic would compare the JVM with itself.
     box.serve(box.channel("calls", step=step, settings={"postprocessingScript": write}))
     ours = []
     for at in range(0, len(rows), BATCH):
         result.unlink(missing_ok=True)
-        with contextlib.suppress(RuntimeError):     # Unsupported calls make the message an ERROR.
-            box.send("calls", json.dumps(rows[at:at + BATCH]).encode())
-        assert result.exists(), f"the script failed: {json.dumps(box.engine.messages('calls')[-1])[-1500:]}"
+        with contextlib.suppress(RuntimeError):  # Unsupported calls make the message an ERROR.
+            box.send("calls", json.dumps(rows[at : at + BATCH]).encode())
+        assert (
+            result.exists()
+        ), f"the script failed: {json.dumps(box.engine.messages('calls')[-1])[-1500:]}"
         ours += json.loads(result.read_text())
     return theirs, ours
 
@@ -123,40 +175,75 @@ def outcome(theirs, ours):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True, type=os.path.abspath)
     parser.add_argument("--tables", default="*", help="use only java_tables_TABLES.py")
-    parser.add_argument("--only", default="", help="a regular expression to find in 'package.Class.method(types)'")
-    parser.add_argument("--calls", type=int, default=40, help="calls for each overload, before duplicates are removed")
+    parser.add_argument(
+        "--only", default="", help="a regular expression to find in 'package.Class.method(types)'"
+    )
+    parser.add_argument(
+        "--calls",
+        type=int,
+        default=40,
+        help="calls for each overload, before duplicates are removed",
+    )
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--show", type=int, default=2, help="failed calls to print for each method")
-    parser.add_argument("--report", type=pathlib.Path, help="write every call and skipped overload to this file as JSON lines")
+    parser.add_argument(
+        "--report",
+        type=pathlib.Path,
+        help="write every call and skipped overload to this file as JSON lines",
+    )
     options, tally = parser.parse_args(), Tally()
     os.environ.update(TZ="UTC", LC_ALL="C.UTF-8")
-    tables = {name: table for file in sorted(HERE.glob(f"java_tables_{options.tables}.py"))
-              for table in [importlib.import_module(file.stem)] for name in table.CLASSES}
+    tables = {
+        name: table
+        for file in sorted(HERE.glob(f"java_tables_{options.tables}.py"))
+        for table in [importlib.import_module(file.stem)]
+        for name in table.CLASSES
+    }
     calls, owners, report = [], [], []
     with Sandbox(options) as box:
-        for (name, table), members in zip(tables.items(), rhino(box, REFLECTION % json.dumps(list(tables)))):
+        for (name, table), members in zip(
+            tables.items(), rhino(box, REFLECTION % json.dumps(list(tables)))
+        ):
             made, skipped = generate(table, name, members, options)
             calls += made
             owners += [name] * len(made)
             report += [{"skipped": signature} for signature in skipped]
-        print(f"{len(calls)} calls; {len(report)} overloads are excluded or have no values", flush=True)
+        print(
+            f"{len(calls)} calls; {len(report)} overloads are excluded or have no values",
+            flush=True,
+        )
         results = zip(owners, calls, *evaluate(box, calls), strict=True)
     counts, shown = collections.defaultdict(collections.Counter), collections.Counter()
     for name, (receiver, method, args), theirs, ours in results:
-        text = (f"new {receiver}" if method == "new" else f"{receiver}.{method}") + f"({', '.join(args)})"
+        text = (
+            f"new {receiver}" if method == "new" else f"{receiver}.{method}"
+        ) + f"({', '.join(args)})"
         kind = outcome(theirs, ours)
         counts[name][kind] += 1
-        report.append({"class": name, "method": method, "call": text, "outcome": kind, "java": theirs, "millrace": ours})
+        report.append(
+            {
+                "class": name,
+                "method": method,
+                "call": text,
+                "outcome": kind,
+                "java": theirs,
+                "millrace": ours,
+            }
+        )
         if kind in OUTCOMES[2:]:
             shown[name, method] += 1
             if shown[name, method] <= options.show:
                 print(f"{kind}: {text}\n    Java     {theirs!a:.200}\n    Millrace {ours!a:.200}")
     for name, count in counts.items():
         ok = not count["error"] and not count["different"]
-        print("ok  " if ok else "FAIL", name, ", ".join(f"{count[kind]} {kind}" for kind in OUTCOMES))
+        print(
+            "ok  " if ok else "FAIL", name, ", ".join(f"{count[kind]} {kind}" for kind in OUTCOMES)
+        )
         tally.add(ok)
     total = sum(counts.values(), collections.Counter())
     print(f"{len(calls)} calls:", ", ".join(f"{total[kind]} {kind}" for kind in OUTCOMES))

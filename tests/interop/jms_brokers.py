@@ -2,16 +2,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: maven openjdk-17-jre-headless openssl python3-qpid-proton rabbitmq-server
 """Tests the JMS Listener, the JMS Sender and the publisher against RabbitMQ and Artemis."""
-import concurrent.futures, json, pathlib, sys
+import concurrent.futures
+import json
+import pathlib
+import sys
 import xml.etree.ElementTree as ET
 
 from proton import Message
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, Sandbox, check, expect, main, until
 from amqp_brokers import PASSWORD, USER, Artemis, RabbitMq
 from certificates import Authority, tls_plugin
+from harness import QUEUED, Sandbox, check, expect, main, until
 from jms_channels import contents, listener, outcome, received, sender
 
 SLOW = "java.lang.Thread.sleep(20);"
@@ -44,8 +47,14 @@ def stops_without_duplicates(box, broker):
 
 def publishes_across_crashes(box, broker):
     """The broker is killed during direct sends, and again during the drain."""
+
     def command(*arguments, stdin=None):
-        return [json.loads(line) for line in box.engine.cli(*arguments, "--data-dir", str(box.data), stdin=stdin).splitlines()]
+        return [
+            json.loads(line)
+            for line in box.engine.cli(
+                *arguments, "--data-dir", str(box.data), stdin=stdin
+            ).splitlines()
+        ]
 
     def status():
         return next(found for found in command("outbound-store") if found["name"] == "hub")
@@ -55,8 +64,20 @@ def publishes_across_crashes(box, broker):
 
     texts = [f"{n} Zoë" for n in range(3000)]
     box.serve()
-    command("publish-connections", "--save", "hub", "--url", broker.url, "--user", USER, "--batch-size", "2",
-            "--password-file", "-", stdin=PASSWORD.encode())
+    command(
+        "publish-connections",
+        "--save",
+        "hub",
+        "--url",
+        broker.url,
+        "--user",
+        USER,
+        "--batch-size",
+        "2",
+        "--password-file",
+        "-",
+        stdin=PASSWORD.encode(),
+    )
     command("document-types", "--save", "order", "--format", "text", "--connection", "hub")
     with concurrent.futures.ThreadPoolExecutor() as threads:
         receipts = threads.submit(publish, texts[:2900])
@@ -101,16 +122,28 @@ def rabbitmq_refusals_topics_and_tls(box):
     broker = RabbitMq(box, ["a/b", "bound", "secure"], {"bound": "news"}, ca.issue("good"))
     trusting = ET.fromstring(f"<pluginProperties>{tls_plugin('', ['ca'])}</pluginProperties>")
     once = {"queueEnabled": True, "sendFirst": True, "retryIntervalMillis": 600000}
-    senders = {"missing": sender(broker, "missing", **once), "slash": sender(broker, "a/b"),
-               "password": sender(broker, "secure", password="wrong", **once),
-               "news": sender(broker, "news", topic=True), "unheard": sender(broker, "unheard", topic=True),
-               "trusted": sender(broker, "secure", broker.tls_url, pluginProperties=trusting),
-               "untrusted": sender(broker, "secure", broker.tls_url, **once)}
-    box.serve(*(box.channel(name, destination=connector) for name, connector in senders.items()),
-              box.channel("selector", listener(broker, "bound", selector="a = 1")),
-              box.channel("durable", listener(broker, "news", topic=True, durableTopic=True, clientId="c")),
-              box.channel("slashed", listener(broker, "a/b")))
-    for name, reason in ("missing", "missing"), ("password", "Authentication failed"), ("untrusted", "certificate"):
+    senders = {
+        "missing": sender(broker, "missing", **once),
+        "slash": sender(broker, "a/b"),
+        "password": sender(broker, "secure", password="wrong", **once),
+        "news": sender(broker, "news", topic=True),
+        "unheard": sender(broker, "unheard", topic=True),
+        "trusted": sender(broker, "secure", broker.tls_url, pluginProperties=trusting),
+        "untrusted": sender(broker, "secure", broker.tls_url, **once),
+    }
+    box.serve(
+        *(box.channel(name, destination=connector) for name, connector in senders.items()),
+        box.channel("selector", listener(broker, "bound", selector="a = 1")),
+        box.channel(
+            "durable", listener(broker, "news", topic=True, durableTopic=True, clientId="c")
+        ),
+        box.channel("slashed", listener(broker, "a/b")),
+    )
+    for name, reason in (
+        ("missing", "missing"),
+        ("password", "Authentication failed"),
+        ("untrusted", "certificate"),
+    ):
         status, text = outcome(box, name)
         assert status == "QUEUED" and reason in text, (name, status, text)
     for name in "slash", "news", "unheard", "trusted":
@@ -119,8 +152,16 @@ def rabbitmq_refusals_topics_and_tls(box):
     for queue in "bound", "secure":
         expect(broker.take(queue, len)[0].body, "text")
     expect((received(box, "selector"), received(box, "durable")), (0, 0))
-    assert "Connected to" in box.engine.cli("connector-action", "--channel", "trusted", "--connector", "1",
-                                            "test-connection", "--data-dir", str(box.data))
+    assert "Connected to" in box.engine.cli(
+        "connector-action",
+        "--channel",
+        "trusted",
+        "--connector",
+        "1",
+        "test-connection",
+        "--data-dir",
+        str(box.data),
+    )
 
 
 @check
@@ -132,10 +173,16 @@ def rabbitmq_three_consumers_and_one_is_killed(box):
     broker.put("work", texts)
     until(lambda: received(nodes[0], "in") >= 20, "the first messages")
     nodes[0].kill()
-    assert sum(received(node, "in") for node in nodes[1:]) < len(texts) / 2, "the node was killed too late"
+    assert (
+        sum(received(node, "in") for node in nodes[1:]) < len(texts) / 2
+    ), "the node was killed too late"
     # Restarted on another queue, the node only shows what it had stored.
     nodes[0].serve(nodes[0].channel("in", listener(broker, "unused")))
-    until(lambda: {text for node in nodes for text in contents(node, "in")} == set(texts), "all messages", pause=2)
+    until(
+        lambda: {text for node in nodes for text in contents(node, "in")} == set(texts),
+        "all messages",
+        pause=2,
+    )
     shares = [len(contents(node, "in")) for node in nodes]
     assert min(shares) > 0 and sum(shares) <= len(texts) + 1, shares
     print(f"     shares {shares}")
@@ -146,14 +193,26 @@ def artemis_restarts_selectors_and_subscriptions(box):
     broker = Artemis(box, ["in", "out", "calm", "wards"])
     relays_across_a_crash(box, broker)
     stops_without_duplicates(box, broker)
-    broker.put("wards", [Message(body, properties={"ward": ward}, inferred=isinstance(body, bytes))
-                         for body, ward in (("no", "ER"), ("yes", "ICU"), (b"\0\xff", "ICU"))])
-    box.serve(box.channel("icu", listener(broker, "wards", selector="ward = 'ICU'")),
-              box.channel("durable", listener(broker, "news", topic=True, durableTopic=True, clientId="c")),
-              box.channel("news", destination=sender(broker, "news", topic=True)))
+    broker.put(
+        "wards",
+        [
+            Message(body, properties={"ward": ward}, inferred=isinstance(body, bytes))
+            for body, ward in (("no", "ER"), ("yes", "ICU"), (b"\0\xff", "ICU"))
+        ],
+    )
+    box.serve(
+        box.channel("icu", listener(broker, "wards", selector="ward = 'ICU'")),
+        box.channel(
+            "durable", listener(broker, "news", topic=True, durableTopic=True, clientId="c")
+        ),
+        box.channel("news", destination=sender(broker, "news", topic=True)),
+    )
     box.wait_for("icu", received=2)
     expect(contents(box, "icu"), ["yes", "AP8=\r\n"])
-    until(lambda: box.send("news", b"first") is not None and received(box, "durable"), "the subscription")
+    until(
+        lambda: box.send("news", b"first") is not None and received(box, "durable"),
+        "the subscription",
+    )
     box.engine.cli("stop", "--channel", "durable", "--data-dir", str(box.data))
     box.send("news", b"while stopped")
     box.engine.cli("start", "--channel", "durable", "--data-dir", str(box.data))

@@ -5,12 +5,17 @@
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.
 """
-import contextlib, pathlib, resource, shlex, sys, time
+import contextlib
+import pathlib
+import resource
+import shlex
+import sys
+import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, until
 from amqp_brokers import PASSWORD, USER, ActiveMqClassic, RabbitMq4
+from harness import QUEUED, check, expect, main, until
 from jms_channels import contents, listener, received, sender
 
 TEXTS = ["1 Zoë", "2", "3"]
@@ -40,24 +45,47 @@ def store_outage(box, channel):
 
 
 def publish(box, broker, *arguments):
-    box.json("publish-connections", "--save", "hub", "--url", broker.url, "--user", USER,
-          "--password-file", "-", stdin=PASSWORD.encode())
+    box.json(
+        "publish-connections",
+        "--save",
+        "hub",
+        "--url",
+        broker.url,
+        "--user",
+        USER,
+        "--password-file",
+        "-",
+        stdin=PASSWORD.encode(),
+    )
     box.json("document-types", "--save", "order", "--format", "text", "--connection", "hub")
     box.json("publish", "--type", "order", *arguments)
 
 
 def take_through(broker, queue, last):
-    return [message.body for message in broker.take(queue, lambda taken: taken and taken[-1].body == last)]
+    return [
+        message.body
+        for message in broker.take(queue, lambda taken: taken and taken[-1].body == last)
+    ]
 
 
 @check
 def rabbitmq4_quorum_queues(box):
     quorum = {"x-queue-type": "quorum"}
-    queues = {"in": quorum, "out": quorum, "client.lab": quorum | {"x-max-length": 1, "x-overflow": "reject-publish"}}
+    queues = {
+        "in": quorum,
+        "out": quorum,
+        "client.lab": quorum | {"x-max-length": 1, "x-overflow": "reject-publish"},
+    }
     broker = RabbitMq4(box, queues, {"out": "news"}, arguments=queues)
     assert broker.properties["version"].startswith("4."), broker.properties
-    serve(box, box.channel("relay", listener(broker, "in", reconnectIntervalMillis=100),
-                           sender(broker, "news", topic=True, **QUEUED)))
+    serve(
+        box,
+        box.channel(
+            "relay",
+            listener(broker, "in", reconnectIntervalMillis=100),
+            sender(broker, "news", topic=True, **QUEUED),
+        ),
+    )
     broker.put("in", ["before"])
     box.wait_for("relay", sent=1)
     with store_outage(box, "relay"):
@@ -76,10 +104,28 @@ def rabbitmq4_quorum_queues(box):
 @check
 def activemq_classic_topics(box):
     broker = ActiveMqClassic(box, ["news", "doc.order", "orders"])
-    serve(box, box.channel("relay", listener(broker, "in", topic=True, durableTopic=True, clientId="c",
-                                             reconnectIntervalMillis=100), sender(broker, "news", topic=True, **QUEUED)),
-          box.channel("plain", listener(broker, "in", topic=True, selector="ward IS NULL", reconnectIntervalMillis=100)),
-          box.channel("orders", destination=sender(broker, "orders")))
+    serve(
+        box,
+        box.channel(
+            "relay",
+            listener(
+                broker,
+                "in",
+                topic=True,
+                durableTopic=True,
+                clientId="c",
+                reconnectIntervalMillis=100,
+            ),
+            sender(broker, "news", topic=True, **QUEUED),
+        ),
+        box.channel(
+            "plain",
+            listener(
+                broker, "in", topic=True, selector="ward IS NULL", reconnectIntervalMillis=100
+            ),
+        ),
+        box.channel("orders", destination=sender(broker, "orders")),
+    )
     box.send("orders", b"order")
     publish(box, broker, *box.files(["document"]))
     until(lambda: len(broker.observed()) == 2, "the order and the document")
@@ -88,6 +134,7 @@ def activemq_classic_topics(box):
     def is_subscribed():
         broker.put("topic://in", ["probe"])
         return received(box, "relay") and received(box, "plain")
+
     until(is_subscribed, "the subscriptions")
     broker.put("topic://in", ["before"])
     until(lambda: "topic://news before" in broker.observed(), "the first message")
@@ -97,9 +144,15 @@ def activemq_classic_topics(box):
     box.json("stop", "--channel", "relay")
     broker.put("topic://in", ["after"])
     box.json("start", "--channel", "relay")
-    until(lambda: "topic://news after" in broker.observed() and "after" in contents(box, "plain"), "the last message")
+    until(
+        lambda: "topic://news after" in broker.observed() and "after" in contents(box, "plain"),
+        "the last message",
+    )
     texts = ["before", *TEXTS, "after"]
-    expect([line for line in broker.observed()[2:] if line != "topic://news probe"], [f"topic://news {text}" for text in texts])
+    expect(
+        [line for line in broker.observed()[2:] if line != "topic://news probe"],
+        [f"topic://news {text}" for text in texts],
+    )
     expect([text for text in contents(box, "plain") if text != "probe"], texts)
 
 

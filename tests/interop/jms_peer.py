@@ -5,7 +5,10 @@
 
 jms_outages.py has the products themselves.
 """
-import json, pathlib, sys, threading
+import json
+import pathlib
+import sys
+import threading
 
 from proton import Message, symbol, ulong
 from proton.handlers import MessagingHandler, Release
@@ -13,10 +16,10 @@ from proton.reactor import Container
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main, until
 from amqp_brokers import Broker
-from jms_channels import contents, listener, outcome, sender
 from driver import reserve_port
+from harness import check, expect, main, until
+from jms_channels import contents, listener, outcome, sender
 
 
 class ScriptedBroker(Broker, MessagingHandler):
@@ -28,7 +31,12 @@ class ScriptedBroker(Broker, MessagingHandler):
     def __init__(self, box, bodies=()):
         Broker.__init__(self, box)
         MessagingHandler.__init__(self)
-        self.bodies, self.addresses, self.endings, self.is_listening = list(bodies), [], [], threading.Event()
+        self.bodies, self.addresses, self.endings, self.is_listening = (
+            list(bodies),
+            [],
+            [],
+            threading.Event(),
+        )
         threading.Thread(target=Container(self).run, daemon=True).start()
         assert self.is_listening.wait(60)
 
@@ -40,7 +48,10 @@ class ScriptedBroker(Broker, MessagingHandler):
         self.is_listening.set()
 
     def on_connection_opening(self, event):
-        event.connection.properties = {symbol("queue-prefix"): "queue://", symbol("topic-prefix"): "topic://"}
+        event.connection.properties = {
+            symbol("queue-prefix"): "queue://",
+            symbol("topic-prefix"): "topic://",
+        }
 
     def on_link_opening(self, event):
         event.link.source.copy(event.link.remote_source)
@@ -57,7 +68,11 @@ class ScriptedBroker(Broker, MessagingHandler):
         while self.bodies and event.sender.credit:
             body = self.bodies.pop(0)
             event.sender.delivery(event.sender.delivery_tag())
-            event.sender.stream(b"\x00\x53\x77" + body if isinstance(body, bytes) else Message(body, durable=True).encode())
+            event.sender.stream(
+                b"\x00\x53\x77" + body
+                if isinstance(body, bytes)
+                else Message(body, durable=True).encode()
+            )
             event.sender.advance()
 
 
@@ -91,7 +106,11 @@ def refused_document_is_not_overtaken(box):
 def listener_holds_what_the_channel_does_not_take(box):
     broker = ScriptedBroker(box, ["1", "2", "3", "last"])
     script = "$gc('n', ($gc('n') || 0) + 1); if ($gc('n') <= 3) throw 'not yet'; return reader.readLine();"
-    box.serve(box.channel("in", listener(broker, "in", processBatch=True), settings={"batchScript": script}))
+    box.serve(
+        box.channel(
+            "in", listener(broker, "in", processBatch=True), settings={"batchScript": script}
+        )
+    )
     until(lambda: "last" in contents(box, "in"), "the last message")
     expect(contents(box, "in"), ["1", "2", "3", "last"])
 
@@ -99,7 +118,10 @@ def listener_holds_what_the_channel_does_not_take(box):
 @check
 def listener_holds_an_oversized_message(box):
     broker = ScriptedBroker(box, ["x" * 300_000, "next"])
-    box.serve(box.channel("in", listener(broker, "in", reconnectIntervalMillis=50)), options=["--max-frame-bytes", "1000"])
+    box.serve(
+        box.channel("in", listener(broker, "in", reconnectIntervalMillis=50)),
+        options=["--max-frame-bytes", "1000"],
+    )
     until(lambda: "cannot receive" in (box.data / "serve.log").read_text(), "the error")
     box.engine.stop()
     expect(until(lambda: broker.endings, "the end of the connection")[0], "closed")
@@ -109,10 +131,15 @@ def listener_holds_an_oversized_message(box):
 @check
 def addresses_have_the_announced_prefixes(box):
     broker = ScriptedBroker(box)
-    senders = {"topic": sender(broker, "news", topic=True), "queue": sender(broker, "orders"),
-               "address": sender(broker, "topic://wards")}
-    box.serve(box.channel("in", listener(broker, "results", topic=True)),
-              *(box.channel(name, destination=connector) for name, connector in senders.items()))
+    senders = {
+        "topic": sender(broker, "news", topic=True),
+        "queue": sender(broker, "orders"),
+        "address": sender(broker, "topic://wards"),
+    }
+    box.serve(
+        box.channel("in", listener(broker, "results", topic=True)),
+        *(box.channel(name, destination=connector) for name, connector in senders.items()),
+    )
     until(lambda: broker.addresses, "the subscription")
     expect([outcome(box, name)[0] for name in senders], ["SENT"] * 3)
     expect(broker.addresses, ["topic://results", "topic://news", "queue://orders", "topic://wards"])
@@ -124,18 +151,22 @@ def listener_keeps_values_that_json_lacks(box):
     broker = ScriptedBroker(box, [{1: "a", "1": "b"}, {None: "a"}, {1: numbers}])
     box.serve(box.channel("in", listener(broker, "in")))
     box.wait_for("in", sent=3)
-    expect([json.loads(text) for text in contents(box, "in")],
-           [[[1, "a"], ["1", "b"]], [[None, "a"]], {"1": ["NaN", "-Infinity", str(2**64 - 1), 7]}])
+    expect(
+        [json.loads(text) for text in contents(box, "in")],
+        [[[1, "a"], ["1", "b"]], [[None, "a"]], {"1": ["NaN", "-Infinity", str(2**64 - 1), 7]}],
+    )
 
 
 @check
 def listener_keeps_text_and_times_that_qt_would_alter(box):
-    cases = {"c0 05 01 a1 02 5aeb": [{"invalidText": "Wus="}],
-             "c1 05 02 a3 01 ff 41": [[{"invalidText": "/w=="}, True]],
-             "c0 0a 02 a1 05 efbbbf0061 a1 00": ["\ufeff\0a", ""],
-             "c1 08 02 a0 04 efbbbf61 41": [["77u/YQ==", True]],
-             "e0 0e 03 73 0000d800 0000feff 0001f600": [{"invalidText": "AADYAA=="}, "\ufeff", "😀"],
-             "e0 12 02 83 7fffffffffffffff 8000000000000001": [2**63 - 1, 1 - 2**63]}
+    cases = {
+        "c0 05 01 a1 02 5aeb": [{"invalidText": "Wus="}],
+        "c1 05 02 a3 01 ff 41": [[{"invalidText": "/w=="}, True]],
+        "c0 0a 02 a1 05 efbbbf0061 a1 00": ["\ufeff\0a", ""],
+        "c1 08 02 a0 04 efbbbf61 41": [["77u/YQ==", True]],
+        "e0 0e 03 73 0000d800 0000feff 0001f600": [{"invalidText": "AADYAA=="}, "\ufeff", "😀"],
+        "e0 12 02 83 7fffffffffffffff 8000000000000001": [2**63 - 1, 1 - 2**63],
+    }
     box.serve(box.channel("in", listener(ScriptedBroker(box, map(bytes.fromhex, cases)), "in")))
     box.wait_for("in", sent=len(cases))
     expect([json.loads(text) for text in contents(box, "in")], list(cases.values()))

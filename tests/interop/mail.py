@@ -2,7 +2,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl python3-aiosmtpd
 """Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
-import asyncio, email, email.policy, json, logging, pathlib, sys, threading, types, warnings
+import asyncio
+import email
+import email.policy
+import json
+import logging
+import pathlib
+import sys
+import threading
+import types
+import warnings
 import xml.etree.ElementTree as ET
 
 from aiosmtpd.controller import Controller
@@ -10,9 +19,9 @@ from aiosmtpd.smtp import AuthResult
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, until
 from certificates import Authority, tls_plugin
 from driver import reserve_port
+from harness import QUEUED, check, expect, main, until
 
 PASSWORD = "marked-s3cret"
 LOGIN = {"authentication": True, "username": "ann", "password": PASSWORD}
@@ -22,9 +31,21 @@ class Server:
     """Collects logins and mails. It never confirms a mail with the subject "stall"."""
 
     def __init__(self, box, port=None, **options):
-        self.port, self.mails, self.logins, self.stalls = port or reserve_port(), [], [], threading.Event()
-        controller = Controller(self, hostname="127.0.0.1", port=self.port, server_hostname="peer", ready_timeout=60,
-                                authenticator=self.login, **{"auth_require_tls": False} | options)
+        self.port, self.mails, self.logins, self.stalls = (
+            port or reserve_port(),
+            [],
+            [],
+            threading.Event(),
+        )
+        controller = Controller(
+            self,
+            hostname="127.0.0.1",
+            port=self.port,
+            server_hostname="peer",
+            ready_timeout=60,
+            authenticator=self.login,
+            **{"auth_require_tls": False} | options,
+        )
         controller.start()
         box.callback(controller.stop)
 
@@ -43,10 +64,20 @@ class Server:
 
 
 def sender(box, name, server, step="1;", **settings):
-    defaults = {"smtpHost": "127.0.0.1", "smtpPort": server.port, "timeout": 60000, "from": "engine@a.test",
-                "to": "ward@a.test", "body": "${message.rawData}"}
-    return box.channel(name, destination=("SMTP Sender", "SmtpDispatcher", defaults | settings), step=step,
-                       settings={"storeAttachments": True})
+    defaults = {
+        "smtpHost": "127.0.0.1",
+        "smtpPort": server.port,
+        "timeout": 60000,
+        "from": "engine@a.test",
+        "to": "ward@a.test",
+        "body": "${message.rawData}",
+    }
+    return box.channel(
+        name,
+        destination=("SMTP Sender", "SmtpDispatcher", defaults | settings),
+        step=step,
+        settings={"storeAttachments": True},
+    )
 
 
 def trusting(local=""):
@@ -59,19 +90,31 @@ def queued_attachments_and_headers(box):
     step = """var token = addAttachment('AP8=', 'application/pdf').getAttachmentId();
         channelMap.put('files', [new AttachmentEntry('Zoë "1".pdf', token, 'application/pdf')]);
         channelMap.put('more', Maps.map('BCC', 'hidden@a.test'));"""
-    settings = {"to": '"Doe, Zoë" <zoe@a.test>', "subject": subject, "isUseAttachmentsVariable": True,
-                "attachmentsVariable": "files", "isUseHeadersVariable": True, "headersVariable": "more",
-                "overrideLocalBinding": True, "localAddress": "127.0.0.2"}
+    settings = {
+        "to": '"Doe, Zoë" <zoe@a.test>',
+        "subject": subject,
+        "isUseAttachmentsVariable": True,
+        "attachmentsVariable": "files",
+        "isUseHeadersVariable": True,
+        "headersVariable": "more",
+        "overrideLocalBinding": True,
+        "localAddress": "127.0.0.2",
+    }
     box.serve(sender(box, "out", server, step, **QUEUED, **settings))
     box.output("stop", "--channel", "out", "--destination", "1")
     box.send("out", b"MSH|1\r.\rPID|2")
-    box.serve()     # The maps now come from the database.
+    box.serve()  # The maps now come from the database.
     box.output("start", "--channel", "out", "--destination", "1")
     mail = until(lambda: server.mails, "the mail")[0]
-    expect((mail.recipients, mail["bcc"], mail.peer), (["zoe@a.test", "hidden@a.test"], None, "127.0.0.2"))
+    expect(
+        (mail.recipients, mail["bcc"], mail.peer),
+        (["zoe@a.test", "hidden@a.test"], None, "127.0.0.2"),
+    )
     expect((mail["subject"], mail["to"].addresses[0].display_name), (subject, "Doe, Zoë"))
-    expect([(part.get_filename(), part.get_content()) for part in mail.iter_parts()],
-           [(None, "MSH|1\r\n.\r\nPID|2"), ('Zoë "1".pdf', b"\0\xff")])
+    expect(
+        [(part.get_filename(), part.get_content()) for part in mail.iter_parts()],
+        [(None, "MSH|1\r\n.\r\nPID|2"), ('Zoë "1".pdf', b"\0\xff")],
+    )
 
 
 @check
@@ -80,10 +123,16 @@ def encryption_and_actions(box):
     good = ca.issue("good")
     for certificate in ca, good:
         certificate.install(box.options.millrace, box.data)
-    servers = {"TLS": Server(box, tls_context=good.server_context(ca), require_starttls=True),
-               "SSL": Server(box, ssl_context=good.server_context())}
-    box.serve(*(sender(box, mode, server, encryption=mode, pluginProperties=trusting("good"), **LOGIN)
-                for mode, server in servers.items()))
+    servers = {
+        "TLS": Server(box, tls_context=good.server_context(ca), require_starttls=True),
+        "SSL": Server(box, ssl_context=good.server_context()),
+    }
+    box.serve(
+        *(
+            sender(box, mode, server, encryption=mode, pluginProperties=trusting("good"), **LOGIN)
+            for mode, server in servers.items()
+        )
+    )
     for mode, server in servers.items():
         for action in "test-connection", "send-test-email":
             box.output("connector-action", "--channel", mode, "--connector", "1", action)
@@ -97,12 +146,28 @@ def encryption_and_actions(box):
 def unsafe_servers_get_nothing(box):
     ca = Authority(box.folder)
     ca.install(box.options.millrace, box.data)
-    cases = [("STARTTLS", None), ("expired", ca.issue("old", days=-1).server_context()),
-             ("subject name", ca.issue("elsewhere", hosts=["b.test"]).server_context()),
-             ("issuer", Authority(box.folder, "other").issue("stranger").server_context())]
+    cases = [
+        ("STARTTLS", None),
+        ("expired", ca.issue("old", days=-1).server_context()),
+        ("subject name", ca.issue("elsewhere", hosts=["b.test"]).server_context()),
+        ("issuer", Authority(box.folder, "other").issue("stranger").server_context()),
+    ]
     servers = [Server(box, tls_context=context) for _, context in cases]
-    box.serve(*(sender(box, f"c{n}", server, encryption="TLS", pluginProperties=trusting(), queueEnabled=True,
-                       sendFirst=True, **LOGIN) for n, server in enumerate(servers)))
+    box.serve(
+        *(
+            sender(
+                box,
+                f"c{n}",
+                server,
+                encryption="TLS",
+                pluginProperties=trusting(),
+                queueEnabled=True,
+                sendFirst=True,
+                **LOGIN,
+            )
+            for n, server in enumerate(servers)
+        )
+    )
     for n, ((reason, _), server) in enumerate(zip(cases, servers)):
         box.send(f"c{n}", b"text")
         result = box.engine.messages(f"c{n}")[0]["connectorMessages"][1]
@@ -113,7 +178,9 @@ def unsafe_servers_get_nothing(box):
 @check
 def data_adds_no_recipient_through_a_header(box):
     server = Server(box)
-    headers = ET.fromstring("<headers><entry><string>BCC</string><string>${message.rawData}@a.test</string></entry></headers>")
+    headers = ET.fromstring(
+        "<headers><entry><string>BCC</string><string>${message.rawData}@a.test</string></entry></headers>"
+    )
     box.serve(sender(box, "out", server, headers=headers))
     box.send("out", b"eve@b.test,lab")
     box.send("out", b"lab")
@@ -143,11 +210,15 @@ def queued_mail_uses_a_login_that_was_added_later(box):
 
 @check
 def connection_test_requires_the_login(box):
-    box.serve(sender(box, "none", Server(box, auth_require_tls=True), **LOGIN),
-              sender(box, "wrong", Server(box), **LOGIN | {"password": "wrong"}))
+    box.serve(
+        sender(box, "none", Server(box, auth_require_tls=True), **LOGIN),
+        sender(box, "wrong", Server(box), **LOGIN | {"password": "wrong"}),
+    )
     for channel, reason in ("none", "offers no login"), ("wrong", "replied: 535"):
         try:
-            outcome = box.output("connector-action", "--channel", channel, "--connector", "1", "test-connection")
+            outcome = box.output(
+                "connector-action", "--channel", channel, "--connector", "1", "test-connection"
+            )
         except RuntimeError as error:
             outcome = str(error)
         assert reason in outcome, outcome
@@ -166,7 +237,8 @@ def halt_while_waiting_for_the_confirmation(box):
 @check
 def alerts_and_scripts_use_the_server_of_a_backup(box):
     server, backup = Server(box), box.folder / "backup.xml"
-    backup.write_text(f"""<serverConfiguration version="4.5.2"><channels/><alerts><alertModel version="4.5.2">
+    backup.write_text(
+        f"""<serverConfiguration version="4.5.2"><channels/><alerts><alertModel version="4.5.2">
         <id>a</id><name>a</name><enabled>true</enabled><trigger class="defaultTrigger"><alertChannels>
         <newChannelSource>true</newChannelSource></alertChannels><errorEventTypes><errorEventType>ANY</errorEventType>
         </errorEventTypes></trigger><actionGroups><alertActionGroup><actions><alertAction><protocol>Email</protocol>
@@ -174,17 +246,29 @@ def alerts_and_scripts_use_the_server_of_a_backup(box):
         <template>$error</template></alertActionGroup></actionGroups></alertModel></alerts>
         <serverSettings><smtpHost>127.0.0.1</smtpHost><smtpPort>{server.port}</smtpPort><smtpSecure>0</smtpSecure>
         <smtpTimeout>60000</smtpTimeout><smtpFrom>engine@a.test</smtpFrom><smtpAuth>true</smtpAuth>
-        <smtpUsername>ann</smtpUsername><smtpPassword>{PASSWORD}</smtpPassword></serverSettings></serverConfiguration>""")
-    box.serve(box.channel("lab", step="SMTPConnectionFactory.createSMTPConnection().send('b@a.test', '', 'Script', 'x');"
-                                      "alerts.sendAlert('look');"))
+        <smtpUsername>ann</smtpUsername><smtpPassword>{PASSWORD}</smtpPassword></serverSettings></serverConfiguration>"""
+    )
+    box.serve(
+        box.channel(
+            "lab",
+            step="SMTPConnectionFactory.createSMTPConnection().send('b@a.test', '', 'Script', 'x');"
+            "alerts.sendAlert('look');",
+        )
+    )
     box.output("import", str(backup))
     expect(json.loads(box.output("settings"))["smtpHost"], "")
     box.output("import", str(backup), "--replace", "--accept", "all")
     box.output("settings", "--send-test-email")
     box.send("lab", b"text")
     until(lambda: len(server.mails) == 3, "the alert")
-    expect([(mail["to"], mail["subject"]) for mail in server.mails],
-           [("engine@a.test", "Millrace Test Email"), ("b@a.test", "Script"), ("admin@a.test", "In lab")])
+    expect(
+        [(mail["to"], mail["subject"]) for mail in server.mails],
+        [
+            ("engine@a.test", "Millrace Test Email"),
+            ("b@a.test", "Script"),
+            ("admin@a.test", "In lab"),
+        ],
+    )
     assert "look" in server.mails[2].get_content()
     expect(server.logins, [PASSWORD] * 3)
     box.output("settings", "--set", f"smtpPassword={PASSWORD}2")
@@ -193,6 +277,6 @@ def alerts_and_scripts_use_the_server_of_a_backup(box):
 
 
 if __name__ == "__main__":
-    logging.disable()   # aiosmtpd logs each refused handshake with a traceback.
+    logging.disable()  # aiosmtpd logs each refused handshake with a traceback.
     warnings.simplefilter("ignore")
     sys.exit(main(__doc__))

@@ -2,18 +2,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-qpid-proton
 """Tests `millrace publish` and the publisher's other commands, with Qpid Proton as the recipient."""
-import contextlib, json, pathlib, sqlite3, subprocess, sys
+import contextlib
+import json
+import pathlib
+import sqlite3
+import subprocess
+import sys
 
 from proton.utils import BlockingConnection
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main, until
 from amqp_peer import Client
+from harness import check, expect, main, until
 
 
 def run(box, *arguments, stdin=b""):
-    done = subprocess.run([box.options.millrace, "--data-dir", box.data, *arguments], capture_output=True, input=stdin, timeout=120)
+    done = subprocess.run(
+        [box.options.millrace, "--data-dir", box.data, *arguments],
+        capture_output=True,
+        input=stdin,
+        timeout=120,
+    )
     return done.returncode, (done.stdout + done.stderr).decode()
 
 
@@ -36,7 +46,17 @@ def delivered(box):
 @check
 def documents_survive_an_outage_a_kill_and_a_backup(box):
     lines(box, "broker", "settings", "port=0")
-    lines(box, "document-types", "--save", "order", "--format", "json", "--schema", "-", stdin=b'{"items": {"type": "string"}}')
+    lines(
+        box,
+        "document-types",
+        "--save",
+        "order",
+        "--format",
+        "json",
+        "--schema",
+        "-",
+        stdin=b'{"items": {"type": "string"}}',
+    )
     expect(deliver(box, b'["1"]')["route"], "broker")
     box.serve(options=["--broker-port", "0"])
     lines(box, "document-types", "--save", "order", "--time-to-live", "3600")
@@ -54,7 +74,10 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
     expect(run(box, "restore", box.folder / "backup")[0], 0)
     expect(run(box, "rotate-key")[0], 0)
     expect(lines(box, "outbound-store")[0]["storedDocuments"], 1)
-    expect(run(box, "outbound-store", "--connection", "local", "--show", str(receipt["number"])), (0, '["Müller"]'))
+    expect(
+        run(box, "outbound-store", "--connection", "local", "--show", str(receipt["number"])),
+        (0, '["Müller"]'),
+    )
     entry = lines(box, "publish-audit", "--status", "VALIDATION_ERROR")[0]
     expect(run(box, "publish-audit", "--show", str(entry["entry"])), (0, '["a", 2]'))
 
@@ -86,7 +109,9 @@ def kills_during_a_drain_lose_and_repeat_nothing(box):
 
     left = [len(texts)]
     for _ in range(5):
-        engine = subprocess.Popen([box.options.millrace, "serve", "--data-dir", box.data], stdout=subprocess.DEVNULL)
+        engine = subprocess.Popen(
+            [box.options.millrace, "serve", "--data-dir", box.data], stdout=subprocess.DEVNULL
+        )
         box.callback(engine.kill)
         until(lambda: stored() < left[-1] or left[-1] == 0, "progress", pause=0.002)
         engine.kill()
@@ -115,7 +140,10 @@ def full_destination_uses_no_attempts(box):
     box.serve(options=["--broker-port", "0"])
     lines(box, "broker", "save", "queue://client.lab", "maxNumMsgs=1")
     lines(box, "publish", "--type", "order", "--to", "lab", *box.files("123"))
-    until(lambda: len(lines(box, "publish-audit", "--status", "FAILED")) >= 2, "a refusal during the drain")
+    until(
+        lambda: len(lines(box, "publish-audit", "--status", "FAILED")) >= 2,
+        "a refusal during the drain",
+    )
     expect({entry["attempt"] for entry in lines(box, "publish-audit")}, {0})
     lines(box, "broker", "save", "queue://client.lab", "maxNumMsgs=3")
     until(lambda: lines(box, "outbound-store")[0]["sent"] == 3, "the drain")
@@ -132,9 +160,14 @@ def resubmits_parked_documents_in_order(box):
         lines(box, "publish", "--type", name, "--to", "lab", *box.files(texts))
     box.engine.stop()
     with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
-        database.execute("UPDATE outbound_document SET attempts = 3")    # Saves the pauses between them.
+        database.execute(
+            "UPDATE outbound_document SET attempts = 3"
+        )  # Saves the pauses between them.
     box.serve(options=["--broker-port", "0"])
-    until(lambda: len(lines(box, "publish-audit", "--status", "STATUS_TOO_MANY_TRIES")) == 5, "parked documents")
+    until(
+        lambda: len(lines(box, "publish-audit", "--status", "STATUS_TOO_MANY_TRIES")) == 5,
+        "parked documents",
+    )
     lines(box, "broker", "save", "queue://client.lab", "maxTotalMsgBytes=1m")
     for arguments in ["--limit", "1"], ["--delete", "1"]:
         expect(run(box, "publish-audit", "--resubmit-all", *arguments)[0], 2)
@@ -147,21 +180,48 @@ def resubmits_parked_documents_in_order(box):
 @check
 def repeated_name_does_not_pass_a_schema(box):
     lines(box, "broker", "settings", "port=0")
-    lines(box, "document-types", "--save", "order", "--format", "json", "--schema", "-",
-          stdin=b'{"properties": {"qty": {"type": "integer"}}}')
-    for document, place in (b'{"qty":"a","qty":1}', "/qty:"), (rb'{"a":[{"b":1},{"b":1,"\u0062":2}]}', "/a/1/b:"):
+    lines(
+        box,
+        "document-types",
+        "--save",
+        "order",
+        "--format",
+        "json",
+        "--schema",
+        "-",
+        stdin=b'{"properties": {"qty": {"type": "integer"}}}',
+    )
+    for document, place in (b'{"qty":"a","qty":1}', "/qty:"), (
+        rb'{"a":[{"b":1},{"b":1,"\u0062":2}]}',
+        "/a/1/b:",
+    ):
         code, output = run(box, "publish", "--type", "order", "-", stdin=document)
         assert code == 1 and place in output, output
 
 
 @check
 def names_what_is_wrong(box):
-    lines(box, "publish-connections", "--save", "hub", "--url", "amqp://127.0.0.1:1", "--password-file", "-", stdin=b"secret\n")
+    lines(
+        box,
+        "publish-connections",
+        "--save",
+        "hub",
+        "--url",
+        "amqp://127.0.0.1:1",
+        "--password-file",
+        "-",
+        stdin=b"secret\n",
+    )
     assert "secret" not in run(box, "publish-connections")[1]
-    for arguments, code, text in [(["publish", "-"], 2, "--type"), (["publish", "--type", "none", "-"], 1, "no document type"),
-                                  (["document-types", "--format", "xml"], 2, "--save"), (["document-types", "--save", "a", "--format", "csv"], 2, "json"),
-                                  (["publish-audit", "--delete", "1", "--type", "a"], 2, "--type"), (["publish-audit", "--resubmit", "1"], 1, "no audit entry"),
-                                  (["publish-connections", "--save", "hub", "--batch-size", "0"], 1, "batch size")]:
+    for arguments, code, text in [
+        (["publish", "-"], 2, "--type"),
+        (["publish", "--type", "none", "-"], 1, "no document type"),
+        (["document-types", "--format", "xml"], 2, "--save"),
+        (["document-types", "--save", "a", "--format", "csv"], 2, "json"),
+        (["publish-audit", "--delete", "1", "--type", "a"], 2, "--type"),
+        (["publish-audit", "--resubmit", "1"], 1, "no audit entry"),
+        (["publish-connections", "--save", "hub", "--batch-size", "0"], 1, "batch size"),
+    ]:
         result = run(box, *arguments)
         assert result[0] == code and text in result[1], (arguments, result)
 

@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-venv python3-boto3
 """Tests the file connectors against Moto, which is installed from PyPI into build/moto."""
-import os, pathlib, subprocess, sys
+import os
+import pathlib
+import subprocess
+import sys
 
 import boto3
 
@@ -42,20 +45,33 @@ class Moto(files.FileServer):
     def __init__(self, box):
         super().__init__(box)
         os.environ["AWS_ENDPOINT_URL"] = "http://" + self.host
-        self.client = boto3.client("s3", "us-east-1", endpoint_url="http://" + self.host, aws_access_key_id="me",
-                                   aws_secret_access_key=files.PASSWORD)
+        self.client = boto3.client(
+            "s3",
+            "us-east-1",
+            endpoint_url="http://" + self.host,
+            aws_access_key_id="me",
+            aws_secret_access_key=files.PASSWORD,
+        )
         self.host = ""
 
     def start(self):
-        self.box.peer([ENVIRONMENT / "bin/python", "-c", SERVER, self.port, files.PASSWORD], self.port,
-                      env=os.environ | {"MOTO_S3_DEFAULT_MAX_KEYS": "2"})   # Listings need several pages.
+        self.box.peer(
+            [ENVIRONMENT / "bin/python", "-c", SERVER, self.port, files.PASSWORD],
+            self.port,
+            env=os.environ | {"MOTO_S3_DEFAULT_MAX_KEYS": "2"},
+        )  # Listings need several pages.
         self.client.create_bucket(Bucket="bucket")
 
     def put(self, name, pieces):
         self.client.put_object(Bucket="bucket", Key=name, Body=b"".join(pieces))
 
     def names(self):
-        return {item["Key"] for item in self.client.list_objects_v2(Bucket="bucket", MaxKeys=1000).get("Contents", [])}
+        return {
+            item["Key"]
+            for item in self.client.list_objects_v2(Bucket="bucket", MaxKeys=1000).get(
+                "Contents", []
+            )
+        }
 
     def get(self, name):
         return self.client.get_object(Bucket="bucket", Key=name)["Body"].read()
@@ -64,15 +80,27 @@ class Moto(files.FileServer):
 def uses_a_profile_a_session_and_metadata(box, server):
     server.start()
     profile = box.folder / "credentials"
-    profile.write_text(f"[default]\naws_access_key_id = me\naws_secret_access_key = {files.PASSWORD}\n[b]\naws_access_key_id = b")
+    profile.write_text(
+        f"[default]\naws_access_key_id = me\naws_secret_access_key = {files.PASSWORD}\n[b]\naws_access_key_id = b"
+    )
     os.environ["AWS_SHARED_CREDENTIALS_FILE"] = str(profile)
-    options = files.scheme_properties("S3", useTemporaryCredentials="true",
-                                      customHeaders="<entry><string>ward</string><list><string>${name}</string></list></entry>")
-    box.serve(server.writer(host="bucket/in", username="", password="", **options),
-              server.reader({"step": "$c('seen', $('s3Key') + ' ' + $('s3Metadata').getHeader('x-amz-meta-ward'));"}))
+    options = files.scheme_properties(
+        "S3",
+        useTemporaryCredentials="true",
+        customHeaders="<entry><string>ward</string><list><string>${name}</string></list></entry>",
+    )
+    box.serve(
+        server.writer(host="bucket/in", username="", password="", **options),
+        server.reader(
+            {"step": "$c('seen', $('s3Key') + ' ' + $('s3Metadata').getHeader('x-amz-meta-ward'));"}
+        ),
+    )
     box.send("writer", b"a=")
     box.wait_for("reader", sent=1)
-    expect(box.engine.messages("reader")[0]["connectorMessages"][0]["maps"]["channel"], {"seen": "in/a a"})
+    expect(
+        box.engine.messages("reader")[0]["connectorMessages"][0]["maps"]["channel"],
+        {"seen": "in/a a"},
+    )
     assert "PUT True" in (box.folder / f"peer-{server.port}.log").read_text()
 
 
@@ -80,8 +108,15 @@ files.check_server(Moto, [*files.COMMON, uses_a_profile_a_session_and_metadata])
 if __name__ == "__main__":
     if not (ENVIRONMENT / "bin/moto_server").exists():
         subprocess.run([sys.executable, "-m", "venv", ENVIRONMENT], check=True)
-        subprocess.run([ENVIRONMENT / "bin/pip", "install", "-q", "moto[s3]==5.0.28", "flask", "flask-cors"], check=True)
+        subprocess.run(
+            [ENVIRONMENT / "bin/pip", "install", "-q", "moto[s3]==5.0.28", "flask", "flask-cors"],
+            check=True,
+        )
     for variable in [name for name in os.environ if name.startswith("AWS_")]:
         del os.environ[variable]
-    os.environ |= {"no_proxy": "127.0.0.1", "AWS_EC2_METADATA_DISABLED": "true", "AWS_CONFIG_FILE": os.devnull}
+    os.environ |= {
+        "no_proxy": "127.0.0.1",
+        "AWS_EC2_METADATA_DISABLED": "true",
+        "AWS_CONFIG_FILE": os.devnull,
+    }
     sys.exit(main(__doc__, megabytes=17))

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-asyncssh openssh-client
 """Tests the file connectors against AsyncSSH, with a password."""
-import pathlib, subprocess, sys
+import pathlib
+import subprocess
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -34,13 +36,17 @@ asyncio.run(serve())
 
 class AsyncSsh(files.SshServer):
     def start(self):
-        return self.box.peer([sys.executable, "-Wignore", "-c", SERVER, self.port, files.PASSWORD], self.port)
+        return self.box.peer(
+            [sys.executable, "-Wignore", "-c", SERVER, self.port, files.PASSWORD], self.port
+        )
 
 
 def keeps_credentials_from_other_servers(box, server):
-    box.serve(server.writer(scheme="FTP", **files.scheme_properties("FTP")),
-              server.writer("moved", host=f"127.0.0.2:{server.port}{server.prefix}/out"),
-              server.writer("hostile", host="127.0.0.1${name}/out", outputPattern="x"))
+    box.serve(
+        server.writer(scheme="FTP", **files.scheme_properties("FTP")),
+        server.writer("moved", host=f"127.0.0.2:{server.port}{server.prefix}/out"),
+        server.writer("hostile", host="127.0.0.1${name}/out", outputPattern="x"),
+    )
     box.send("writer", b"a=1")
     box.send("moved", b"b=2")
     for name in b"0", b":1", b"@localhost", b"/..":
@@ -50,16 +56,18 @@ def keeps_credentials_from_other_servers(box, server):
     server.start()
     for channel, reason in ("writer", "another protocol"), ("moved", "another server"):
         files.stays_queued(box, reason, channel)
-        box.engine.cli("readdress", "--data-dir", str(box.data), "--channel", channel, "--destination", "1")
+        box.engine.cli(
+            "readdress", "--data-dir", str(box.data), "--channel", channel, "--destination", "1"
+        )
         box.wait_for(channel, sent=1)
-    for name in b"a/below a file", b"c/d", b"c":   # Unusable names must not block the queue.
+    for name in b"a/below a file", b"c/d", b"c":  # Unusable names must not block the queue.
         box.send("writer", name + b"=")
     box.wait_for("writer", sent=2, error=2)
     expect(server.files(), {"out/a": b"a=1", "out/b": b"b=2", "out/c/d": b"c/d="})
 
 
 def reads_a_file_after_a_passing_denial(box, server):
-    (box.folder / "denied").touch()     # Until the error reading action has been denied too.
+    (box.folder / "denied").touch()  # Until the error reading action has been denied too.
     server.put("in/a", [b"a"])
     server.start()
     box.serve(server.reader())
@@ -69,8 +77,12 @@ def reads_a_file_after_a_passing_denial(box, server):
 
 def a_restored_workspace_knows_the_host_key(box, server):
     def millrace(command, data):
-        return subprocess.run([box.options.millrace, command, "--data-dir", data, box.folder / "backup"],
-                              capture_output=True, text=True, timeout=120)
+        return subprocess.run(
+            [box.options.millrace, command, "--data-dir", data, box.folder / "backup"],
+            capture_output=True,
+            text=True,
+            timeout=120,
+        )
 
     process = server.start()
     box.serve(server.writer())
@@ -89,9 +101,18 @@ def a_restored_workspace_knows_the_host_key(box, server):
     assert "damaged" in millrace("restore", box.folder / "refused").stderr
 
 
-files.check_server(AsyncSsh, [*files.COMMON, files.trusts_host_keys_only_when_told, files.loses_no_file_when_killed,
-                              files.an_outage_is_no_reading_error, keeps_credentials_from_other_servers,
-                              reads_a_file_after_a_passing_denial, files.reads_names_that_are_not_utf8,
-                              a_restored_workspace_knows_the_host_key])
+files.check_server(
+    AsyncSsh,
+    [
+        *files.COMMON,
+        files.trusts_host_keys_only_when_told,
+        files.loses_no_file_when_killed,
+        files.an_outage_is_no_reading_error,
+        keeps_credentials_from_other_servers,
+        reads_a_file_after_a_passing_denial,
+        files.reads_names_that_are_not_utf8,
+        a_restored_workspace_knows_the_host_key,
+    ],
+)
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=17, kills=2))

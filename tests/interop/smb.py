@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: samba
 """Tests the file connectors against Samba."""
-import getpass, pathlib, subprocess, sys
+import getpass
+import pathlib
+import subprocess
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -21,9 +24,19 @@ class Samba(files.FileServer):
         state, config = self.box.folder / "samba", self.box.folder / "smb.conf"
         if not state.exists():
             state.mkdir()
-            folders = "\n".join(f"{name} = {state}" for name in (
-                "private dir", "lock directory", "state directory", "cache directory", "pid directory", "ncalrpc dir"))
-            config.write_text(f"""[global]
+            folders = "\n".join(
+                f"{name} = {state}"
+                for name in (
+                    "private dir",
+                    "lock directory",
+                    "state directory",
+                    "cache directory",
+                    "pid directory",
+                    "ncalrpc dir",
+                )
+            )
+            config.write_text(
+                f"""[global]
                 {folders}
                 log file = {state}/log
                 smb ports = {self.port}
@@ -34,15 +47,26 @@ class Samba(files.FileServer):
                 [share]
                 path = {self.root}
                 read only = no
-                """)
-            subprocess.run(["pdbedit", "-s", config, "-a", "-t", "-u", getpass.getuser()], check=True,
-                           input=2 * (files.PASSWORD + "\n"), text=True, stdout=subprocess.DEVNULL)
-        return self.box.peer(["smbd", "-F", "--no-process-group", "--debug-stdout", "-s", config], self.port)
+                """
+            )
+            subprocess.run(
+                ["pdbedit", "-s", config, "-a", "-t", "-u", getpass.getuser()],
+                check=True,
+                input=2 * (files.PASSWORD + "\n"),
+                text=True,
+                stdout=subprocess.DEVNULL,
+            )
+        return self.box.peer(
+            ["smbd", "-F", "--no-process-group", "--debug-stdout", "-s", config], self.port
+        )
 
 
 def honors_the_versions_of_each_connector(box, server):
     server.start()
-    box.serve(server.writer(), server.writer("old", **files.scheme_properties("Smb", smbMaxVersion="SMB210")))
+    box.serve(
+        server.writer(),
+        server.writer("old", **files.scheme_properties("Smb", smbMaxVersion="SMB210")),
+    )
     box.send("old", b"a=")
     files.stays_queued(box, "SMB request failed", "old")
     box.send("writer", b"b:stream=")
@@ -50,6 +74,9 @@ def honors_the_versions_of_each_connector(box, server):
     box.wait_for("writer", sent=1, error=1)
 
 
-files.check_server(Samba, [*files.COMMON, files.an_outage_is_no_reading_error, honors_the_versions_of_each_connector])
+files.check_server(
+    Samba,
+    [*files.COMMON, files.an_outage_is_no_reading_error, honors_the_versions_of_each_connector],
+)
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=40))

@@ -2,14 +2,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl
 """Tests TLS, the certificate store and the TCP connectors against openssl and Python's ssl module."""
-import contextlib, json, pathlib, socket, ssl, subprocess, sys, threading
+import contextlib
+import json
+import pathlib
+import socket
+import ssl
+import subprocess
+import sys
+import threading
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, TESTS, check, expect, main, until
 from certificates import Authority, openssl, tls_plugin
 from driver import reserve_port
+from harness import QUEUED, TESTS, check, expect, main, until
 
 # Made by keytool, with the self-signed keys "first" and "second".
 JKS, JKS_PASSWORDS = TESTS / "interop/data/two_keys.jks", "store-pass\nkey-pass\n"
@@ -17,7 +24,12 @@ ECHO = {"step": "responseMap.put('echo', connectorMessage.getRawData());"}
 
 
 def run(box, *arguments, stdin=""):
-    return subprocess.run([box.options.millrace, *arguments, "--data-dir", box.data], input=stdin, capture_output=True, text=True)
+    return subprocess.run(
+        [box.options.millrace, *arguments, "--data-dir", box.data],
+        input=stdin,
+        capture_output=True,
+        text=True,
+    )
 
 
 def succeeds(result):
@@ -45,11 +57,17 @@ def plugins(xml):
 def key_store_plugin(**settings):
     name = "com.mirth.connect.plugins.ssl.SSLSettingsProperties"
     settings = {"sslEnabled": "true", "tls12": "true"} | settings
-    return f"<{name}>" + "".join(f"<{key}>{value}</{key}>" for key, value in settings.items()) + f"</{name}>"
+    return (
+        f"<{name}>"
+        + "".join(f"<{key}>{value}</{key}>" for key, value in settings.items())
+        + f"</{name}>"
+    )
 
 
 def listener(box, name, port, tls, **settings):
-    settings = {"host": "127.0.0.1", "port": port, "responseVariable": "echo"} | plugins(tls) | settings
+    settings = (
+        {"host": "127.0.0.1", "port": port, "responseVariable": "echo"} | plugins(tls) | settings
+    )
     return box.channel(name, source=("TCP Listener", "TcpReceiver", settings), **ECHO)
 
 
@@ -96,14 +114,23 @@ class Server:
     """A TLS server that records frames. Its `context` can be replaced while it runs."""
 
     def __init__(self, context, greeting=b"", reply=frame(b"ok")):
-        self.context, self.greeting, self.reply, self.received, self.connections = context, greeting, reply, [], 0
+        self.context, self.greeting, self.reply, self.received, self.connections = (
+            context,
+            greeting,
+            reply,
+            [],
+            0,
+        )
         self.socket = socket.create_server(("127.0.0.1", 0))
         self.port = self.socket.getsockname()[1]
         threading.Thread(target=self.serve, daemon=True).start()
 
     def serve(self):
         while plain := self.socket.accept()[0]:
-            with contextlib.suppress(OSError), self.context.wrap_socket(plain, server_side=True) as connection:
+            with (
+                contextlib.suppress(OSError),
+                self.context.wrap_socket(plain, server_side=True) as connection,
+            ):
                 self.connections += 1
                 connection.sendall(self.greeting)
                 while True:
@@ -114,17 +141,38 @@ class Server:
 @check
 def listener_verifies_clients(box):
     (ca, own), port = prepare(box), reserve_port()
-    box.serve(listener(box, "in", port, tls_plugin("own", ["ca"], "REQUIRED"), keepConnectionOpen=False))
-    for _ in range(12):    # More stalled handshakes than Max Connections.
+    box.serve(
+        listener(box, "in", port, tls_plugin("own", ["ca"], "REQUIRED"), keepConnectionOpen=False)
+    )
+    for _ in range(12):  # More stalled handshakes than Max Connections.
         box.enter_context(connect(port))
     for version in "-tls1_2", "-tls1_3":
-        command = ["openssl", "s_client", version, "-quiet", "-verify_return_error", "-CAfile", ca.cert, "-cert", own.pem,
-                   "-connect", f"127.0.0.1:{port}"]
-        reply = until(lambda: subprocess.run(command, input=frame(b"hello"), capture_output=True, timeout=90).stdout, "a reply")
+        command = [
+            "openssl",
+            "s_client",
+            version,
+            "-quiet",
+            "-verify_return_error",
+            "-CAfile",
+            ca.cert,
+            "-cert",
+            own.pem,
+            "-connect",
+            f"127.0.0.1:{port}",
+        ]
+        reply = until(
+            lambda: subprocess.run(
+                command, input=frame(b"hello"), capture_output=True, timeout=90
+            ).stdout,
+            "a reply",
+        )
         expect(reply, frame(b"hello"))
-    for context, reason in [(None, "does not use TLS"), (ca.client_context(), "no client certificate"),
-                            (ca.client_context(ca.issue("old", days=-1)), "has expired"),
-                            (ca.client_context(Authority(box.folder, "other").issue("stranger")), "not trusted")]:
+    for context, reason in [
+        (None, "does not use TLS"),
+        (ca.client_context(), "no client certificate"),
+        (ca.client_context(ca.issue("old", days=-1)), "has expired"),
+        (ca.client_context(Authority(box.folder, "other").issue("stranger")), "not trusted"),
+    ]:
         expect(exchange(port, context, b"rejected"), None)
         logged(box, reason)
     large = b"0123456789" * 500_000
@@ -137,38 +185,86 @@ def sender_keeps_messages_until_the_server_is_valid(box):
     ca, own = prepare(box)
     old_protocol = own.server_context(ca)
     old_protocol.maximum_version = ssl.TLSVersion.TLSv1_2
-    cases = [(ca.issue("old", days=-1).server_context(), "has expired", {}),
-             (ca.issue("elsewhere", hosts=["lab.test"]).server_context(), "not valid for the host name", {}),
-             (Authority(box.folder, "other").issue("stranger").server_context(), "not trusted", {}),
-             (own.server_context(ca), "requires a client certificate", {}),
-             (own.server_context(ca), "requires a client certificate", {"ignoreResponse": True}),
-             (old_protocol, "requires a client certificate", {})]
+    cases = [
+        (ca.issue("old", days=-1).server_context(), "has expired", {}),
+        (
+            ca.issue("elsewhere", hosts=["lab.test"]).server_context(),
+            "not valid for the host name",
+            {},
+        ),
+        (Authority(box.folder, "other").issue("stranger").server_context(), "not trusted", {}),
+        (own.server_context(ca), "requires a client certificate", {}),
+        (own.server_context(ca), "requires a client certificate", {"ignoreResponse": True}),
+        (old_protocol, "requires a client certificate", {}),
+    ]
     servers = [Server(context) for context, _, _ in cases]
-    box.serve(*(sender(box, f"out{i}", servers[i].port, tls_plugin(trusted=["ca"]), **case[2]) for i, case in enumerate(cases)))
+    box.serve(
+        *(
+            sender(box, f"out{i}", servers[i].port, tls_plugin(trusted=["ca"]), **case[2])
+            for i, case in enumerate(cases)
+        )
+    )
     for i, (_, reason, _) in enumerate(cases):
         box.send(f"out{i}", b"kept")
         stays_queued(box, f"out{i}", reason)
-        fails(run(box, "connector-action", "--channel", f"out{i}", "--connector", "1", "test-connection"), reason)
+        fails(
+            run(
+                box,
+                "connector-action",
+                "--channel",
+                f"out{i}",
+                "--connector",
+                "1",
+                "test-connection",
+            ),
+            reason,
+        )
         expect(servers[i].received, [])
         servers[i].context = own.server_context()
         box.wait_for(f"out{i}", sent=1, queued=0)
         expect(servers[i].received, [b"kept"])
-    assert "with TLS" in succeeds(run(box, "connector-action", "--channel", "out0", "--connector", "1", "test-connection"))
+    assert "with TLS" in succeeds(
+        run(box, "connector-action", "--channel", "out0", "--connector", "1", "test-connection")
+    )
 
 
 @check
 def http_sender_uses_the_same_settings(box):
     ca, own = prepare(box)
-    cases = [(own, "own", None), (own, "", "certificate required"), (ca.issue("old", days=-1), "own", "expired"),
-             (ca.issue("elsewhere", hosts=["lab.test"]), "own", "subject name"),
-             (Authority(box.folder, "other").issue("stranger"), "own", "issuer")]
+    cases = [
+        (own, "own", None),
+        (own, "", "certificate required"),
+        (ca.issue("old", days=-1), "own", "expired"),
+        (ca.issue("elsewhere", hosts=["lab.test"]), "own", "subject name"),
+        (Authority(box.folder, "other").issue("stranger"), "own", "issuer"),
+    ]
     files = []
     for i, (certificate, local, _) in enumerate(cases):
         port = reserve_port()
-        box.peer(["openssl", "s_server", "-www", "-accept", f"127.0.0.1:{port}", "-cert", certificate.pem, "-Verify", 1,
-                  "-CAfile", ca.cert], port)
-        settings = QUEUED | plugins(tls_plugin(local, ["ca"])) | {"host": f"https://127.0.0.1:{port}/", "method": "get"}
-        files.append(box.channel(f"web{i}", destination=("HTTP Sender", "HttpDispatcher", settings)))
+        box.peer(
+            [
+                "openssl",
+                "s_server",
+                "-www",
+                "-accept",
+                f"127.0.0.1:{port}",
+                "-cert",
+                certificate.pem,
+                "-Verify",
+                1,
+                "-CAfile",
+                ca.cert,
+            ],
+            port,
+        )
+        settings = (
+            QUEUED
+            | plugins(tls_plugin(local, ["ca"]))
+            | {"host": f"https://127.0.0.1:{port}/", "method": "get"}
+        )
+        files.append(
+            box.channel(f"web{i}", destination=("HTTP Sender", "HttpDispatcher", settings))
+        )
     box.serve(*files)
     for i, (_, _, reason) in enumerate(cases):
         box.send(f"web{i}", b"kept")
@@ -183,13 +279,33 @@ def each_exception_relaxes_one_check(box):
     old, elsewhere = ca.issue("old", days=-1), ca.issue("elsewhere", hosts=["lab.test"])
     stranger = Authority(box.folder, "other").issue("stranger")
     server = Server(None)
-    for setting, accepted, rejected in [({"allowExpiredCertificates": "true"}, old, stranger),
-                                        ({"hostnameVerificationEnabled": "false"}, elsewhere, old),
-                                        ({"trustAllCertificates": "true"}, stranger, elsewhere)]:
-        succeeds(run(box, "import", "--replace", sender(box, "out", server.port, tls_plugin(trusted=["ca"], **setting))))
+    for setting, accepted, rejected in [
+        ({"allowExpiredCertificates": "true"}, old, stranger),
+        ({"hostnameVerificationEnabled": "false"}, elsewhere, old),
+        ({"trustAllCertificates": "true"}, stranger, elsewhere),
+    ]:
+        succeeds(
+            run(
+                box,
+                "import",
+                "--replace",
+                sender(box, "out", server.port, tls_plugin(trusted=["ca"], **setting)),
+            )
+        )
         for certificate, code in (accepted, 0), (rejected, 1):
             server.context = certificate.server_context()
-            expect(run(box, "connector-action", "--channel", "out", "--connector", "1", "test-connection").returncode, code)
+            expect(
+                run(
+                    box,
+                    "connector-action",
+                    "--channel",
+                    "out",
+                    "--connector",
+                    "1",
+                    "test-connection",
+                ).returncode,
+                code,
+            )
 
 
 @check
@@ -197,14 +313,36 @@ def every_outgoing_connection_uses_mutual_tls(box):
     (ca, own), port, tls = prepare(box), reserve_port(), tls_plugin("own", ["ca"])
     kept, replies = Server(own.server_context(ca)), Server(own.server_context(ca), reply=b"")
     feed = Server(own.server_context(ca), greeting=frame(b"pushed"), reply=b"")
-    box.serve(sender(box, "out", kept.port, tls, keepConnectionOpen=True, sendTimeout=0),
-              listener(box, "client", reserve_port(), tls, serverMode=False, remoteAddress="127.0.0.1", remotePort=feed.port),
-              listener(box, "in", port, tls, respondOnNewConnection=1, responseAddress="127.0.0.1", responsePort=replies.port))
+    box.serve(
+        sender(box, "out", kept.port, tls, keepConnectionOpen=True, sendTimeout=0),
+        listener(
+            box,
+            "client",
+            reserve_port(),
+            tls,
+            serverMode=False,
+            remoteAddress="127.0.0.1",
+            remotePort=feed.port,
+        ),
+        listener(
+            box,
+            "in",
+            port,
+            tls,
+            respondOnNewConnection=1,
+            responseAddress="127.0.0.1",
+            responsePort=replies.port,
+        ),
+    )
     for content in b"1", b"2":
         box.send("out", content)
     with connect(port, ca.client_context()) as connection:
         connection.sendall(frame(b"asked"))
-    until(lambda: [kept.received, feed.received, replies.received] == [[b"1", b"2"], [b"pushed"], [b"asked"]], "all frames")
+    until(
+        lambda: [kept.received, feed.received, replies.received]
+        == [[b"1", b"2"], [b"pushed"], [b"asked"]],
+        "all frames",
+    )
     expect(kept.connections, 1)
 
 
@@ -212,8 +350,17 @@ def every_outgoing_connection_uses_mutual_tls(box):
 def sender_serves_clients(box):
     (ca, own), port, secure_port = prepare(box), reserve_port(), reserve_port()
     settings = {"serverMode": True, "localAddress": "127.0.0.1", "maxConnections": 2}
-    box.serve(sender(box, "plain", "", "", localPort=port, **settings),
-              sender(box, "secure", "", tls_plugin("own", ["ca"], "REQUIRED"), localPort=secure_port, **settings))
+    box.serve(
+        sender(box, "plain", "", "", localPort=port, **settings),
+        sender(
+            box,
+            "secure",
+            "",
+            tls_plugin("own", ["ca"], "REQUIRED"),
+            localPort=secure_port,
+            **settings,
+        ),
+    )
     box.send("secure", b"private")
     expect(exchange(secure_port, ca.client_context(), b"anonymous"), None)
     stays_queued(box, "secure", "No client is connected")
@@ -222,7 +369,7 @@ def sender_serves_clients(box):
         client.sendall(frame(b"ok"))
         box.wait_for("secure", sent=1)
 
-    connect(port).close()    # Does not count toward the limit.
+    connect(port).close()  # Does not count toward the limit.
     with connect(port) as first, connect(port) as second, connect(port) as third:
         expect(third.recv(1), b"")
         box.send("plain", b"to all")
@@ -245,20 +392,32 @@ def key_store_settings_are_honored_or_refused(box):
     (ca, own), port = prepare(box), reserve_port()
     # Trusting this store means trusting "own", but not everything that its issuer signed.
     store = own.pkcs12("secret", "-certfile", ca.cert)
-    settings = {"keystorePath": store, "keystorePassword": "secret", "truststorePath": store, "truststorePassword": "secret",
-                "mutualTlsEnabled": "true", "tls13": "false"}
+    settings = {
+        "keystorePath": store,
+        "keystorePassword": "secret",
+        "truststorePath": store,
+        "truststorePassword": "secret",
+        "mutualTlsEnabled": "true",
+        "tls13": "false",
+    }
     box.serve(listener(box, "in", port, key_store_plugin(**settings)))
     expect(exchange(port, ca.client_context(own), b"hello"), b"hello")
     expect(exchange(port, ca.client_context(ca.issue("sibling")), b"hello"), None)
     with connect(port, ca.client_context(own)) as connection:
         expect(connection.version(), "TLSv1.2")
-    for tls, reason in [(key_store_plugin(**settings | {"keystorePassword": "wrong"}), "password is wrong"),
-                        (key_store_plugin(**settings, revocationMode="crl"), "revocationMode"),
-                        (key_store_plugin(keystoreSettingFromSystem="true", keystoreUid="absent"), "absent"),
-                        (key_store_plugin(**settings) + tls_plugin("own"), "twice"),
-                        (tls_plugin("own", allowList="a"), "allowList"), (tls_plugin("own", client_auth="yes"), "REQUIRED"),
-                        (tls_plugin("own", client_auth="REQUIRED", trustedCertificates=""), "no certificate is trusted"),
-                        (tls_plugin("ca"), "no private key")]:
+    for tls, reason in [
+        (key_store_plugin(**settings | {"keystorePassword": "wrong"}), "password is wrong"),
+        (key_store_plugin(**settings, revocationMode="crl"), "revocationMode"),
+        (key_store_plugin(keystoreSettingFromSystem="true", keystoreUid="absent"), "absent"),
+        (key_store_plugin(**settings) + tls_plugin("own"), "twice"),
+        (tls_plugin("own", allowList="a"), "allowList"),
+        (tls_plugin("own", client_auth="yes"), "REQUIRED"),
+        (
+            tls_plugin("own", client_auth="REQUIRED", trustedCertificates=""),
+            "no certificate is trusted",
+        ),
+        (tls_plugin("ca"), "no private key"),
+    ]:
         succeeds(run(box, "import", "--replace", listener(box, "bad", reserve_port(), tls)))
         fails(run(box, "deploy", "--channel", "bad"), reason)
 
@@ -266,7 +425,16 @@ def key_store_settings_are_honored_or_refused(box):
 @check
 def store_imports_every_format(box):
     def add(alias, *arguments, password=""):
-        return run(box, "import-certificate", "--alias", alias, "--password-file", "-", *arguments, stdin=password)
+        return run(
+            box,
+            "import-certificate",
+            "--alias",
+            alias,
+            "--password-file",
+            "-",
+            *arguments,
+            stdin=password,
+        )
 
     ca, port = Authority(box.folder), reserve_port()
     own = ca.issue("own", days=10)
@@ -286,7 +454,12 @@ def store_imports_every_format(box):
     succeeds(add("legacy", own.pkcs12("secret", "-legacy"), password="secret"))
     succeeds(add("jks", JKS, "--key-name", "second", password=JKS_PASSWORDS))
     fails(add("x", JKS, password=JKS_PASSWORDS), "second")
-    for arguments in [cut], [own.cert, locked], [own.pkcs12("secret")], [JKS, "--key-name", "first"]:
+    for arguments in (
+        [cut],
+        [own.cert, locked],
+        [own.pkcs12("secret")],
+        [JKS, "--key-name", "first"],
+    ):
         fails(add("x", *arguments), "password is wrong")
     fails(add("x", own.cert, ca.key), "no certificate matches")
     fails(add("x", der, own.pem), "only PEM")
@@ -297,12 +470,24 @@ def store_imports_every_format(box):
 
     box.engine.stop()
     listed = map(json.loads, succeeds(run(box, "certificates")).splitlines())
-    expect([(each["alias"], each["subject"], each["hasPrivateKey"], each["status"]) for each in listed],
-           [("der", "CN=ca", False, "VALID"), ("jks", "CN=second", True, "VALID"), ("legacy", "CN=own", True, "EXPIRES_SOON"),
-            ("p12", "CN=old", True, "EXPIRED"), ("pem", "CN=own", True, "EXPIRES_SOON")])
+    expect(
+        [
+            (each["alias"], each["subject"], each["hasPrivateKey"], each["status"])
+            for each in listed
+        ],
+        [
+            ("der", "CN=ca", False, "VALID"),
+            ("jks", "CN=second", True, "VALID"),
+            ("legacy", "CN=own", True, "EXPIRES_SOON"),
+            ("p12", "CN=old", True, "EXPIRED"),
+            ("pem", "CN=own", True, "EXPIRES_SOON"),
+        ],
+    )
     assert "Certificate expires soon" in succeeds(run(box, "events", "--level", "WARNING"))
     key = pathlib.Path(own.key).read_bytes().splitlines()[2]
-    expect([file for file in box.data.rglob("*") if file.is_file() and key in file.read_bytes()], [])
+    expect(
+        [file for file in box.data.rglob("*") if file.is_file() and key in file.read_bytes()], []
+    )
     box.serve(options=["--keep-going"])
     logged(box, "Certificate expired")
 

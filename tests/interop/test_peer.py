@@ -3,28 +3,43 @@
 # packages: curl python3-hl7
 """Tests test-send and test-listen with curl, python-hl7 and Python's HTTP server, and uses them to
 check the commands for queues, traces and events."""
-import base64, csv, http.server, json, pathlib, subprocess, sys, threading
+import base64
+import csv
+import http.server
+import json
+import pathlib
+import subprocess
+import sys
+import threading
 
-import hl7, hl7.client
+import hl7
+import hl7.client
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import check, expect, main, program, until
 from driver import reserve_port
+from harness import check, expect, main, program, until
 
 ADT = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|ID7|P|2.5\rPID|1||7\r"
 
 
 def run(box, *arguments, stdin=b"", code=0):
-    done = subprocess.run([box.options.millrace, *map(str, arguments), "--data-dir", box.data],
-                          input=stdin, capture_output=True, timeout=120)
+    done = subprocess.run(
+        [box.options.millrace, *map(str, arguments), "--data-dir", box.data],
+        input=stdin,
+        capture_output=True,
+        timeout=120,
+    )
     expect((done.returncode, done.stderr), (code, done.stderr))
     return json.loads(done.stdout) if done.stdout else None
 
 
 def start(box, *arguments):
-    process = subprocess.Popen([box.options.millrace, *map(str, arguments), "--data-dir", box.data],
-                               stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    process = subprocess.Popen(
+        [box.options.millrace, *map(str, arguments), "--data-dir", box.data],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+    )
     box.callback(process.kill)
     return process
 
@@ -44,7 +59,9 @@ def received(listener):
 @check
 def listener_acknowledges_python_hl7(box):
     for reply, code in ("ack", "AA"), ("nack", "AE"):
-        listener = listen(box, port := reserve_port(), "--count", 1, "--reply", reply, "--delay", 50)
+        listener = listen(
+            box, port := reserve_port(), "--count", 1, "--reply", reply, "--delay", 50
+        )
         with hl7.client.MLLPClient("127.0.0.1", port) as client:
             ack = hl7.parse(client.send_message(ADT).strip(b"\x0b\x1c\r").decode())
         expect((ack["MSA.1"], ack["MSA.2"]), (code, "ID7"))
@@ -56,23 +73,49 @@ def listener_acknowledges_python_hl7(box):
 def listener_answers_curl(box):
     (box.folder / "reply").write_text("thanks")
     empty_reply = 52
-    for options, expected in ((["--reply-file", box.folder / "reply"], (0, b"thanks200")),
-                              (["--reply", "nack"], (0, b"500")), (["--reply", "drop"], (empty_reply, b"000"))):
+    for options, expected in (
+        (["--reply-file", box.folder / "reply"], (0, b"thanks200")),
+        (["--reply", "nack"], (0, b"500")),
+        (["--reply", "drop"], (empty_reply, b"000")),
+    ):
         listener = listen(box, port := reserve_port(), "--http", "--count", 1, *options)
-        curl = subprocess.run([program("curl"), "-qs", "--noproxy", "*", "-w", "%{http_code}", "-H", "X-Ward: 7",
-                               "-u", "ann:secret", "-d", "hello", f"http://127.0.0.1:{port}/in?a=1"], capture_output=True, timeout=120)
+        curl = subprocess.run(
+            [
+                program("curl"),
+                "-qs",
+                "--noproxy",
+                "*",
+                "-w",
+                "%{http_code}",
+                "-H",
+                "X-Ward: 7",
+                "-u",
+                "ann:secret",
+                "-d",
+                "hello",
+                f"http://127.0.0.1:{port}/in?a=1",
+            ],
+            capture_output=True,
+            timeout=120,
+        )
         expect((curl.returncode, curl.stdout), expected)
         [exchange] = received(listener)
         expect(exchange["message"]["content"], "hello")
         head = exchange["message"]["head"]
-        assert head.startswith("POST /in?a=1 HTTP/1.1") and "X-Ward: 7" in head and "Authorization: *" in head, head
+        assert (
+            head.startswith("POST /in?a=1 HTTP/1.1")
+            and "X-Ward: 7" in head
+            and "Authorization: *" in head
+        ), head
 
 
 @check
 def sender_reaches_pythons_http_server(box):
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_PUT(self):
-            body = self.headers["X-Ward"].encode() + self.rfile.read(int(self.headers["Content-Length"]))
+            body = self.headers["X-Ward"].encode() + self.rfile.read(
+                int(self.headers["Content-Length"])
+            )
             self.send_response(201)
             self.end_headers()
             self.wfile.write(body)
@@ -93,24 +136,50 @@ def sender_reaches_pythons_http_server(box):
 @check
 def a_failing_queue_is_explained_retried_and_traced(box):
     port = reserve_port()
-    sender = ("TCP Sender", "TcpDispatcher", {"remoteAddress": "127.0.0.1", "remotePort": port, "queueEnabled": True,
-                                              "retryIntervalMillis": 3600000, "validateResponse": False})
-    box.serve(box.channel("out", destination=sender), box.channel("in", step="router.routeMessage('out', msg);"))
+    sender = (
+        "TCP Sender",
+        "TcpDispatcher",
+        {
+            "remoteAddress": "127.0.0.1",
+            "remotePort": port,
+            "queueEnabled": True,
+            "retryIntervalMillis": 3600000,
+            "validateResponse": False,
+        },
+    )
+    box.serve(
+        box.channel("out", destination=sender),
+        box.channel("in", step="router.routeMessage('out', msg);"),
+    )
     for number in range(3):
         box.send("in", ADT.replace("ID7", f"ID{number}").encode())
-    [queue] = until(lambda: [each for each in run(box, "queues")["queues"] if each["nextAttempt"]], "the first attempt")
-    expect((queue["channel"], queue["queued"], queue["attempts"], queue["oldestMessageId"]), ("out", 3, 1, 1))
+    [queue] = until(
+        lambda: [each for each in run(box, "queues")["queues"] if each["nextAttempt"]],
+        "the first attempt",
+    )
+    expect(
+        (queue["channel"], queue["queued"], queue["attempts"], queue["oldestMessageId"]),
+        ("out", 3, 1, 1),
+    )
     assert "refused" in queue["lastError"], queue
     listener = listen(box, port, "--count", 3)
     run(box, "retry", "--channel", "out", "--destination", 1)
-    expect([each["message"]["content"].split("|")[9] for each in received(listener)], ["ID0", "ID1", "ID2"])
+    expect(
+        [each["message"]["content"].split("|")[9] for each in received(listener)],
+        ["ID0", "ID1", "ID2"],
+    )
     run(box, "retry", "--channel", "in", "--destination", 1, code=1)
 
     trace = run(box, "trace", "--channel", "out", "--id", 2)
-    expect([(each["channel"], each["messageId"], each.get("sender")) for each in trace["messages"]],
-           [("in", 2, None), ("out", 2, 0)])
+    expect(
+        [(each["channel"], each["messageId"], each.get("sender")) for each in trace["messages"]],
+        [("in", 2, None), ("out", 2, 0)],
+    )
     until(lambda: run(box, "events", "--text", "retry queue", "--outcome", "failure"), "the event")
-    expect(run(box, "events", "--text", "retry queue", "--export", box.folder / "events.csv"), {"done": 2})
+    expect(
+        run(box, "events", "--text", "retry queue", "--export", box.folder / "events.csv"),
+        {"done": 2},
+    )
     with open(box.folder / "events.csv", newline="") as file:
         expect([row["Outcome"] for row in csv.DictReader(file)], ["SUCCESS", "FAILURE"])
 
@@ -122,8 +191,11 @@ def stop_says_what_it_waits_for(box):
     start(box, "send", "--channel", "in", box.folder / "message")
     box.wait_for("in", received=1)
     stop = start(box, "stop", "--channel", "in")
-    expect(stop.stderr.readline(), b'millrace: waiting for message 1 in the filter or transformer of "Source"; '
-                                   b'"millrace halt" interrupts it\n')
+    expect(
+        stop.stderr.readline(),
+        b'millrace: waiting for message 1 in the filter or transformer of "Source"; '
+        b'"millrace halt" interrupts it\n',
+    )
     run(box, "halt", "--channel", "in")
     expect(stop.wait(120), 0)
 

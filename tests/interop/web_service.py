@@ -1,20 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: python3-zeep openssl
 """Tests the Web Service Listener with zeep, and the Sender with Python's HTTP and MIME modules."""
-import base64, email, http.server, os, pathlib, sys, threading
+import base64
+import email
+import http.server
+import os
+import pathlib
+import sys
+import threading
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from harness import QUEUED, check, expect, main, until
+import requests
+import zeep
 from certificates import Authority, tls_plugin
 from driver import reserve_port
-
-import requests, zeep
+from harness import QUEUED, check, expect, main, until
 from lxml import etree
 
 os.environ["no_proxy"] = "*"
-SOAP11, SOAP12 = "http://schemas.xmlsoap.org/soap/envelope/", "http://www.w3.org/2003/05/soap-envelope"
+SOAP11, SOAP12 = (
+    "http://schemas.xmlsoap.org/soap/envelope/",
+    "http://www.w3.org/2003/05/soap-envelope",
+)
 MIRTH = "http://ws.connectors.connect.mirth.com/"
 INCLUDE = '<x:Include xmlns:x="http://www.w3.org/2004/08/xop/include" href="cid:a%40b"/>'
 MULTIPART = 'multipart/related; boundary=cut; start="<root>"; type="application/xop+xml"'
@@ -49,7 +58,10 @@ def call(content):
 
 
 def mtom(xml):
-    return b"--cut\r\nContent-ID: <a@b>\r\n\r\n%b\r\n--cut\r\nContent-ID: <root>\r\n\r\n%b\r\n--cut--\r\n" % (BYTES, xml.encode())
+    return (
+        b"--cut\r\nContent-ID: <a@b>\r\n\r\n%b\r\n--cut\r\nContent-ID: <root>\r\n\r\n%b\r\n--cut--\r\n"
+        % (BYTES, xml.encode())
+    )
 
 
 def element(name, content):
@@ -59,14 +71,26 @@ def element(name, content):
 def listener(box, name, **settings):
     port = reserve_port()
     settings |= {"host": "127.0.0.1", "port": port, "responseVariable": "echo"}
-    file = box.channel(name, source=("Web Service Listener", "WebServiceReceiver", settings),
-                       step="responseMap.put('echo', 'got ' + connectorMessage.getRawData());")
+    file = box.channel(
+        name,
+        source=("Web Service Listener", "WebServiceReceiver", settings),
+        step="responseMap.put('echo', 'got ' + connectorMessage.getRawData());",
+    )
     return file, f"http://127.0.0.1:{port}/services/Mirth"
 
 
 def sender(box, name, url, step="1;", **settings):
-    defaults = {"wsdlUrl": url, "service": "{urn:t}S", "port": "{urn:t}P", "envelope": envelope("<a>${message.rawData}</a>")}
-    return box.channel(name, destination=("Web Service Sender", "WebServiceDispatcher", defaults | settings), step=step)
+    defaults = {
+        "wsdlUrl": url,
+        "service": "{urn:t}S",
+        "port": "{urn:t}P",
+        "envelope": envelope("<a>${message.rawData}</a>"),
+    }
+    return box.channel(
+        name,
+        destination=("Web Service Sender", "WebServiceDispatcher", defaults | settings),
+        step=step,
+    )
 
 
 def last_result(box, name):
@@ -77,7 +101,9 @@ def action(box, name, *arguments):
     """Runs an action and returns the connector's properties afterward."""
     common = ["--data-dir", str(box.data), "--channel", name]
     box.engine.cli("connector-action", *common, "--connector", "1", *arguments, "--save")
-    return ET.fromstring(box.engine.cli("export", *common)).find("destinationConnectors/connector/properties")
+    return ET.fromstring(box.engine.cli("export", *common)).find(
+        "destinationConnectors/connector/properties"
+    )
 
 
 class Service(http.server.ThreadingHTTPServer):
@@ -85,32 +111,52 @@ class Service(http.server.ThreadingHTTPServer):
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_POST(self):
-            self.server.seen.append((self.path, self.headers, self.rfile.read(int(self.headers.get("Content-Length", 0)))))
+            self.server.seen.append(
+                (
+                    self.path,
+                    self.headers,
+                    self.rfile.read(int(self.headers.get("Content-Length", 0))),
+                )
+            )
             status, headers, body = self.server.routes[self.path]
             self.send_response_only(status)
             for header in headers.items():
                 self.send_header(*header)
             self.end_headers()
             self.wfile.write(body.encode() if isinstance(body, str) else body)
+
         do_GET = do_POST
 
     def __init__(self, box):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.url, self.seen = f"http://127.0.0.1:{self.server_port}", []
-        self.routes = {"/wsdl": (200, {}, WSDL.replace("@URL@", self.url)), "/xsd": (200, {}, SCHEMA), "/soap": (200, {}, envelope(""))}
+        self.routes = {
+            "/wsdl": (200, {}, WSDL.replace("@URL@", self.url)),
+            "/xsd": (200, {}, SCHEMA),
+            "/soap": (200, {}, envelope("")),
+        }
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
         box.callback(self.shutdown)
 
 
 @check
 def zeep_calls_both_bindings(box):
-    listeners = [listener(box, binding, soapBinding=binding) for binding in ("DEFAULT", "SOAP12HTTP")]
+    listeners = [
+        listener(box, binding, soapBinding=binding) for binding in ("DEFAULT", "SOAP12HTTP")
+    ]
     box.serve(*[file for file, _ in listeners])
     for _, url in listeners:
         client = zeep.Client(url + "?wsdl")
         text = "MSH|^~\\&|Zoë 😀\rPID|<1>]]>\r\n"
-        expect(client.bind("DefaultAcceptMessageService", "DefaultAcceptMessagePort").acceptMessage(text), "got " + text)
-        header = etree.Element("{urn:t}h", {f"{{{uri}}}mustUnderstand": "1" for uri in (SOAP11, SOAP12)})
+        expect(
+            client.bind("DefaultAcceptMessageService", "DefaultAcceptMessagePort").acceptMessage(
+                text
+            ),
+            "got " + text,
+        )
+        header = etree.Element(
+            "{urn:t}h", {f"{{{uri}}}mustUnderstand": "1" for uri in (SOAP11, SOAP12)}
+        )
         try:
             client.service.acceptMessage("x", _soapheaders=[header])
             assert False, "a mandatory header was ignored"
@@ -124,44 +170,110 @@ def listener_accepts_only_what_it_stores(box):
     box.serve(file)
 
     def post(body, kind="text/xml"):
-        return requests.post(url, data=body.encode() if isinstance(body, str) else body, headers={"Content-Type": kind})
+        return requests.post(
+            url,
+            data=body.encode() if isinstance(body, str) else body,
+            headers={"Content-Type": kind},
+        )
+
     one = call("<arg0>é</arg0>")
     good, included = envelope(one), mtom(envelope(call(f"<arg0>{INCLUDE}</arg0>")))
-    bodies = ["", one * 2, call("x"), call("<arg0><a/></arg0>"), call("<m:arg0>x</m:arg0>"), call("<arg0/>" * 2),
-              call('<arg0 href="#1"/>'), "<a>" * 100000 + "</a>" * 100000]
-    for request in [*[[envelope(body)] for body in bodies], [""], [good[:-1]], [envelope(one, uri=SOAP12)],
-                    ['<!DOCTYPE a [<!ENTITY x SYSTEM "file:///etc/passwd">]>' + good], [good.encode("latin-1")],
-                    [good, "text/xml; charset=unknown"], [mtom(good), MULTIPART], [included[:-9], MULTIPART],
-                    [included.replace(b"<a@b>", b"<c>"), MULTIPART]]:
+    bodies = [
+        "",
+        one * 2,
+        call("x"),
+        call("<arg0><a/></arg0>"),
+        call("<m:arg0>x</m:arg0>"),
+        call("<arg0/>" * 2),
+        call('<arg0 href="#1"/>'),
+        "<a>" * 100000 + "</a>" * 100000,
+    ]
+    for request in [
+        *[[envelope(body)] for body in bodies],
+        [""],
+        [good[:-1]],
+        [envelope(one, uri=SOAP12)],
+        ['<!DOCTYPE a [<!ENTITY x SYSTEM "file:///etc/passwd">]>' + good],
+        [good.encode("latin-1")],
+        [good, "text/xml; charset=unknown"],
+        [mtom(good), MULTIPART],
+        [included[:-9], MULTIPART],
+        [included.replace(b"<a@b>", b"<c>"), MULTIPART],
+    ]:
         reply = post(*request)
-        assert reply.status_code == 500 and ET.fromstring(reply.content).findtext(".//faultstring"), str(request)[:300]
-    expect([requests.request(method, url, data=good.encode()).status_code for method in ("GET", "PUT")], [400, 405])
+        assert reply.status_code == 500 and ET.fromstring(reply.content).findtext(
+            ".//faultstring"
+        ), str(request)[:300]
+    expect(
+        [
+            requests.request(method, url, data=good.encode()).status_code
+            for method in ("GET", "PUT")
+        ],
+        [400, 405],
+    )
     expect(box.engine.messages("in"), [])
 
-    for request, text in [([good.encode("latin-1"), "text/xml; charset=ISO-8859-1"], "é"), ([good.encode("utf-16")], "é"),
-                          ([included, MULTIPART], base64.b64encode(BYTES).decode())]:
+    for request, text in [
+        ([good.encode("latin-1"), "text/xml; charset=ISO-8859-1"], "é"),
+        ([good.encode("utf-16")], "é"),
+        ([included, MULTIPART], base64.b64encode(BYTES).decode()),
+    ]:
         expect(ET.fromstring(post(*request).content).findtext(".//return"), "got " + text)
 
 
 @check
 def sender_exchanges_mtom(box):
     service = Service(box)
-    service.routes["/soap"] = (200, {"Content-Type": MULTIPART}, mtom(envelope(f"<r>{INCLUDE}</r>")))
-    common = {"url": service.url + "/wsdl", "useMtom": True, "envelope": envelope(f"<a>{INCLUDE}</a>")}
-    token = "var token = addAttachment(connectorMessage.getRawData(), 'image/png').getAttachmentId();"
-    box.serve(sender(box, "table", **common, step=token + "$c('token', token);", **element("attachmentNames", "<string>a@b</string>"),
-                     **element("attachmentContents", "<string>${token}</string>"), **element("attachmentTypes", "<string>image/png</string>")),
-              sender(box, "list", **common, isUseAttachmentsVariable=True, attachmentsVariable="files",
-                     step=token + "$c('files', Lists.list(new AttachmentEntry('a@b', token, 'image/png')));"))
+    service.routes["/soap"] = (
+        200,
+        {"Content-Type": MULTIPART},
+        mtom(envelope(f"<r>{INCLUDE}</r>")),
+    )
+    common = {
+        "url": service.url + "/wsdl",
+        "useMtom": True,
+        "envelope": envelope(f"<a>{INCLUDE}</a>"),
+    }
+    token = (
+        "var token = addAttachment(connectorMessage.getRawData(), 'image/png').getAttachmentId();"
+    )
+    box.serve(
+        sender(
+            box,
+            "table",
+            **common,
+            step=token + "$c('token', token);",
+            **element("attachmentNames", "<string>a@b</string>"),
+            **element("attachmentContents", "<string>${token}</string>"),
+            **element("attachmentTypes", "<string>image/png</string>"),
+        ),
+        sender(
+            box,
+            "list",
+            **common,
+            isUseAttachmentsVariable=True,
+            attachmentsVariable="files",
+            step=token + "$c('files', Lists.list(new AttachmentEntry('a@b', token, 'image/png')));",
+        ),
+    )
     for name in "table", "list", "table":
         box.send(name, base64.b64encode(BYTES))
         result = last_result(box, name)
         assert result["status"] == "SENT", result
-        assert f"<r>{base64.b64encode(BYTES).decode()}</r>" in str(result["content"]["response"]), result
+        assert f"<r>{base64.b64encode(BYTES).decode()}</r>" in str(
+            result["content"]["response"]
+        ), result
         _, headers, body = service.seen[-1]
-        root, part = email.message_from_bytes(f"Content-Type: {headers['Content-Type']}\r\n\r\n".encode() + body).get_payload()
-        expect((root.get_content_type(), root.get_param("type")), ("application/xop+xml", "text/xml"))
-        expect((part["Content-ID"], part.get_content_type(), part.get_payload(decode=True)), ("<a@b>", "image/png", BYTES))
+        root, part = email.message_from_bytes(
+            f"Content-Type: {headers['Content-Type']}\r\n\r\n".encode() + body
+        ).get_payload()
+        expect(
+            (root.get_content_type(), root.get_param("type")), ("application/xop+xml", "text/xml")
+        )
+        expect(
+            (part["Content-ID"], part.get_content_type(), part.get_payload(decode=True)),
+            ("<a@b>", "image/png", BYTES),
+        )
     expect([path for path, _, _ in service.seen if path != "/soap"], ["/wsdl"] * 2)
 
 
@@ -169,7 +281,11 @@ def sender_exchanges_mtom(box):
 def sender_retries_only_what_can_succeed(box):
     service, other = Service(box), Service(box)
     service.routes["/moved"] = (202, {}, "")
-    service.routes["/soap"] = (500, {}, envelope("<e:Fault><faultstring>no</faultstring></e:Fault>"))
+    service.routes["/soap"] = (
+        500,
+        {},
+        envelope("<e:Fault><faultstring>no</faultstring></e:Fault>"),
+    )
     (box.folder / "wsdl").write_text(service.routes["/wsdl"][2])
     box.serve(sender(box, "out", (box.folder / "wsdl").as_uri(), **QUEUED))
     box.send("out", b"a < b")
@@ -191,8 +307,14 @@ def login_pages_do_not_accept_one_way_calls(box):
     service, page = Service(box), "<!DOCTYPE html><title>Sign in</title>"
     box.serve(sender(box, "out", service.url + "/wsdl", oneWay=True))
     moved = (307, {"Location": "/login"}, "")
-    for soap, login, status in [(moved, page, "ERROR"), (moved, '{"error": "sign in"}', "ERROR"), ((200, {}, page), "", "ERROR"),
-                                (moved, envelope(""), "SENT"), ((202, {}, ""), "", "SENT"), ((200, {}, "OK"), "", "ERROR")]:
+    for soap, login, status in [
+        (moved, page, "ERROR"),
+        (moved, '{"error": "sign in"}', "ERROR"),
+        ((200, {}, page), "", "ERROR"),
+        (moved, envelope(""), "SENT"),
+        ((202, {}, ""), "", "SENT"),
+        ((200, {}, "OK"), "", "ERROR"),
+    ]:
         service.routes |= {"/soap": soap, "/login": (200, {}, login)}
         box.send("out", b"x")
         expect((soap, login, last_result(box, "out")["status"]), (soap, login, status))
@@ -202,9 +324,20 @@ def login_pages_do_not_accept_one_way_calls(box):
 def imports_get_no_files_or_passwords(box):
     service, other = Service(box), Service(box)
     other.routes["/wsdl"] = (401, {"WWW-Authenticate": 'Basic realm="r"'}, "")
-    box.serve(sender(box, "out", service.url + "/wsdl", useAuthentication=True, username="u", password="p"))
-    for location, reason in ("file:///etc/passwd", "imports a local file"), (other.url + "/wsdl", "status 401"):
-        service.routes["/wsdl"] = (200, {}, WSDL.replace('location="wsdl"', f'location="{location}"'))
+    box.serve(
+        sender(
+            box, "out", service.url + "/wsdl", useAuthentication=True, username="u", password="p"
+        )
+    )
+    for location, reason in ("file:///etc/passwd", "imports a local file"), (
+        other.url + "/wsdl",
+        "status 401",
+    ):
+        service.routes["/wsdl"] = (
+            200,
+            {},
+            WSDL.replace('location="wsdl"', f'location="{location}"'),
+        )
         box.send("out", b"x")
         assert reason in str(last_result(box, "out"))
     expect([headers["Authorization"] for _, headers, _ in other.seen], [None])
@@ -219,8 +352,12 @@ def generates_valid_envelopes(box):
         text = action(box, "out", "generate-envelope", answer).findtext("envelope")
         assert "$" not in text
         return etree.fromstring(text)
+
     settings = action(box, "out", "get-operations", "S/P/place")
-    expect([settings.findtext(key) for key in ("service", "port", "soapAction")], ["{urn:t}S", "{urn:t}P", "urn:place"])
+    expect(
+        [settings.findtext(key) for key in ("service", "port", "soapAction")],
+        ["{urn:t}S", "{urn:t}P", "urn:place"],
+    )
     expect([name.text for name in settings.find(".//operations")], ["place", "cancel"])
     (token,), (order,) = generate("required")
     expect(token.tag, "{urn:t}token")
@@ -236,14 +373,34 @@ def mutual_tls(box):
     authority = Authority(box.folder)
     for certificate in authority, authority.issue("peer"):
         certificate.install(box.options.millrace, box.data)
-    file, url = listener(box, "in", soapBinding="SOAP12HTTP", **element("pluginProperties", tls_plugin("peer", ["ca"], "REQUIRED")))
-    common = {"url": url.replace("http:", "https:") + "?wsdl", "service": f"{{{MIRTH}}}DefaultAcceptMessageService",
-              "port": f"{{{MIRTH}}}DefaultAcceptMessagePort", "envelope": envelope(call("<arg0>x</arg0>"), uri=SOAP12),
-              "useMtom": True, "soapAction": "urn:a", "queueEnabled": True, "sendFirst": True}
+    file, url = listener(
+        box,
+        "in",
+        soapBinding="SOAP12HTTP",
+        **element("pluginProperties", tls_plugin("peer", ["ca"], "REQUIRED")),
+    )
+    common = {
+        "url": url.replace("http:", "https:") + "?wsdl",
+        "service": f"{{{MIRTH}}}DefaultAcceptMessageService",
+        "port": f"{{{MIRTH}}}DefaultAcceptMessagePort",
+        "envelope": envelope(call("<arg0>x</arg0>"), uri=SOAP12),
+        "useMtom": True,
+        "soapAction": "urn:a",
+        "queueEnabled": True,
+        "sendFirst": True,
+    }
     tls, plain = element("pluginProperties", tls_plugin("peer", ["ca"])), Service(box)
-    box.serve(file, sender(box, "good", **common, **tls), sender(box, "untrusted", **common),
-              sender(box, "plain", **common, **tls, locationURI=plain.url + "/soap"))
-    for name, status, text in ("good", "SENT", "got x"), ("untrusted", "QUEUED", "certificate"), ("plain", "QUEUED", "TLS"):
+    box.serve(
+        file,
+        sender(box, "good", **common, **tls),
+        sender(box, "untrusted", **common),
+        sender(box, "plain", **common, **tls, locationURI=plain.url + "/soap"),
+    )
+    for name, status, text in (
+        ("good", "SENT", "got x"),
+        ("untrusted", "QUEUED", "certificate"),
+        ("plain", "QUEUED", "TLS"),
+    ):
         box.send(name, b"x")
         result = last_result(box, name)
         assert result["status"] == status and text in str(result["content"]["response"]), result

@@ -2,13 +2,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: apache2-bin openssl
 """Tests the file connectors against Apache's mod_dav, over HTTPS."""
-import base64, hashlib, os, pathlib, sys
+import base64
+import hashlib
+import os
+import pathlib
+import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
-from harness import main
 from certificates import Authority, tls_plugin
+from harness import main
 
 
 class Apache(files.FileServer):
@@ -24,10 +28,25 @@ class Apache(files.FileServer):
     def start(self):
         folder = self.box.folder
         (folder / "locks").mkdir(exist_ok=True)
-        (folder / "users").write_bytes(b"me:{SHA}" + base64.b64encode(hashlib.sha1(files.PASSWORD.encode()).digest()))
-        modules = "\n".join(f"LoadModule {name}_module /usr/lib/apache2/modules/mod_{name}.so" for name in (
-            "mpm_event", "dav", "dav_fs", "ssl", "auth_basic", "authn_core", "authn_file", "authz_core", "authz_user"))
-        (folder / "apache.conf").write_text(f"""{modules}
+        (folder / "users").write_bytes(
+            b"me:{SHA}" + base64.b64encode(hashlib.sha1(files.PASSWORD.encode()).digest())
+        )
+        modules = "\n".join(
+            f"LoadModule {name}_module /usr/lib/apache2/modules/mod_{name}.so"
+            for name in (
+                "mpm_event",
+                "dav",
+                "dav_fs",
+                "ssl",
+                "auth_basic",
+                "authn_core",
+                "authn_file",
+                "authz_core",
+                "authz_user",
+            )
+        )
+        (folder / "apache.conf").write_text(
+            f"""{modules}
             ServerName localhost
             Listen {self.host}
             User nobody
@@ -46,12 +65,16 @@ class Apache(files.FileServer):
                 AuthUserFile users
                 Require valid-user
             </Location>
-            """)
+            """
+        )
         return self.box.peer(["apache2", "-X", "-d", folder, "-f", "apache.conf"], self.port)
 
 
-files.check_server(Apache, [*files.COMMON, files.an_outage_is_no_reading_error, files.reads_names_that_are_not_utf8])
+files.check_server(
+    Apache,
+    [*files.COMMON, files.an_outage_is_no_reading_error, files.reads_names_that_are_not_utf8],
+)
 if __name__ == "__main__":
     if os.getuid() == 0:
-        os.umask(0)     # Apache then runs as another user, who must be able to write.
+        os.umask(0)  # Apache then runs as another user, who must be able to write.
     sys.exit(main(__doc__, megabytes=17))

@@ -5,14 +5,19 @@ RabbitMq needs the package rabbitmq-server, or RABBITMQ_SERVER set to the start 
 version. RabbitMq4 uses the conda environment in RABBITMQ4_PREFIX, or creates one with micromamba.
 Artemis and ActiveMqClassic need Java and Maven. All need python3-qpid-proton.
 """
-import json, os, pathlib, re, shutil, subprocess, tarfile
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tarfile
 import xml.etree.ElementTree as ET
 
 import proton
-from proton.utils import BlockingConnection
-
-from harness import TESTS, maven_classpath, program, until
 from driver import reserve_port
+from harness import TESTS, maven_classpath, program, until
+from proton.utils import BlockingConnection
 
 USER, PASSWORD = "ann", "marked-s3cret"
 
@@ -38,14 +43,21 @@ class Broker:
             self.properties = connection.conn.remote_properties
             connection.close()
             return True
+
         until(serves, "the broker")
 
     def kill(self):
         self.box.stop_peer(self.process)
 
     def connect(self):
-        return BlockingConnection(self.url, timeout=60, user=USER, password=PASSWORD, allowed_mechs="PLAIN",
-                                  allow_insecure_mechs=True)
+        return BlockingConnection(
+            self.url,
+            timeout=60,
+            user=USER,
+            password=PASSWORD,
+            allowed_mechs="PLAIN",
+            allow_insecure_mechs=True,
+        )
 
     def address(self, queue):
         return queue
@@ -73,10 +85,17 @@ class Broker:
 
     def settings(self, destination, url=None):
         """Returns the settings of a JMS connector that uses this broker."""
-        table = ET.fromstring('<connectionProperties class="linked-hash-map"><entry><string>remoteURI</string>'
-                              f"<string>{url or self.url}</string></entry></connectionProperties>")
-        return {"connectionFactoryClass": "org.apache.qpid.jms.JmsConnectionFactory", "connectionProperties": table,
-                "username": USER, "password": PASSWORD, "destinationName": destination}
+        table = ET.fromstring(
+            '<connectionProperties class="linked-hash-map"><entry><string>remoteURI</string>'
+            f"<string>{url or self.url}</string></entry></connectionProperties>"
+        )
+        return {
+            "connectionFactoryClass": "org.apache.qpid.jms.JmsConnectionFactory",
+            "connectionProperties": table,
+            "username": USER,
+            "password": PASSWORD,
+            "destinationName": destination,
+        }
 
 
 class RabbitMq(Broker):
@@ -89,30 +108,68 @@ class RabbitMq(Broker):
         super().__init__(box)
         folder, epmd, tls_port = self.folder, reserve_port(), reserve_port()
         self.tls_url = f"amqps://localhost:{tls_port}"
-        (folder / "definitions.json").write_text(json.dumps({
-            "vhosts": [{"name": "/"}],
-            "users": [{"name": USER, "password": PASSWORD, "tags": ""}],
-            "permissions": [{"user": USER, "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}],
-            "queues": [{"name": name, "vhost": "/", "durable": True, "auto_delete": False,
-                        "arguments": (arguments or {}).get(name, {})} for name in queues],
-            "bindings": [{"source": "amq.topic", "vhost": "/", "destination": queue, "destination_type": "queue",
-                          "routing_key": topic, "arguments": {}} for queue, topic in (bindings or {}).items()]}))
-        lines = [f"listeners.tcp.1 = 127.0.0.1:{self.port}", "distribution.listener.interface = 127.0.0.1",
-                 f"load_definitions = {folder}/definitions.json", "log.console = true"]
+        (folder / "definitions.json").write_text(
+            json.dumps(
+                {
+                    "vhosts": [{"name": "/"}],
+                    "users": [{"name": USER, "password": PASSWORD, "tags": ""}],
+                    "permissions": [
+                        {"user": USER, "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}
+                    ],
+                    "queues": [
+                        {
+                            "name": name,
+                            "vhost": "/",
+                            "durable": True,
+                            "auto_delete": False,
+                            "arguments": (arguments or {}).get(name, {}),
+                        }
+                        for name in queues
+                    ],
+                    "bindings": [
+                        {
+                            "source": "amq.topic",
+                            "vhost": "/",
+                            "destination": queue,
+                            "destination_type": "queue",
+                            "routing_key": topic,
+                            "arguments": {},
+                        }
+                        for queue, topic in (bindings or {}).items()
+                    ],
+                }
+            )
+        )
+        lines = [
+            f"listeners.tcp.1 = 127.0.0.1:{self.port}",
+            "distribution.listener.interface = 127.0.0.1",
+            f"load_definitions = {folder}/definitions.json",
+            "log.console = true",
+        ]
         if certificate:
-            lines += [f"listeners.ssl.1 = 127.0.0.1:{tls_port}", f"ssl_options.certfile = {certificate.cert}",
-                      f"ssl_options.keyfile = {certificate.key}", "ssl_options.verify = verify_none"]
+            lines += [
+                f"listeners.ssl.1 = 127.0.0.1:{tls_port}",
+                f"ssl_options.certfile = {certificate.cert}",
+                f"ssl_options.keyfile = {certificate.key}",
+                "ssl_options.verify = verify_none",
+            ]
         (folder / "rabbitmq.conf").write_text("\n".join(lines) + "\n")
         (folder / "plugins").write_text("[rabbitmq_amqp1_0].\n")
         script, name_server = self.programs()
         self.command = [script]
         self.environment = {
             "PATH": f"{os.path.dirname(name_server)}:{os.environ['PATH']}",
-            "HOME": str(folder), "ERL_EPMD_PORT": str(epmd), "ERL_EPMD_ADDRESS": "127.0.0.1",
-            "RABBITMQ_NODENAME": "test@localhost", "RABBITMQ_DIST_PORT": str(reserve_port()),
-            "RABBITMQ_CONFIG_FILE": f"{folder}/rabbitmq.conf", "RABBITMQ_ENABLED_PLUGINS_FILE": f"{folder}/plugins",
-            "RABBITMQ_MNESIA_BASE": f"{folder}/data", "RABBITMQ_LOG_BASE": f"{folder}/log",
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+sbwt none +sbwtdcpu none +sbwtdio none"}
+            "HOME": str(folder),
+            "ERL_EPMD_PORT": str(epmd),
+            "ERL_EPMD_ADDRESS": "127.0.0.1",
+            "RABBITMQ_NODENAME": "test@localhost",
+            "RABBITMQ_DIST_PORT": str(reserve_port()),
+            "RABBITMQ_CONFIG_FILE": f"{folder}/rabbitmq.conf",
+            "RABBITMQ_ENABLED_PLUGINS_FILE": f"{folder}/plugins",
+            "RABBITMQ_MNESIA_BASE": f"{folder}/data",
+            "RABBITMQ_LOG_BASE": f"{folder}/log",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+sbwt none +sbwtdcpu none +sbwtdio none",
+        }
         # Otherwise Erlang starts a name server that outlives the test.
         box.peer([name_server, "-address", "127.0.0.1", "-port", epmd], epmd)
         self.start()
@@ -120,37 +177,73 @@ class RabbitMq(Broker):
     def programs(self):
         """Returns the paths of the start script and of Erlang's name server."""
         # The script on the PATH would switch to the system's user and node.
-        return os.environ.get("RABBITMQ_SERVER", "/usr/lib/rabbitmq/bin/rabbitmq-server"), program("epmd")
+        return os.environ.get("RABBITMQ_SERVER", "/usr/lib/rabbitmq/bin/rabbitmq-server"), program(
+            "epmd"
+        )
 
     def address(self, queue):
-        return ("/amq/queue/" if self.properties["version"].startswith("3.") else "/queues/") + queue
+        return (
+            "/amq/queue/" if self.properties["version"].startswith("3.") else "/queues/"
+        ) + queue
 
 
 class RabbitMq4(RabbitMq):
     """The build of conda-forge, because Debian 12 has only version 3."""
+
     VERSION = "4.2.5"
 
     def programs(self):
         prefix = os.environ.get("RABBITMQ4_PREFIX")
         if not prefix:
-            assert shutil.which("micromamba"), "RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX"
+            assert shutil.which(
+                "micromamba"
+            ), "RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX"
             prefix = self.folder / "conda"
-            subprocess.run(["micromamba", "create", "-q", "-y", "-p", prefix, "-c", "conda-forge",
-                            f"rabbitmq-server={self.VERSION}"], check=True)
+            subprocess.run(
+                [
+                    "micromamba",
+                    "create",
+                    "-q",
+                    "-y",
+                    "-p",
+                    prefix,
+                    "-c",
+                    "conda-forge",
+                    f"rabbitmq-server={self.VERSION}",
+                ],
+                check=True,
+            )
         return f"{prefix}/lib/rabbitmq/sbin/rabbitmq-server", f"{prefix}/bin/epmd"
 
 
 class ActiveMqClassic(Broker):
     """Keeps messages in memory. Its Java client takes from the topics and queues named in `observed`."""
-    ARTIFACTS = [*(f"org.apache.activemq:activemq-{part}:5.18.6" for part in ("amqp", "broker", "client", "openwire-legacy")),
-                 "jakarta.jms:jakarta.jms-api:2.0.3", "org.apache.qpid:proton-j:0.34.1",
-                 "org.fusesource.hawtbuf:hawtbuf:1.11", "org.slf4j:slf4j-api:2.0.13"]
+
+    ARTIFACTS = [
+        *(
+            f"org.apache.activemq:activemq-{part}:5.18.6"
+            for part in ("amqp", "broker", "client", "openwire-legacy")
+        ),
+        "jakarta.jms:jakarta.jms-api:2.0.3",
+        "org.apache.qpid:proton-j:0.34.1",
+        "org.fusesource.hawtbuf:hawtbuf:1.11",
+        "org.slf4j:slf4j-api:2.0.13",
+    ]
 
     def __init__(self, box, observed):
         super().__init__(box)
         self.environment = {}
-        self.command = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", maven_classpath(self.ARTIFACTS),
-                        TESTS / "interop/data/ClassicBroker.java", self.url, self.folder / "observed", ",".join(observed)]
+        self.command = [
+            "java",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-cp",
+            maven_classpath(self.ARTIFACTS),
+            TESTS / "interop/data/ClassicBroker.java",
+            self.url,
+            self.folder / "observed",
+            ",".join(observed),
+        ]
         self.start()
 
     def observed(self):
@@ -164,17 +257,45 @@ class Artemis(Broker):
     def __init__(self, box, queues=()):
         super().__init__(box)
         name = f"apache-artemis-{self.VERSION}"
-        archive = pathlib.Path.home() / f".m2/repository/org/apache/activemq/apache-artemis/{self.VERSION}/{name}-bin.tar.gz"
+        archive = (
+            pathlib.Path.home()
+            / f".m2/repository/org/apache/activemq/apache-artemis/{self.VERSION}/{name}-bin.tar.gz"
+        )
         if not archive.exists():
-            subprocess.run([program("mvn"), "-q", "-B", "dependency:get", "-Dtransitive=false",
-                            f"-Dartifact=org.apache.activemq:apache-artemis:{self.VERSION}:tar.gz:bin"], check=True)
+            subprocess.run(
+                [
+                    program("mvn"),
+                    "-q",
+                    "-B",
+                    "dependency:get",
+                    "-Dtransitive=false",
+                    f"-Dartifact=org.apache.activemq:apache-artemis:{self.VERSION}:tar.gz:bin",
+                ],
+                check=True,
+            )
         with tarfile.open(archive) as files:
             files.extractall(self.folder)
         self.environment = {"JAVA_ARGS": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m"}
-        subprocess.run([self.folder / name / "bin/artemis", "create", self.folder / "instance", "--silent", "--nio",
-                        "--user", USER, "--password", PASSWORD, "--require-login", "--no-web", "--no-autotune",
-                        *(["--queues", ",".join(queues)] if queues else [])],
-                       check=True, stdout=subprocess.DEVNULL, env=os.environ | self.environment)
+        subprocess.run(
+            [
+                self.folder / name / "bin/artemis",
+                "create",
+                self.folder / "instance",
+                "--silent",
+                "--nio",
+                "--user",
+                USER,
+                "--password",
+                PASSWORD,
+                "--require-login",
+                "--no-web",
+                "--no-autotune",
+                *(["--queues", ",".join(queues)] if queues else []),
+            ],
+            check=True,
+            stdout=subprocess.DEVNULL,
+            env=os.environ | self.environment,
+        )
         config = self.folder / "instance/etc/broker.xml"
         acceptor = f'<acceptors><acceptor name="amqp">tcp://127.0.0.1:{self.port}?protocols=AMQP</acceptor></acceptors>'
         text = re.sub(r"(?s)<acceptors>.*</acceptors>", acceptor, config.read_text())

@@ -1,10 +1,32 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An AMQP client made of Qpid Proton's protocol engine, which reads and writes only when asked to,
 and a way to run the embedded broker by itself."""
-import collections, itertools, pathlib, re, resource, signal, socket, struct, subprocess, uuid
+import collections
+import itertools
+import pathlib
+import re
+import resource
+import signal
+import socket
+import struct
+import subprocess
+import uuid
 
-from proton import (Collector, Connection, Data, Delivery, Described, Endpoint, Event, Link, Message, Terminus,
-                    Transport, symbol, ulong)
+from proton import (
+    Collector,
+    Connection,
+    Data,
+    Delivery,
+    Described,
+    Endpoint,
+    Event,
+    Link,
+    Message,
+    Terminus,
+    Transport,
+    symbol,
+    ulong,
+)
 
 PATIENCE = 60
 DECLARE, DISCHARGE, TRANSACTIONAL = ulong(0x31), ulong(0x32), 0x34
@@ -21,9 +43,13 @@ class BrokerHost:
     def __init__(self, box, *options):
         program = built_tool(box, "broker_host")
         with open(box.folder / "broker.log", "ab") as log:
-            self.process = subprocess.Popen([program, "--data-dir", box.data, *map(str, options)],
-                                            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log,
-                                            preexec_fn=lambda: signal.signal(signal.SIGXFSZ, signal.SIG_IGN))
+            self.process = subprocess.Popen(
+                [program, "--data-dir", box.data, *map(str, options)],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=log,
+                preexec_fn=lambda: signal.signal(signal.SIGXFSZ, signal.SIG_IGN),
+            )
         self.box = box
         box.callback(self.kill)
         self.port = int(self.process.stdout.readline())
@@ -45,7 +71,11 @@ class BrokerHost:
         self.process.stdout.close()
 
     def set_disk_full(self, is_full):
-        resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE, (0 if is_full else resource.RLIM_INFINITY, resource.RLIM_INFINITY))
+        resource.prlimit(
+            self.process.pid,
+            resource.RLIMIT_FSIZE,
+            (0 if is_full else resource.RLIM_INFINITY, resource.RLIM_INFINITY),
+        )
 
     def peak_megabytes(self):
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
@@ -95,7 +125,11 @@ class Client:
         try:
             self.write()
             room = self.transport.capacity()
-            received = self.socket.recv(room) if room > 0 and not self.connection.state & Endpoint.REMOTE_CLOSED else b""
+            received = (
+                self.socket.recv(room)
+                if room > 0 and not self.connection.state & Endpoint.REMOTE_CLOSED
+                else b""
+            )
         except ConnectionError:
             received = b""
         if not received:
@@ -119,7 +153,10 @@ class Client:
                 terminus.capabilities.put_symbol(symbol(capability))
         link.open()
         remote = link.remote_target if link.is_sender else link.remote_source
-        self.until(lambda: not link.state & Endpoint.REMOTE_UNINIT and remote.type != Terminus.UNSPECIFIED, link)
+        self.until(
+            lambda: not link.state & Endpoint.REMOTE_UNINIT and remote.type != Terminus.UNSPECIFIED,
+            link,
+        )
         return link
 
     def sender(self, address, capabilities="", dynamic=False, properties=None):
@@ -127,15 +164,30 @@ class Client:
         link.properties = properties and {symbol(key): value for key, value in properties.items()}
         return self.attach(link, link.target, address, capabilities, dynamic)
 
-    def receiver(self, address, capabilities="", dynamic=False, name=None, credit=100, filters=None, selector=None,
-                 durable=False, browse=False, second=False, presettled=False):
+    def receiver(
+        self,
+        address,
+        capabilities="",
+        dynamic=False,
+        name=None,
+        credit=100,
+        filters=None,
+        selector=None,
+        durable=False,
+        browse=False,
+        second=False,
+        presettled=False,
+    ):
         link = self.session.receiver(name or f"receiver-{next(self.numbers)}")
         if selector:
             filters = {"selector": Described(symbol("apache.org:selector-filter:string"), selector)}
         if filters:
             link.source.filter.put_dict({symbol(key): value for key, value in filters.items()})
         if durable:
-            link.source.durability, link.source.expiry_policy = Terminus.DELIVERIES, Terminus.EXPIRE_NEVER
+            link.source.durability, link.source.expiry_policy = (
+                Terminus.DELIVERIES,
+                Terminus.EXPIRE_NEVER,
+            )
         if browse:
             link.source.distribution_mode = Terminus.DIST_MODE_COPY
         if address is None and not dynamic:
@@ -162,11 +214,18 @@ class Client:
         if state == TRANSACTIONAL:
             state = delivery.remote.data[1].descriptor
         delivery.settle()
-        return condition.name if condition else {0x24: "accepted", 0x25: "rejected", 0x26: "released", 0x27: "modified"}[state]
+        return (
+            condition.name
+            if condition
+            else {0x24: "accepted", 0x25: "rejected", 0x26: "released", 0x27: "modified"}[state]
+        )
 
     def send(self, link, *bodies, transaction=None, **fields):
         """Sends durable messages and requires that they are accepted."""
-        deliveries = [self.transfer(link, Message(body, durable=True, **fields), transaction) for body in bodies]
+        deliveries = [
+            self.transfer(link, Message(body, durable=True, **fields), transaction)
+            for body in bodies
+        ]
         outcomes = {self.outcome(delivery) for delivery in deliveries}
         assert outcomes == {"accepted"}, outcomes
 
@@ -193,7 +252,10 @@ class Client:
     def settle(self, received, state=Delivery.ACCEPTED, transaction=None):
         """Sends an outcome and waits for the broker's confirmation."""
         if transaction:
-            received.delivery.local.data, state = [transaction, Described(ulong(int(state)), [])], TRANSACTIONAL
+            received.delivery.local.data, state = [
+                transaction,
+                Described(ulong(int(state)), []),
+            ], TRANSACTIONAL
         received.delivery.update(state)
         return self.outcome(received.delivery)
 
@@ -221,6 +283,7 @@ class Client:
                 if event.type == Event.LINK_REMOTE_DETACH:
                     return True
                 events.pop()
+
         self.until(is_detached, link)
         events.release()
 
@@ -235,13 +298,17 @@ class Client:
         if not self.coordinator:
             link = self.session.sender(f"coordinator-{next(self.numbers)}")
             link.target.type = Terminus.COORDINATOR
-            self.coordinator = self.attach(link, link.target, None, "amqp:local-transactions", False)
+            self.coordinator = self.attach(
+                link, link.target, None, "amqp:local-transactions", False
+            )
         delivery = self.transfer(self.coordinator, Message(Described(DECLARE, [None])))
         self.until(lambda: delivery.settled, self.coordinator)
         return delivery.remote.data[0]
 
     def discharge(self, transaction, fail=False):
-        return self.outcome(self.transfer(self.coordinator, Message(Described(DISCHARGE, [transaction, fail]))))
+        return self.outcome(
+            self.transfer(self.coordinator, Message(Described(DISCHARGE, [transaction, fail])))
+        )
 
 
 def frame(code, fields, payload=b"", kind=0, channel=0):

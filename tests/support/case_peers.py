@@ -4,10 +4,31 @@
 Each reports its traffic in a normalized form that omits implementation choices such as MIME
 boundaries, transfer encodings and header order. See tests/cases/README.md.
 """
-import base64, contextlib, email, email.policy, gzip, http.client, http.server, json, re, shutil, socket, socketserver, sqlite3, threading
+import base64
+import contextlib
+import email
+import email.policy
+import gzip
+import http.client
+import http.server
+import json
+import re
+import shutil
+import socket
+import socketserver
+import sqlite3
+import threading
 
 # Besides these, every header whose name starts with "x-" is compared; no other is.
-HTTP_HEADERS = {"content-type", "content-encoding", "content-disposition", "location", "authorization", "www-authenticate", "soapaction"}
+HTTP_HEADERS = {
+    "content-type",
+    "content-encoding",
+    "content-disposition",
+    "location",
+    "authorization",
+    "www-authenticate",
+    "soapaction",
+}
 MAIL_HEADERS = {"from", "to", "cc", "bcc", "reply-to", "subject"}
 
 
@@ -45,11 +66,15 @@ def http_form(headers, data):
 
 def http_request(port, request, timeout):
     """Sends Host, the headers described and the length of the body, and no other header; follows no redirect."""
-    head = [f"{request['method']} {request['target']} HTTP/1.1", f"Host: 127.0.0.1:{port}", *request.get("headers", [])]
+    head = [
+        f"{request['method']} {request['target']} HTTP/1.1",
+        f"Host: 127.0.0.1:{port}",
+        *request.get("headers", []),
+    ]
     data = body_of(request)
     if request.get("chunked"):
         head.append("Transfer-Encoding: chunked")
-        chunks = [data[i:i + 7] for i in range(0, len(data), 7)] + [b""]
+        chunks = [data[i : i + 7] for i in range(0, len(data), 7)] + [b""]
         data = b"".join(b"%x\r\n%s\r\n" % (len(chunk), chunk) for chunk in chunks)
     elif "text" in request or "base64" in request:
         head.append(f"Content-Length: {len(data)}")
@@ -72,6 +97,7 @@ class Peer(socketserver.ThreadingTCPServer):
 class HttpHandler(http.server.BaseHTTPRequestHandler):
     """Responds as peer.json specifies, or with 404. Challenges and `quiet` paths are not
     recorded."""
+
     protocol_version = "HTTP/1.1"
 
     def read_body(self):
@@ -89,10 +115,16 @@ class HttpHandler(http.server.BaseHTTPRequestHandler):
         if answer.get("challenge") and "Authorization" not in self.headers:
             answer = {"status": 401, "headers": ['WWW-Authenticate: Basic realm="peer"']}
         elif not answer.get("quiet"):
-            self.server.got.append({"method": self.command, "target": self.path, **http_form(self.headers, data)})
+            self.server.got.append(
+                {"method": self.command, "target": self.path, **http_form(self.headers, data)}
+            )
         data = body_of(answer)
         self.send_response_only(answer.get("status", 200))
-        for line in [*answer.get("headers", []), f"Content-Length: {len(data)}", "Connection: close"]:
+        for line in [
+            *answer.get("headers", []),
+            f"Content-Length: {len(data)}",
+            "Connection: close",
+        ]:
             self.send_header(*line.split(": ", 1))
         self.end_headers()
         self.wfile.write(data)
@@ -111,8 +143,21 @@ def mail_form(data):
         if part.get_filename() is None:
             content = part.get_content().replace("\r\n", "\n").rstrip("\n").encode()
         if content:
-            parts.append({"type": part.get_content_type(), "name": part.get_filename(), "body": shown(content)})
-    return {"headers": {k.lower(): str(v) for k, v in mail.items() if k.lower() in MAIL_HEADERS or k.lower().startswith("x-")}, "parts": parts}
+            parts.append(
+                {
+                    "type": part.get_content_type(),
+                    "name": part.get_filename(),
+                    "body": shown(content),
+                }
+            )
+    return {
+        "headers": {
+            k.lower(): str(v)
+            for k, v in mail.items()
+            if k.lower() in MAIL_HEADERS or k.lower().startswith("x-")
+        },
+        "parts": parts,
+    }
 
 
 class SmtpHandler(socketserver.StreamRequestHandler):
@@ -125,7 +170,10 @@ class SmtpHandler(socketserver.StreamRequestHandler):
     def login(self, mechanism, first=None):
         if mechanism.upper() == "PLAIN":
             return base64.b64decode(first or self.ask("334 ")).decode().split("\0")[1:]
-        return [base64.b64decode(x).decode() for x in (first or self.ask("334 VXNlcm5hbWU6"), self.ask("334 UGFzc3dvcmQ6"))]
+        return [
+            base64.b64decode(x).decode()
+            for x in (first or self.ask("334 VXNlcm5hbWU6"), self.ask("334 UGFzc3dvcmQ6"))
+        ]
 
     def read_mail(self):
         self.wfile.write(b"354 go on\r\n")
@@ -137,7 +185,11 @@ class SmtpHandler(socketserver.StreamRequestHandler):
     def handle(self):
         reply, login, sender, recipients = "220 peer ESMTP", None, None, []
         while line := self.ask(reply):
-            verb, address, reply = line[:4].upper(), line.partition("<")[2].partition(">")[0], "250 ok"
+            verb, address, reply = (
+                line[:4].upper(),
+                line.partition("<")[2].partition(">")[0],
+                "250 ok",
+            )
             if verb == "EHLO":
                 reply = "250-peer\r\n250 AUTH PLAIN LOGIN"
             elif verb == "AUTH":
@@ -150,7 +202,14 @@ class SmtpHandler(socketserver.StreamRequestHandler):
             elif verb == "RCPT":
                 recipients.append(address)
             elif verb == "DATA":
-                self.server.got.append({"login": login, "sender": sender, "recipients": sorted(recipients), **mail_form(self.read_mail())})
+                self.server.got.append(
+                    {
+                        "login": login,
+                        "sender": sender,
+                        "recipients": sorted(recipients),
+                        **mail_form(self.read_mail()),
+                    }
+                )
             elif verb == "QUIT":
                 self.wfile.write(b"221 bye\r\n")
                 return
@@ -170,15 +229,21 @@ class Fixture:
                 shutil.copyfile(f, target)
         if self.has_database:
             with self.database() as db:
-                db.execute("PRAGMA journal_mode=WAL")       # so that looking at it never locks the channel out
+                db.execute(
+                    "PRAGMA journal_mode=WAL"
+                )  # so that looking at it never locks the channel out
             self.execute(folder / spec["database"])
         if "httpPeer" in spec:
-            self.peers["requests"] = Peer(spec["httpPeer"], HttpHandler, json.loads((folder / "peer.json").read_bytes()))
+            self.peers["requests"] = Peer(
+                spec["httpPeer"], HttpHandler, json.loads((folder / "peer.json").read_bytes())
+            )
         if "smtpPeer" in spec:
             self.peers["mails"] = Peer(spec["smtpPeer"], SmtpHandler)
 
     def database(self):
-        return contextlib.closing(sqlite3.connect(self.out / "case.db", timeout=10, isolation_level=None))
+        return contextlib.closing(
+            sqlite3.connect(self.out / "case.db", timeout=10, isolation_level=None)
+        )
 
     def execute(self, file):
         with self.database() as db:
@@ -187,10 +252,20 @@ class Fixture:
     def tables(self):
         with self.database() as db:
             db.row_factory = sqlite3.Row
-            names = [row[0] for row in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
+            names = [
+                row[0] for row in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")
+            ]
             # Values as SQL literals, so that NULL, '', '1' and 1 stay apart.
-            return {name: [{column: db.execute("SELECT quote(?)", (row[column],)).fetchone()[0] for column in row.keys()}
-                           for row in db.execute(f'SELECT * FROM "{name}" ORDER BY rowid').fetchall()] for name in names}
+            return {
+                name: [
+                    {
+                        column: db.execute("SELECT quote(?)", (row[column],)).fetchone()[0]
+                        for column in row.keys()
+                    }
+                    for row in db.execute(f'SELECT * FROM "{name}" ORDER BY rowid').fetchall()
+                ]
+                for name in names
+            }
 
     def outcome(self):
         """All tables, and what the peers got since the last call."""

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the preview of a golden case with the messages that its deployed channel stored."""
-import json, subprocess
+import json
+import subprocess
 import xml.etree.ElementTree as ET
 
 PEERS = ["helpers", "database", "responder", "httpPeer", "smtpPeer"]
@@ -11,16 +12,40 @@ LISTENER_KEYS = ["localAddress", "localPort", "remoteAddress", "remotePort"]
 def applies(spec, channel):
     """Whether the inputs of a case are messages, and its connectors have no outside effects."""
     destinations = ET.parse(channel).iterfind("destinationConnectors/connector")
-    return (spec["transport"] in ("inject", "mllp") and not any(key in spec for key in PEERS)
-            and all(d.findtext("transportName") == "JavaScript Writer" or d.findtext("properties/channelId") == "none"
-                    for d in destinations))
+    return (
+        spec["transport"] in ("inject", "mllp")
+        and not any(key in spec for key in PEERS)
+        and all(
+            d.findtext("transportName") == "JavaScript Writer"
+            or d.findtext("properties/channelId") == "none"
+            for d in destinations
+        )
+    )
 
 
 def preview(binary, channel, inputs, data, *options):
-    done = subprocess.run([binary, "preview", "--data-dir", data, "--channel-file", channel, "--timeout", "120",
-                           "--allow", "files", *options, *inputs], capture_output=True, timeout=300)
+    done = subprocess.run(
+        [
+            binary,
+            "preview",
+            "--data-dir",
+            data,
+            "--channel-file",
+            channel,
+            "--timeout",
+            "120",
+            "--allow",
+            "files",
+            *options,
+            *inputs,
+        ],
+        capture_output=True,
+        timeout=300,
+    )
     if not done.stdout:
-        raise RuntimeError(f"preview: exit {done.returncode}: {done.stderr.decode(errors='replace')[-600:]}")
+        raise RuntimeError(
+            f"preview: exit {done.returncode}: {done.stderr.decode(errors='replace')[-600:]}"
+        )
     return [json.loads(line) for line in done.stdout.splitlines()]
 
 
@@ -41,15 +66,23 @@ def comparable(messages):
 def stores_everything(channel):
     settings = ET.parse(channel).find("properties")
     return settings.findtext("messageStorageMode") == "DEVELOPMENT" and not any(
-        settings.findtext(key) == "true" for key in ("removeContentOnCompletion", "removeAttachmentsOnCompletion"))
+        settings.findtext(key) == "true"
+        for key in ("removeContentOnCompletion", "removeAttachmentsOnCompletion")
+    )
 
 
 def differences(deployed, previewed, is_complete, path=""):
     """Yields each place where the two differ. Unless `is_complete`, the deployed one may lack values."""
     if isinstance(deployed, dict) and isinstance(previewed, dict):
         for key in sorted({*deployed, *previewed}):
-            yield from differences(deployed.get(key), previewed.get(key), is_complete, f"{path}.{key}")
-    elif isinstance(deployed, list) and isinstance(previewed, list) and len(deployed) == len(previewed):
+            yield from differences(
+                deployed.get(key), previewed.get(key), is_complete, f"{path}.{key}"
+            )
+    elif (
+        isinstance(deployed, list)
+        and isinstance(previewed, list)
+        and len(deployed) == len(previewed)
+    ):
         for i, pair in enumerate(zip(deployed, previewed)):
             yield from differences(*pair, is_complete, f"{path}[{i}]")
     elif deployed != previewed and (is_complete or deployed not in (None, [])):

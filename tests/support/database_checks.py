@@ -1,13 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks that the Database Reader and Writer must pass on every kind of database."""
-import contextlib, sqlite3, subprocess
+import contextlib
+import sqlite3
+import subprocess
 import xml.etree.ElementTree as ET
 
-from harness import FAST_POLLING, QUEUED, check, expect, until
 from certificates import Authority, tls_plugin
+from harness import FAST_POLLING, QUEUED, check, expect, until
 
 PASSWORD = "s3cr;et"
-HOSTILE = "O'Zoë\\'); -- ? <&> \U0001F600\r\n" + "x" * 9000
+HOSTILE = "O'Zoë\\'); -- ? <&> \U0001f600\r\n" + "x" * 9000
 ONE_POLL = {"pollOnStart": True, "pollingFrequency": 2147483647}
 UNREAD = "SELECT id FROM t WHERE done = 0 ORDER BY id"
 MARK_EACH = {"updateMode": 3, "update": "UPDATE t SET done = done + 1 WHERE id = ${id}"}
@@ -15,6 +17,7 @@ MARK_EACH = {"updateMode": 3, "update": "UPDATE t SET done = done + 1 WHERE id =
 
 class Database:
     """A subclass starts an empty database, sets `url`, and has sql(), which returns output lines."""
+
     binary, timestamp, schema = "BLOB", "TIMESTAMP(6)", ""
     settings = {"username": "lab", "password": PASSWORD}
 
@@ -30,11 +33,21 @@ class Database:
         return [int(n) for n in self.sql("SELECT id FROM t WHERE done > 0 ORDER BY id")]
 
     def reader(self, select, **others):
-        return ("Database Reader", "DatabaseReceiver",
-                {"url": self.url, "select": select, "retryCount": 0} | self.settings | FAST_POLLING | others)
+        return (
+            "Database Reader",
+            "DatabaseReceiver",
+            {"url": self.url, "select": select, "retryCount": 0}
+            | self.settings
+            | FAST_POLLING
+            | others,
+        )
 
     def writer(self, query, **others):
-        return "Database Writer", "DatabaseDispatcher", {"url": self.url, "query": query} | self.settings | others
+        return (
+            "Database Writer",
+            "DatabaseDispatcher",
+            {"url": self.url, "query": query} | self.settings | others,
+        )
 
 
 class Sqlite(Database):
@@ -43,7 +56,9 @@ class Sqlite(Database):
         self.url = f"jdbc:sqlite:{self.file}?busy_timeout=60000"
 
     def sql(self, statement):
-        with contextlib.closing(sqlite3.connect(self.file, timeout=60, isolation_level=None)) as connection:
+        with contextlib.closing(
+            sqlite3.connect(self.file, timeout=60, isolation_level=None)
+        ) as connection:
             return [str(row[0]) for row in connection.execute(statement)]
 
 
@@ -54,7 +69,9 @@ def output(*command):
 
 
 def rows(box, channel):
-    texts = (m["connectorMessages"][0]["content"]["raw"]["text"] for m in box.engine.messages(channel))
+    texts = (
+        m["connectorMessages"][0]["content"]["raw"]["text"] for m in box.engine.messages(channel)
+    )
     return [{column.tag: column.text or "" for column in ET.fromstring(text)} for text in texts]
 
 
@@ -63,19 +80,45 @@ def last_destination(box, channel):
 
 
 def keeps_values(box, db):
-    db.sql(f"CREATE TABLE v (id BIGINT, a TEXT, b TEXT, c TEXT, d {db.binary}, e {db.timestamp}, f DECIMAL(9, 3), done INTEGER)")
+    db.sql(
+        f"CREATE TABLE v (id BIGINT, a TEXT, b TEXT, c TEXT, d {db.binary}, e {db.timestamp}, f DECIMAL(9, 3), done INTEGER)"
+    )
     insert = "INSERT INTO v VALUES (${id}, ${message.rawData}, ${none}, NULL, 'bytes', ${time}, 1.125, 0); "
     step = "$c('id', '9007199254740993'); $c('none', ''); $c('time', '2026-01-02 03:04:05.123456');"
     update = "UPDATE v SET done = 1 WHERE id = ${ID} AND a = ${a} AND d = ${d} AND e = ${e}"
-    box.serve(box.channel("in", destination=db.writer(insert, **QUEUED), step=step),
-              box.channel("quoted", destination=db.writer("INSERT INTO v (a) VALUES ('${message.rawData}')")),
-              box.channel("out", source=db.reader("SELECT * FROM v WHERE done = 0", updateMode=3, update=update,
-                                                  cacheResults=False, fetchSize=1)))
+    box.serve(
+        box.channel("in", destination=db.writer(insert, **QUEUED), step=step),
+        box.channel(
+            "quoted", destination=db.writer("INSERT INTO v (a) VALUES ('${message.rawData}')")
+        ),
+        box.channel(
+            "out",
+            source=db.reader(
+                "SELECT * FROM v WHERE done = 0",
+                updateMode=3,
+                update=update,
+                cacheResults=False,
+                fetchSize=1,
+            ),
+        ),
+    )
     box.send("in", HOSTILE.encode())
     box.wait_for("in", sent=1)
     until(lambda: db.sql("SELECT done FROM v") == ["1"], "the update")
-    expect(rows(box, "out"), [{"id": "9007199254740993", "a": HOSTILE, "b": "", "d": "bytes",
-                               "e": "2026-01-02 03:04:05.123456", "f": "1.125", "done": "0"}])
+    expect(
+        rows(box, "out"),
+        [
+            {
+                "id": "9007199254740993",
+                "a": HOSTILE,
+                "b": "",
+                "d": "bytes",
+                "e": "2026-01-02 03:04:05.123456",
+                "f": "1.125",
+                "done": "0",
+            }
+        ],
+    )
     assert PASSWORD not in str(box.engine.messages("in"))
     box.send("quoted", b"x")
     box.wait_for("quoted", error=1)
@@ -90,7 +133,17 @@ def generates_statements(box, db):
     output(millrace, "import", file, *data)
 
     def act(connector, *arguments):
-        return output(millrace, "connector-action", "--channel", "c", "--connector", connector, *arguments, *data)
+        return output(
+            millrace,
+            "connector-action",
+            "--channel",
+            "c",
+            "--connector",
+            connector,
+            *arguments,
+            *data,
+        )
+
     assert "Connected" in act("1", "test-connection")[0]
     act("0", "generate-select", db.schema + "t", "id,done", "--save")
     act("1", "generate-insert", db.schema + "copied", "id", "--save")
@@ -102,11 +155,21 @@ def generates_statements(box, db):
 def serves_scripts(box, db):
     db.fill(2)
     connect = f"var db = DatabaseConnectionFactory.createDatabaseConnection('', '{db.url}', 'lab', '{PASSWORD}');"
-    select = f"{connect} try {{ return db.executeCachedQuery('{UNREAD}'); }} finally {{ db.close(); }}"
-    update = connect + """db.setAutoCommit(false); db.executeUpdate('DELETE FROM t'); db.rollback();
+    select = (
+        f"{connect} try {{ return db.executeCachedQuery('{UNREAD}'); }} finally {{ db.close(); }}"
+    )
+    update = (
+        connect
+        + """db.setAutoCommit(false); db.executeUpdate('DELETE FROM t'); db.rollback();
         for each (var row in results.toArray()) db.executeUpdate('UPDATE t SET done = ? WHERE id = ?', [1, row.get('ID')]);
         db.commit(); db.executeUpdate('DELETE FROM t'); db.close();"""
-    box.serve(box.channel("c", db.reader(select, useScript=True, aggregateResults=True, updateMode=2, update=update)))
+    )
+    box.serve(
+        box.channel(
+            "c",
+            db.reader(select, useScript=True, aggregateResults=True, updateMode=2, update=update),
+        )
+    )
     until(lambda: db.marked() == [1, 2], "the update")
     box.engine.stop()
     expect((len(rows(box, "c")), db.marked()), (1, [1, 2]))
@@ -116,14 +179,18 @@ def loses_no_row_when_killed(box, db):
     kills = box.options.kills
     count = 60 * kills
     db.fill(count)
-    channels = [box.channel("c", db.reader(UNREAD, **MARK_EACH), step="java.lang.Thread.sleep(10);")]
+    channels = [
+        box.channel("c", db.reader(UNREAD, **MARK_EACH), step="java.lang.Thread.sleep(10);")
+    ]
     for _ in range(kills):
         before = len(db.marked())
         box.serve(*channels)
         channels = []
         until(lambda: len(db.marked()) > before or before == count, "progress")
         box.kill()
-        assert set(db.marked()) <= {int(row["id"]) for row in rows(box, "c")}, "a marked row has no message"
+        assert set(db.marked()) <= {
+            int(row["id"]) for row in rows(box, "c")
+        }, "a marked row has no message"
     box.serve()
     until(lambda: len(db.marked()) == count, "all rows")
     ids = [int(row["id"]) for row in rows(box, "c")]
@@ -146,8 +213,12 @@ def streams_a_large_result(box, db):
 
 def reconnects(box, db):
     db.fill(1)
-    box.serve(box.channel("in", destination=db.writer("INSERT INTO t VALUES (${message.rawData}, 0)", **QUEUED)),
-              box.channel("out", db.reader(UNREAD, **MARK_EACH)))
+    box.serve(
+        box.channel(
+            "in", destination=db.writer("INSERT INTO t VALUES (${message.rawData}, 0)", **QUEUED)
+        ),
+        box.channel("out", db.reader(UNREAD, **MARK_EACH)),
+    )
     for n in 2, 3:
         box.send("in", b"%d" % n)
         until(lambda: len(db.marked()) == n, f"row {n}")
@@ -162,25 +233,44 @@ def verifies_tls(box, start):
     for certificate in ca, stranger, ca.issue("lab"):
         certificate.install(box.options.millrace, box.data)
     named = db.url.replace("127.0.0.1", "localhost")
-    cases = {"good": (named, "lab", "ca"), "untrusted": (named, "lab", "stranger"),
-             "wrong_host": (db.url, "lab", "ca"), "anonymous": (named, "", "ca")}
+    cases = {
+        "good": (named, "lab", "ca"),
+        "untrusted": (named, "lab", "stranger"),
+        "wrong_host": (db.url, "lab", "ca"),
+        "anonymous": (named, "", "ca"),
+    }
     files = []
     for name, (url, local, trusted) in cases.items():
-        plugins = ET.fromstring(f"<pluginProperties>{tls_plugin(local, [trusted])}</pluginProperties>")
-        writer = db.writer("SELECT 1", url=url, pluginProperties=plugins, queueEnabled=True, sendFirst=True)
+        plugins = ET.fromstring(
+            f"<pluginProperties>{tls_plugin(local, [trusted])}</pluginProperties>"
+        )
+        writer = db.writer(
+            "SELECT 1", url=url, pluginProperties=plugins, queueEnabled=True, sendFirst=True
+        )
         files.append(box.channel(name, destination=writer))
     box.serve(*files)
     for name in cases:
         box.send(name, b"x")
         result = last_destination(box, name)
         assert result["status"] == ("SENT" if name == "good" else "QUEUED"), (name, result)
-        assert name == "good" or any(word in str(result) for word in ("certificate", "SSL", "denied")), result
+        assert name == "good" or any(
+            word in str(result) for word in ("certificate", "SSL", "denied")
+        ), result
 
 
 def register(start, *extra):
     """Registers the common checks and `extra` ones for the Database subclass `start`."""
-    for function in keeps_values, generates_statements, serves_scripts, loses_no_row_when_killed, streams_a_large_result, *extra:
+    for function in (
+        keeps_values,
+        generates_statements,
+        serves_scripts,
+        loses_no_row_when_killed,
+        streams_a_large_result,
+        *extra,
+    ):
+
         def run(box, function=function):
             function(box, start(box))
+
         run.__name__ = f"{start.__name__.lower()}_{function.__name__}"
         check(run)

@@ -1,11 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Shared helpers for the end-to-end tests: the engine process, ports and an MLLP client."""
-import json, os, pathlib, re, socket, subprocess, threading, time
+import json
+import os
+import pathlib
+import re
+import socket
+import subprocess
+import threading
+import time
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-NOT_DEPLOYED = 3    # exit code of `millrace serve`
-PROTOCOL = 4        # the version for session.open
-PATIENCE = 90       # seconds
+NOT_DEPLOYED = 3  # exit code of `millrace serve`
+PROTOCOL = 4  # the version for session.open
+PATIENCE = 90  # seconds
 _reservations = []
 
 
@@ -81,12 +88,16 @@ class Millrace:
     def cli(self, *args, stdin=None):
         r = subprocess.run([self.binary, *args], input=stdin, capture_output=True, timeout=60)
         if r.returncode:
-            raise RuntimeError(f"{' '.join(args)}: exit {r.returncode}: {r.stderr.decode(errors='replace')[-600:]}")
+            raise RuntimeError(
+                f"{' '.join(args)}: exit {r.returncode}: {r.stderr.decode(errors='replace')[-600:]}"
+            )
         return r.stdout.decode("utf-8")
 
     def messages(self, channel):
         out = self.cli("messages", "--data-dir", str(self.data), "--channel", channel)
-        return sorted((json.loads(l) for l in out.splitlines() if l.strip()), key=lambda m: m["messageId"])
+        return sorted(
+            (json.loads(l) for l in out.splitlines() if l.strip()), key=lambda m: m["messageId"]
+        )
 
     def statistics(self, channel):
         rows = json.loads(self.cli("status", "--data-dir", str(self.data)))["channels"]
@@ -110,10 +121,18 @@ class Window:
         self.start()
 
     def start(self):
-        environment = {name: value for name, value in os.environ.items() if not re.fullmatch(r"XDG_\w+_HOME", name)}
+        environment = {
+            name: value
+            for name, value in os.environ.items()
+            if not re.fullmatch(r"XDG_\w+_HOME", name)
+        }
         with open(self.home.with_suffix(".log"), "ab") as log:
-            self.process = subprocess.Popen(self.command, stdout=log, stderr=log,
-                                            env=environment | {"HOME": str(self.home), "QT_QPA_PLATFORM": "offscreen"})
+            self.process = subprocess.Popen(
+                self.command,
+                stdout=log,
+                stderr=log,
+                env=environment | {"HOME": str(self.home), "QT_QPA_PLATFORM": "offscreen"},
+            )
 
     def kill(self):
         self.process.kill()
@@ -121,11 +140,14 @@ class Window:
 
     def connections(self, engine):
         """Returns the inodes of its sockets that are connected to `engine`, a Millrace."""
-        assert self.process.poll() is None, f"{self.home.name} exited with {self.process.returncode}"
+        assert (
+            self.process.poll() is None
+        ), f"{self.home.name} exited with {self.process.returncode}"
         lines = subprocess.check_output(["ss", "-xpH"], text=True).splitlines()
 
         def column(process, index):
             return {line.split()[index] for line in lines if f",pid={process.pid}," in line}
+
         return column(self.process, 5) & column(engine.process, 7)
 
     def wait_for(self, engine):
@@ -143,11 +165,17 @@ def load_channel(mode, folder, port, connections=8):
 
 def adt(control, filler=b""):
     """A synthetic ADT^A01 of 1 KB, with this control id; `filler` goes to a note segment."""
-    return (b"MSH|^~\\&|LOADAPP|LOADFAC|RECVAPP|RECVFAC|20260102030405||ADT^A01^ADT_A01|" + control + b"|P|2.5\r"
-            b"EVN|A01|20260102030405\r"
-            b"PID|1||0000100001^^^HOSP^MR||TESTFAMILY^GIVEN^" + control + b"||19700101|F|||1 TEST STREET^^TESTVILLE\r"
-            b"PV1|1|I|WARD1^101^1^HOSP\r"
-            b"NTE|1||" + (filler or b"synthetic " * 80) + b"\r")
+    return (
+        b"MSH|^~\\&|LOADAPP|LOADFAC|RECVAPP|RECVFAC|20260102030405||ADT^A01^ADT_A01|"
+        + control
+        + b"|P|2.5\r"
+        b"EVN|A01|20260102030405\r"
+        b"PID|1||0000100001^^^HOSP^MR||TESTFAMILY^GIVEN^"
+        + control
+        + b"||19700101|F|||1 TEST STREET^^TESTVILLE\r"
+        b"PV1|1|I|WARD1^101^1^HOSP\r"
+        b"NTE|1||" + (filler or b"synthetic " * 80) + b"\r"
+    )
 
 
 class Mllp:

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the File Reader and File Writer must do with every kind of file server."""
-import json, os, pathlib, subprocess
+import json
+import os
+import pathlib
+import subprocess
 import xml.etree.ElementTree as ET
 
-from harness import FAST_POLLING, QUEUED, TESTS, check, expect, until
 from driver import reserve_port
+from harness import FAST_POLLING, QUEUED, TESTS, check, expect, until
 
 PASSWORD = "marked-s3cret"
 ODD_NAME = "ä b+c%41#;&.txt"
@@ -14,8 +17,11 @@ NAME_STEP = "$c('name', String(msg).split('=')[0]);"
 
 def scheme_properties(kind, **values):
     content = "".join(f"<{key}>{value}</{key}>" for key, value in values.items())
-    return {"schemeProperties": ET.XML(
-        f'<schemeProperties class="com.mirth.connect.connectors.file.{kind}SchemeProperties">{content}</schemeProperties>')}
+    return {
+        "schemeProperties": ET.XML(
+            f'<schemeProperties class="com.mirth.connect.connectors.file.{kind}SchemeProperties">{content}</schemeProperties>'
+        )
+    }
 
 
 def plugin(xml):
@@ -24,13 +30,20 @@ def plugin(xml):
 
 class FileServer:
     """Serves the folder `root`, which its clients see as `prefix`. Subclasses implement start()."""
+
     scheme, prefix, can_append = "", "", True
 
     def __init__(self, box):
         self.box, self.port, self.root = box, reserve_port(), box.folder / "root"
         self.root.mkdir()
         self.host = f"127.0.0.1:{self.port}"
-        self.settings = {"scheme": self.scheme, "anonymous": False, "username": "me", "password": PASSWORD, "timeout": 60000}
+        self.settings = {
+            "scheme": self.scheme,
+            "anonymous": False,
+            "username": "me",
+            "password": PASSWORD,
+            "timeout": 60000,
+        }
         self.wrong_login = {"password": PASSWORD + "x"}
 
     def put(self, name, pieces):
@@ -49,20 +62,38 @@ class FileServer:
 
     def writer(self, name="writer", **settings):
         """The message "a=1" goes to the file out/a."""
-        own = {"host": f"{self.host}{self.prefix}/out", "outputPattern": "${name}", "outputAppend": False,
-               "template": "${message.rawData}"}
-        return self.box.channel(name, step=NAME_STEP, destination=(
-            "File Writer", "FileDispatcher", self.settings | QUEUED | own | settings))
+        own = {
+            "host": f"{self.host}{self.prefix}/out",
+            "outputPattern": "${name}",
+            "outputAppend": False,
+            "template": "${message.rawData}",
+        }
+        return self.box.channel(
+            name,
+            step=NAME_STEP,
+            destination=("File Writer", "FileDispatcher", self.settings | QUEUED | own | settings),
+        )
 
     def reader(self, channel=None, **settings):
-        own = {"host": f"{self.host}{self.prefix}/in", "checkFileAge": False, "sortBy": "name",
-               "afterProcessingAction": "DELETE", "errorReadingAction": "DELETE"}
-        return self.box.channel("reader", ("File Reader", "FileReceiver", self.settings | FAST_POLLING | own | settings),
-                                **(channel or {}))
+        own = {
+            "host": f"{self.host}{self.prefix}/in",
+            "checkFileAge": False,
+            "sortBy": "name",
+            "afterProcessingAction": "DELETE",
+            "errorReadingAction": "DELETE",
+        }
+        return self.box.channel(
+            "reader",
+            ("File Reader", "FileReceiver", self.settings | FAST_POLLING | own | settings),
+            **(channel or {}),
+        )
 
 
 def received(box):
-    return [message["connectorMessages"][0]["content"]["raw"]["text"] for message in box.engine.messages("reader")]
+    return [
+        message["connectorMessages"][0]["content"]["raw"]["text"]
+        for message in box.engine.messages("reader")
+    ]
 
 
 def stays_queued(box, reason, channel="writer"):
@@ -72,15 +103,34 @@ def stays_queued(box, reason, channel="writer"):
 
 def test_connection(box, *answers):
     """Returns whether Test Connection succeeds for the writer, and what it says."""
-    done = subprocess.run([box.options.millrace, "connector-action", "--data-dir", box.data, "--channel", "writer",
-                           "--connector", "1", "test-connection", *answers], capture_output=True, text=True, timeout=120)
+    done = subprocess.run(
+        [
+            box.options.millrace,
+            "connector-action",
+            "--data-dir",
+            box.data,
+            "--channel",
+            "writer",
+            "--connector",
+            "1",
+            "test-connection",
+            *answers,
+        ],
+        capture_output=True,
+        text=True,
+        timeout=120,
+    )
     return done.returncode == 0, done.stdout + done.stderr
 
 
 def writes_in_every_mode(box, server):
     server.start()
-    box.serve(server.writer(), server.writer("temporary", temporary=True, keepConnectionOpen=False),
-              server.writer("append", outputAppend=True), server.writer("new", errorOnExists=True))
+    box.serve(
+        server.writer(),
+        server.writer("temporary", temporary=True, keepConnectionOpen=False),
+        server.writer("append", outputAppend=True),
+        server.writer("new", errorOnExists=True),
+    )
     ok, text = test_connection(box)
     assert ok or "Trust Host Key" in text, text
     odd = f"x/y/{ODD_NAME}".encode()
@@ -93,18 +143,36 @@ def writes_in_every_mode(box, server):
             box.wait_for(channel, sent=2)
     box.send("writer", b"../escaped=")
     box.wait_for("writer", error=1, queued=0)
-    expect(server.files(), {"out/" + odd.decode(): odd + b"=2", "out/t": b"t=2", "out/n": b"n=first\r\n",
-                            "out/a": b"a=first\r\n" + (b"a=2" if server.can_append else b"")})
+    expect(
+        server.files(),
+        {
+            "out/" + odd.decode(): odd + b"=2",
+            "out/t": b"t=2",
+            "out/n": b"n=first\r\n",
+            "out/a": b"a=first\r\n" + (b"a=2" if server.can_append else b""),
+        },
+    )
 
 
 def reads_and_moves(box, server):
     server.start()
     kept = {"in/.hidden.txt": b"no", "in/other.dat": b"no"}
-    inputs = {"in/a.txt": b"1\r\n", "in/empty.txt": b"", "in/" + ODD_NAME: b"2", "in/sub/a.txt": b"3"}
+    inputs = {
+        "in/a.txt": b"1\r\n",
+        "in/empty.txt": b"",
+        "in/" + ODD_NAME: b"2",
+        "in/sub/a.txt": b"3",
+    }
     for name, content in (kept | inputs).items():
         server.put(name, [content])
-    box.serve(server.reader(fileFilter="*.txt", directoryRecursion=True, afterProcessingAction="MOVE",
-                            moveToDirectory=server.prefix + "/done/new"))
+    box.serve(
+        server.reader(
+            fileFilter="*.txt",
+            directoryRecursion=True,
+            afterProcessingAction="MOVE",
+            moveToDirectory=server.prefix + "/done/new",
+        )
+    )
     after = kept | {"done/new/a.txt": b"3", "done/new/empty.txt": b"", "done/new/" + ODD_NAME: b"2"}
     # A scan is not atomic, so the last move must be over before the one that counts begins.
     until(lambda: "in/sub/a.txt" not in server.names(), "the last file to be moved")
@@ -116,7 +184,12 @@ def reads_and_moves(box, server):
 def keeps_spaces_in_names(box, server):
     server.start()
     names = ["a", "a ", " a", "a\u00a0"]
-    box.serve(server.writer(), server.writer("folder", host=f"{server.host}{server.prefix}/out/${{name}}", outputPattern="x"))
+    box.serve(
+        server.writer(),
+        server.writer(
+            "folder", host=f"{server.host}{server.prefix}/out/${{name}}", outputPattern="x"
+        ),
+    )
     for name in names:
         box.send("writer", f"{name}=".encode())
     box.wait_for("writer", sent=len(names))
@@ -124,8 +197,14 @@ def keeps_spaces_in_names(box, server):
     box.wait_for("folder", error=1)
     expect(server.files(), {"out/" + name: f"{name}=".encode() for name in names})
     folder = server.host + server.prefix
-    box.serve(server.reader(host=folder + "/out", afterProcessingAction="MOVE", moveToDirectory=server.prefix + "/in",
-                            moveToFileName="${originalFilename}"))
+    box.serve(
+        server.reader(
+            host=folder + "/out",
+            afterProcessingAction="MOVE",
+            moveToDirectory=server.prefix + "/in",
+            moveToFileName="${originalFilename}",
+        )
+    )
     until(lambda: server.names() == {"in/" + name for name in names}, "the files to be moved")
     box.serve(server.reader())
     until(lambda: not server.names(), "the files to be deleted")
@@ -136,8 +215,13 @@ def reads_names_that_are_not_utf8(box, server):
     server.start()
     for name in LATIN_NAMES:
         server.put("in/" + name, [b"a"])
-    box.serve(server.reader(afterProcessingAction="MOVE", moveToDirectory=server.prefix + "/done",
-                            moveToFileName="${originalFilename}"))
+    box.serve(
+        server.reader(
+            afterProcessingAction="MOVE",
+            moveToDirectory=server.prefix + "/done",
+            moveToFileName="${originalFilename}",
+        )
+    )
     until(lambda: server.names() == {"done/Möller", "done/Müller"}, "the files to be moved")
     expect(received(box), ["a", "a"])
 
@@ -151,7 +235,7 @@ def reports_a_name_that_the_server_garbles(box, server):
     server.put("in/folder/other", [b"no"])
     box.serve(server.reader(fileSizeMinimum=1))
     until(failures, "the file to be reported")
-    for name in "a", "b":   # Two more polls.
+    for name in "a", "b":  # Two more polls.
         server.put(name, [name.encode()])
         (server.root / name).rename(server.root / "in" / name)
         until(lambda: "in/" + name not in server.names(), "the other file to be deleted")
@@ -167,7 +251,9 @@ def waits_for_the_server_and_the_login(box, server):
     stays_queued(box, server.denial)
     ok, text = test_connection(box)
     assert not ok and server.denial in text, text
-    exposed = text + json.dumps(box.engine.messages("writer")) + (box.data / "serve.log").read_text()
+    exposed = (
+        text + json.dumps(box.engine.messages("writer")) + (box.data / "serve.log").read_text()
+    )
     assert PASSWORD not in exposed
     box.serve(server.writer())
     box.wait_for("writer", sent=1)
@@ -181,10 +267,18 @@ def reads_a_large_batch(box, server):
 
     server.start()
     server.put("in/batch", messages())
-    copy = ("File Writer", "FileDispatcher", {"host": box.folder, "outputPattern": "copy", "template": "${message.rawData}\n"})
-    file = server.reader({"destination": copy, "settings": {"messageStorageMode": "METADATA"}}, processBatch=True)
+    copy = (
+        "File Writer",
+        "FileDispatcher",
+        {"host": box.folder, "outputPattern": "copy", "template": "${message.rawData}\n"},
+    )
+    file = server.reader(
+        {"destination": copy, "settings": {"messageStorageMode": "METADATA"}}, processBatch=True
+    )
     channel = ET.parse(file)
-    hl7 = ET.parse(TESTS / "bench/channels/load_development_1.xml").find("sourceConnector/transformer")
+    hl7 = ET.parse(TESTS / "bench/channels/load_development_1.xml").find(
+        "sourceConnector/transformer"
+    )
     hl7.find("elements").clear()
     channel.find("sourceConnector/transformer")[:] = list(hl7)
     channel.write(file)
@@ -221,8 +315,14 @@ def an_outage_is_no_reading_error(box, server):
     for name in "abc":
         server.put("in/" + name, [name.encode()])
     busy, go = box.folder / "busy", box.folder / "go"
-    box.serve(server.reader({"step": f"FileUtil.write('{busy}', false, '');"
-                                     f"while (!new java.io.File('{go}').exists()) java.lang.Thread.sleep(20);"}))
+    box.serve(
+        server.reader(
+            {
+                "step": f"FileUtil.write('{busy}', false, '');"
+                f"while (!new java.io.File('{go}').exists()) java.lang.Thread.sleep(20);"
+            }
+        )
+    )
     until(busy.exists, "the first message")
     box.stop_peer(process)
     go.touch()
@@ -261,8 +361,12 @@ def trusts_host_keys_only_when_told(box, server):
     trust()
     box.wait_for("writer", sent=3)
     expect(len((box.data / "known_hosts").read_text().splitlines()), 1)
+
     def sockets():
-        return sum(path.is_socket() for path in pathlib.Path(f"/proc/{box.engine.process.pid}/fd").iterdir())
+        return sum(
+            path.is_socket()
+            for path in pathlib.Path(f"/proc/{box.engine.process.pid}/fd").iterdir()
+        )
 
     before = sockets()
     for _ in range(3):
@@ -285,17 +389,40 @@ class SshServer(FileServer):
 
     def new_key(self, name, passphrase=""):
         (self.box.folder / name).unlink(missing_ok=True)
-        subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-a", "1", "-N", passphrase, "-f", self.box.folder / name], check=True)
+        subprocess.run(
+            [
+                "ssh-keygen",
+                "-q",
+                "-t",
+                "ed25519",
+                "-a",
+                "1",
+                "-N",
+                passphrase,
+                "-f",
+                self.box.folder / name,
+            ],
+            check=True,
+        )
 
     def fingerprint(self):
-        return subprocess.check_output(["ssh-keygen", "-lf", self.box.folder / "host.pub"], text=True).split()[1]
+        return subprocess.check_output(
+            ["ssh-keygen", "-lf", self.box.folder / "host.pub"], text=True
+        ).split()[1]
 
 
-COMMON = [writes_in_every_mode, reads_and_moves, keeps_spaces_in_names, waits_for_the_server_and_the_login,
-          reads_a_large_batch]
+COMMON = [
+    writes_in_every_mode,
+    reads_and_moves,
+    keeps_spaces_in_names,
+    waits_for_the_server_and_the_login,
+    reads_a_large_batch,
+]
 
 
 def check_server(kind, scenarios):
     """Registers each scenario as a check with a new server of the class `kind`."""
     for scenario in scenarios:
-        check(lambda box, run=scenario: run(box, kind(box))).__name__ = f"{kind.__name__}.{scenario.__name__}"
+        check(
+            lambda box, run=scenario: run(box, kind(box))
+        ).__name__ = f"{kind.__name__}.{scenario.__name__}"

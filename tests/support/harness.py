@@ -5,7 +5,19 @@ A test script adds this folder to sys.path, marks functions that take a Sandbox 
 with sys.exit(main(__doc__)). One in tests/interop also lists its Debian packages for
 packaging/interop.sh, in a comment line that starts with "packages:".
 """
-import argparse, contextlib, json, os, pathlib, re, shutil, signal, socket, subprocess, sys, tempfile, traceback
+import argparse
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import traceback
 import xml.etree.ElementTree as ET
 
 from driver import TESTS, Millrace, Tally, until
@@ -39,9 +51,23 @@ def maven_classpath(artifacts):
     jars = []
     for artifact in artifacts:
         group, name, version = artifact.split(":")
-        jars.append(pathlib.Path.home().joinpath(".m2/repository", *group.split("."), name, version, f"{name}-{version}.jar"))
+        jars.append(
+            pathlib.Path.home().joinpath(
+                ".m2/repository", *group.split("."), name, version, f"{name}-{version}.jar"
+            )
+        )
         if not jars[-1].exists():
-            subprocess.run([program("mvn"), "-q", "-B", "dependency:get", "-Dtransitive=false", "-Dartifact=" + artifact], check=True)
+            subprocess.run(
+                [
+                    program("mvn"),
+                    "-q",
+                    "-B",
+                    "dependency:get",
+                    "-Dtransitive=false",
+                    "-Dartifact=" + artifact,
+                ],
+                check=True,
+            )
     return ":".join(map(str, jars))
 
 
@@ -83,22 +109,34 @@ class Sandbox(contextlib.ExitStack):
     def __init__(self, options):
         super().__init__()
         self.options, self.binary, self.engine = options, options.millrace, None
-        self.folder = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(prefix="millrace-")))
-        self.folder.chmod(0o755)    # Peers that start as root switch to another user.
+        self.folder = pathlib.Path(
+            self.enter_context(tempfile.TemporaryDirectory(prefix="millrace-"))
+        )
+        self.folder.chmod(0o755)  # Peers that start as root switch to another user.
         self.data = self.folder / "data"
         self.data.mkdir(mode=0o700)
 
     def peer(self, command, port, **options):
         """Starts a server in the foreground and waits until `port` accepts. `options` go to Popen."""
         with open(self.folder / f"peer-{port}.log", "ab") as log:
-            options = {"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log, "cwd": self.folder} | options
-            process = subprocess.Popen([program(str(command[0])), *map(str, command[1:])], start_new_session=True, **options)
+            options = {
+                "stdin": subprocess.DEVNULL,
+                "stdout": log,
+                "stderr": log,
+                "cwd": self.folder,
+            } | options
+            process = subprocess.Popen(
+                [program(str(command[0])), *map(str, command[1:])],
+                start_new_session=True,
+                **options,
+            )
         self.callback(self.stop_peer, process)
 
         def accepts():
             assert process.poll() is None, f"{command[0]} exited with {process.returncode}"
             with socket.socket() as probe:
                 return probe.connect_ex(("127.0.0.1", port)) == 0
+
         until(accepts, f"{command[0]} to listen")
         return process
 
@@ -119,7 +157,10 @@ class Sandbox(contextlib.ExitStack):
             if connector:
                 use_connector(channel, path, *connector[:2])
                 apply_settings(channel.find(path + "properties"), connector[2])
-        apply_settings(channel, {"id": name, "name": name, SOURCE + "transformer//script": step} | (settings or {}))
+        apply_settings(
+            channel,
+            {"id": name, "name": name, SOURCE + "transformer//script": step} | (settings or {}),
+        )
         file = self.folder / f"{name}.xml"
         file.write_bytes(ET.tostring(channel))
         return file
@@ -155,7 +196,9 @@ class Sandbox(contextlib.ExitStack):
 
     def run(self, *arguments, code=0, stdin=None, timeout=120, **options):
         """Runs a command with subprocess.run(). Raises RuntimeError unless it exits with `code`."""
-        done = subprocess.run(self.command(*arguments), input=stdin, capture_output=True, timeout=timeout, **options)
+        done = subprocess.run(
+            self.command(*arguments), input=stdin, capture_output=True, timeout=timeout, **options
+        )
         if done.returncode != code:
             said = os.fsdecode(done.stdout[-600:] + done.stderr[-600:])
             raise RuntimeError(f"{arguments}: exit {done.returncode}: {said}")
@@ -171,7 +214,11 @@ class Sandbox(contextlib.ExitStack):
 
     def spawn(self, *arguments, **options):
         """Starts a command, which is killed when the sandbox closes. `options` go to Popen."""
-        options = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL} | options
+        options = {
+            "stdin": subprocess.DEVNULL,
+            "stdout": subprocess.PIPE,
+            "stderr": subprocess.DEVNULL,
+        } | options
         process = subprocess.Popen(self.command(*arguments), **options)
         self.callback(process.wait)
         self.callback(process.kill)
@@ -188,7 +235,10 @@ class Sandbox(contextlib.ExitStack):
 
     def wait_for(self, channel, **counts):
         """Waits until a channel's statistics have these values, as in sent=2, queued=0."""
-        until(lambda: counts.items() <= self.engine.statistics(channel).items(), f"{counts} in {channel}")
+        until(
+            lambda: counts.items() <= self.engine.statistics(channel).items(),
+            f"{counts} in {channel}",
+        )
 
     def peak_megabytes(self):
         """Returns the engine's peak resident memory."""
@@ -198,7 +248,9 @@ class Sandbox(contextlib.ExitStack):
 
 def option_parser(description, **counts):
     """Returns a parser of the common options. Each of `counts` is an integer option's default."""
-    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=description, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--millrace", required=True, type=os.path.abspath)
     parser.add_argument("--only", default="", help="run the checks whose name contains this")
     for name, default in counts.items():

@@ -38,7 +38,9 @@ class ImportSandbox(Sandbox):
         return self.run("import", *options, self.file(text)).stderr
 
     def states(self):
-        return {row["name"]: row["state"] for row in json.loads(self.run("status").stdout)["channels"]}
+        return {
+            row["name"]: row["state"] for row in json.loads(self.run("status").stdout)["channels"]
+        }
 
     def running_xml(self, *texts, options=()):
         return self.running(*map(self.file, texts), options=options)
@@ -51,13 +53,18 @@ class ImportSandbox(Sandbox):
 
 
 def channel(name, script="return;", export=""):
-    return (CHANNEL.replace(CHANNEL_ID, name).replace("<name>raw_raw<", f"<name>{name}<")
-            .replace("<deployScript>return;", "<deployScript>" + script)
-            .replace("</channel>", f"<exportData>{export}</exportData></channel>"))
+    return (
+        CHANNEL.replace(CHANNEL_ID, name)
+        .replace("<name>raw_raw<", f"<name>{name}<")
+        .replace("<deployScript>return;", "<deployScript>" + script)
+        .replace("</channel>", f"<exportData>{export}</exportData></channel>")
+    )
 
 
 def libraries(name, code, context="CHANNEL_DEPLOY", revision=1, extra=""):
-    return (f"<codeTemplateLibraries><codeTemplateLibrary><id>{name}</id><name>{name}</name>{extra}<codeTemplates>"
-            f"<codeTemplate><id>{name}1</id><name>code</name><revision>{revision}</revision><contextSet><delegate>"
-            f"<contextType>{context}</contextType></delegate></contextSet><properties><type>COMPILED_CODE</type>"
-            f"<code>{code}</code></properties></codeTemplate></codeTemplates></codeTemplateLibrary></codeTemplateLibraries>")
+    return (
+        f"<codeTemplateLibraries><codeTemplateLibrary><id>{name}</id><name>{name}</name>{extra}<codeTemplates>"
+        f"<codeTemplate><id>{name}1</id><name>code</name><revision>{revision}</revision><contextSet><delegate>"
+        f"<contextType>{context}</contextType></delegate></contextSet><properties><type>COMPILED_CODE</type>"
+        f"<code>{code}</code></properties></codeTemplate></codeTemplates></codeTemplateLibrary></codeTemplateLibraries>"
+    )

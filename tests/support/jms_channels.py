@@ -3,7 +3,11 @@
 
 
 def listener(broker, destination, **settings):
-    return "JMS Listener", "JmsReceiver", broker.settings(destination) | {"reconnectIntervalMillis": 200} | settings
+    return (
+        "JMS Listener",
+        "JmsReceiver",
+        broker.settings(destination) | {"reconnectIntervalMillis": 200} | settings,
+    )
 
 
 def sender(broker, destination, url=None, **settings):
@@ -11,7 +15,10 @@ def sender(broker, destination, url=None, **settings):
 
 
 def contents(box, channel):
-    return [message["connectorMessages"][0]["content"]["raw"]["text"] for message in box.engine.messages(channel)]
+    return [
+        message["connectorMessages"][0]["content"]["raw"]["text"]
+        for message in box.engine.messages(channel)
+    ]
 
 
 def received(box, channel):

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Parses the engine's metrics."""
-import json, re
+import json
+import re
 
 
 def parse_metrics(text):
@@ -14,7 +15,10 @@ def parse_metrics(text):
             families.add(family)
         elif not line.startswith("# HELP "):
             assert re.fullmatch(rf"{family}(\{{{label}(,{label})*\}})? \S+", line), line
-            labels = {key: json.loads(f'"{value}"', strict=False) for key, value in re.findall(label, line)}
+            labels = {
+                key: json.loads(f'"{value}"', strict=False)
+                for key, value in re.findall(label, line)
+            }
             samples.append((family, labels, float(line.split()[-1])))
     assert len({repr(sample[:2]) for sample in samples}) == len(samples)
     return samples

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends a steady load over MLLP, and reads back what was stored."""
-import collections, json, subprocess, threading
+import collections
+import json
+import subprocess
+import threading
 
 from driver import Mllp, accepted, adt
 
@@ -33,9 +36,15 @@ class Sender(threading.Thread):
 
 def stored(binary, data, channel):
     """Raw content by control id, each with how often it is there, and the highest message number."""
-    out = subprocess.run([binary, "messages", "--data-dir", str(data), "--channel", channel], capture_output=True, timeout=300)
+    out = subprocess.run(
+        [binary, "messages", "--data-dir", str(data), "--channel", channel],
+        capture_output=True,
+        timeout=300,
+    )
     if out.returncode:
-        raise RuntimeError(f"messages: exit {out.returncode}: {out.stderr.decode(errors='replace')[-600:]}")
+        raise RuntimeError(
+            f"messages: exit {out.returncode}: {out.stderr.decode(errors='replace')[-600:]}"
+        )
     raw, times, last = {}, collections.Counter(), 0
     for line in out.stdout.splitlines():
         message = json.loads(line)

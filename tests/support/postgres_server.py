@@ -1,10 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a private PostgreSQL server."""
-import os, pathlib, shutil, signal, subprocess, sys, time
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import sys
+import time
 
 
 def programs():
-    folders = [p for p in pathlib.Path("/usr/lib/postgresql").glob("*/bin") if (p / "initdb").exists()]
+    folders = [
+        p for p in pathlib.Path("/usr/lib/postgresql").glob("*/bin") if (p / "initdb").exists()
+    ]
     if folders:
         return max(folders, key=lambda p: float(p.parent.name))
     initdb = shutil.which("initdb")
@@ -22,14 +30,55 @@ class Server:
         if os.geteuid() == 0:  # a server refuses to be root
             shutil.chown(self.home, "postgres", "postgres")
             self.owner += ["--reuid=postgres", "--regid=postgres", "--init-groups"]
-        subprocess.run([*self.owner, self.bin / "initdb", "-D", self.home / "data", "-U", "millrace", "-A", "trust", "-E", "UTF8",
-                        "--no-locale", "--no-sync"], check=True, stdout=subprocess.DEVNULL)
+        subprocess.run(
+            [
+                *self.owner,
+                self.bin / "initdb",
+                "-D",
+                self.home / "data",
+                "-U",
+                "millrace",
+                "-A",
+                "trust",
+                "-E",
+                "UTF8",
+                "--no-locale",
+                "--no-sync",
+            ],
+            check=True,
+            stdout=subprocess.DEVNULL,
+        )
 
     def start(self):
-        self.process = subprocess.Popen([*self.owner, self.bin / "postgres", "-D", self.home / "data", "-k", self.home, "-c", "listen_addresses=",
-                                         "-c", "max_connections=200", "-c", "shared_buffers=256MB", "-c", "max_wal_size=4GB"],
-                                        stdout=subprocess.DEVNULL, stderr=open(self.log, "a"))
-        ask = [self.bin / "psql", "-X", "-q", "-d", f"postgresql://millrace@/postgres?host={self.home}", "-c", "SELECT 1"]
+        self.process = subprocess.Popen(
+            [
+                *self.owner,
+                self.bin / "postgres",
+                "-D",
+                self.home / "data",
+                "-k",
+                self.home,
+                "-c",
+                "listen_addresses=",
+                "-c",
+                "max_connections=200",
+                "-c",
+                "shared_buffers=256MB",
+                "-c",
+                "max_wal_size=4GB",
+            ],
+            stdout=subprocess.DEVNULL,
+            stderr=open(self.log, "a"),
+        )
+        ask = [
+            self.bin / "psql",
+            "-X",
+            "-q",
+            "-d",
+            f"postgresql://millrace@/postgres?host={self.home}",
+            "-c",
+            "SELECT 1",
+        ]
         deadline = time.monotonic() + 60
         while subprocess.run(ask, capture_output=True).returncode:
             if self.process.poll() is not None or time.monotonic() > deadline:

@@ -3,7 +3,9 @@
 
 The channel queues each message for a File Writer, whose folder is blocked until the test opens it.
 """
-import contextlib, os, sqlite3
+import contextlib
+import os
+import sqlite3
 import xml.etree.ElementTree as xml
 
 from driver import Mllp, accepted, adt, load_channel, reserve_port, until
@@ -35,24 +37,48 @@ class QueueSandbox(Sandbox):
         channel.find("name").text = CHANNEL
         destinations = channel.find("destinationConnectors")
         del destinations[1:]
-        configure(destinations[0], "File Writer", "FileDispatcher", {
-            "host": "out", "outputPattern": "${message.messageId}", "template": "${message.rawData}",
-            "password": PASSWORD.decode(), "destinationConnectorProperties/queueEnabled": "true",
-            "destinationConnectorProperties/retryIntervalMillis": "500"})
+        configure(
+            destinations[0],
+            "File Writer",
+            "FileDispatcher",
+            {
+                "host": "out",
+                "outputPattern": "${message.messageId}",
+                "template": "${message.rawData}",
+                "password": PASSWORD.decode(),
+                "destinationConnectorProperties/queueEnabled": "true",
+                "destinationConnectorProperties/retryIntervalMillis": "500",
+            },
+        )
         if not listens:
             configure(channel.find("sourceConnector"), "Channel Reader", "VmReceiver", {})
         for elements in channel.iter("elements"):
             elements.clear()
-        channel.find("preprocessingScript").text = "$c('mrn', /PID\\|1\\|\\|(\\d+)/.exec(message)[1]); return message;"
-        for parent, text in [("properties", f"<{option}>true</{option}>") for option in (*encrypted, "storeAttachments")] + [
-                ("properties", "<metaDataColumns><metaDataColumn><name>MRN</name><type>STRING</type>"
-                               "<mappingName>mrn</mappingName></metaDataColumn></metaDataColumns>"),
-                ("properties", "<attachmentProperties><type>Regex</type><properties>"
-                               "<entry><string>regex.pattern0</string><string>ZAT\\|([^|]*)</string></entry>"
-                               "<entry><string>regex.mimetype0</string><string>text/plain</string></entry>"
-                               "</properties></attachmentProperties>"),
-                (".", "<exportData><metadata><enabled>true</enabled><pruningSettings><pruneMetaDataDays>0</pruneMetaDataDays>"
-                      "<archiveEnabled>true</archiveEnabled></pruningSettings></metadata></exportData>")]:
+        channel.find(
+            "preprocessingScript"
+        ).text = "$c('mrn', /PID\\|1\\|\\|(\\d+)/.exec(message)[1]); return message;"
+        for parent, text in [
+            ("properties", f"<{option}>true</{option}>")
+            for option in (*encrypted, "storeAttachments")
+        ] + [
+            (
+                "properties",
+                "<metaDataColumns><metaDataColumn><name>MRN</name><type>STRING</type>"
+                "<mappingName>mrn</mappingName></metaDataColumn></metaDataColumns>",
+            ),
+            (
+                "properties",
+                "<attachmentProperties><type>Regex</type><properties>"
+                "<entry><string>regex.pattern0</string><string>ZAT\\|([^|]*)</string></entry>"
+                "<entry><string>regex.mimetype0</string><string>text/plain</string></entry>"
+                "</properties></attachmentProperties>",
+            ),
+            (
+                ".",
+                "<exportData><metadata><enabled>true</enabled><pruningSettings><pruneMetaDataDays>0</pruneMetaDataDays>"
+                "<archiveEnabled>true</archiveEnabled></pruningSettings></metadata></exportData>",
+            ),
+        ]:
             parent, element = channel.find(parent), xml.fromstring(text)
             parent[:] = [child for child in parent if child.tag != element.tag] + [element]
         path.write_bytes(xml.tostring(channel))

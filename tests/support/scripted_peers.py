@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Peers that give a prepared answer, destinations that send to them, and the resulting statuses."""
-import http.client, socketserver, threading
+import http.client
+import socketserver
+import threading
 import xml.etree.ElementTree as ET
 
 from harness import DESTINATION
@@ -12,7 +14,12 @@ WSDL = """<definitions xmlns="http://schemas.xmlsoap.org/wsdl/" xmlns:s="http://
 
 
 def reply(status, body=b"", *headers, missing=0):
-    lines = [f"HTTP/1.1 {status} X", "Connection: close", f"Content-Length: {len(body) + missing}", *headers]
+    lines = [
+        f"HTTP/1.1 {status} X",
+        "Connection: close",
+        f"Content-Length: {len(body) + missing}",
+        *headers,
+    ]
     return "\r\n".join(lines).encode() + b"\r\n\r\n" + body
 
 
@@ -39,13 +46,25 @@ class Peer(socketserver.ThreadingTCPServer):
 
 
 def http_sender(peer, **settings):
-    return "HTTP Sender", "HttpDispatcher", {"host": peer.url, "content": "${message.rawData}"} | settings
+    return (
+        "HTTP Sender",
+        "HttpDispatcher",
+        {"host": peer.url, "content": "${message.rawData}"} | settings,
+    )
 
 
 def soap_sender(box, peer, **settings):
-    return "Web Service Sender", "WebServiceDispatcher", {
-        "wsdlUrl": box.files([WSDL % peer.url])[0].as_uri(), "service": "{urn:t}S", "port": "{urn:t}P",
-        "envelope": ENVELOPE % "<a>${message.rawData}</a>"} | settings
+    return (
+        "Web Service Sender",
+        "WebServiceDispatcher",
+        {
+            "wsdlUrl": box.files([WSDL % peer.url])[0].as_uri(),
+            "service": "{urn:t}S",
+            "port": "{urn:t}P",
+            "envelope": ENVELOPE % "<a>${message.rawData}</a>",
+        }
+        | settings,
+    )
 
 
 def make_strict(box):
@@ -62,6 +81,8 @@ def outcomes(box, name, connector=1):
 def serve_with_response_step(box, sender, step):
     file = box.channel("out", destination=sender, step=step)
     channel = ET.parse(file)
-    channel.find(DESTINATION + "responseTransformer/elements").extend(channel.find("sourceConnector/transformer/elements"))
+    channel.find(DESTINATION + "responseTransformer/elements").extend(
+        channel.find("sourceConnector/transformer/elements")
+    )
     channel.write(file)
     box.serve(file)

@@ -14,42 +14,84 @@ Other people's channels call real hosts, delete the files they read and run comm
 network but loopback, all files read-only but a scratch folder, no process left behind, and as `nobody` where root started it.
 Where that can't be had, nothing is run (exit 2). Needs Linux 5.12 and util-linux; standard library only.
 """
-import argparse, collections, ctypes, fcntl, json, os, pathlib, re, select, shutil, socket, struct, subprocess, sys, tempfile
+import argparse
+import collections
+import ctypes
+import fcntl
+import json
+import os
+import pathlib
+import re
+import select
+import shutil
+import socket
+import struct
+import subprocess
+import sys
+import tempfile
 import xml.etree.ElementTree as ET
 
 STAGES = ["import", "deploy", "round-trip"]
-SETS = {"channelIds", "enabledChannelIds", "disabledChannelIds", "dependentIds", "dependencyIds", "delegate"}     # their order is chance
+SETS = {
+    "channelIds",
+    "enabledChannelIds",
+    "disabledChannelIds",
+    "dependentIds",
+    "dependencyIds",
+    "delegate",
+}  # their order is chance
 NOBODY = 65534
 TIMEOUT = 30
-CONTROL_CHARACTER = re.compile(rb"&#(x0*(?:[0-8bcef]|1[0-9a-f]));", re.I)     # the reference writes them, XML 1.0 forbids them
+CONTROL_CHARACTER = re.compile(
+    rb"&#(x0*(?:[0-8bcef]|1[0-9a-f]));", re.I
+)  # the reference writes them, XML 1.0 forbids them
 
 
 def refuse(why):
-    print(f"census.py: nothing was run, since channels can't be isolated here: {why}", file=sys.stderr)
+    print(
+        f"census.py: nothing was run, since channels can't be isolated here: {why}", file=sys.stderr
+    )
     sys.exit(2)
 
 
 def run_isolated(details):
     """Starts this program anew, as the first process of new namespaces."""
-    unshare = ["unshare", "--net", "--ipc", "--pid", "--kill-child", "--mount-proc"] + (["--map-root-user"] if os.getuid() else [])
+    unshare = ["unshare", "--net", "--ipc", "--pid", "--kill-child", "--mount-proc"] + (
+        ["--map-root-user"] if os.getuid() else []
+    )
     if not shutil.which("unshare") or subprocess.run([*unshare, "true"]).returncode:
         refuse("unshare is missing or not permitted")
     with tempfile.TemporaryDirectory(prefix="census-") as scratch:
-        inside = ["--inside", scratch, str(os.getuid()), os.readlink("/proc/self/ns/net"), str(details.fileno())]
-        return subprocess.run([*unshare, sys.executable, __file__, *sys.argv[1:], *inside], pass_fds=[details.fileno()]).returncode
+        inside = [
+            "--inside",
+            scratch,
+            str(os.getuid()),
+            os.readlink("/proc/self/ns/net"),
+            str(details.fileno()),
+        ]
+        return subprocess.run(
+            [*unshare, sys.executable, __file__, *sys.argv[1:], *inside],
+            pass_fds=[details.fileno()],
+        ).returncode
 
 
 def seal(scratch, outer_network):
     if os.getpid() != 1 or os.readlink("/proc/self/ns/net") == outer_network:
         refuse("these are no new namespaces")
     with socket.socket() as s:
-        fcntl.ioctl(s, 0x8914, struct.pack("16sH22x", b"lo", 1))     # SIOCSIFFLAGS, IFF_UP
-    for name, value in [("ip_nonlocal_bind", "1"), ("ip_unprivileged_port_start", "0")]:     # listeners name their own machine's addresses
+        fcntl.ioctl(s, 0x8914, struct.pack("16sH22x", b"lo", 1))  # SIOCSIFFLAGS, IFF_UP
+    for name, value in [
+        ("ip_nonlocal_bind", "1"),
+        ("ip_unprivileged_port_start", "0"),
+    ]:  # listeners name their own machine's addresses
         pathlib.Path("/proc/sys/net/ipv4", name).write_text(value)
     libc = ctypes.CDLL(None, use_errno=True)
     read_only = struct.pack("4Q", 1, 0, 0, 0)
-    if (libc.syscall(442, -100, b"/", 0x8000, read_only, ctypes.c_size_t(len(read_only)))     # mount_setattr, AT_FDCWD, AT_RECURSIVE
-            or libc.mount(b"tmpfs", os.fsencode(scratch), b"tmpfs", ctypes.c_ulong(0), b"size=1g")):
+    if libc.syscall(
+        442, -100, b"/", 0x8000, read_only, ctypes.c_size_t(len(read_only))
+    ) or libc.mount(  # mount_setattr, AT_FDCWD, AT_RECURSIVE
+        b"tmpfs", os.fsencode(scratch), b"tmpfs", ctypes.c_ulong(0), b"size=1g"
+    ):
         refuse("mounting: " + os.strerror(ctypes.get_errno()))
 
 
@@ -61,11 +103,23 @@ class Millrace:
         user = [f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups"] if as_nobody else []
         self.command = ["setpriv", "--no-new-privs", "--bounding-set=-all", *user, binary]
         self.home = pathlib.Path(home)
-        self.options = {"cwd": home, "env": {"HOME": home, "TMPDIR": home, "LANG": "C.UTF-8", "PATH": os.defpath}, "stdin": subprocess.DEVNULL}
+        self.options = {
+            "cwd": home,
+            "env": {"HOME": home, "TMPDIR": home, "LANG": "C.UTF-8", "PATH": os.defpath},
+            "stdin": subprocess.DEVNULL,
+        }
 
     def __enter__(self):
-        self.process = subprocess.Popen([*self.command, "serve", "--data-dir", "workspace"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, **self.options)
-        if not select.select([self.process.stdout], [], [], TIMEOUT)[0] or self.process.stdout.readline().strip() != b"ready":
+        self.process = subprocess.Popen(
+            [*self.command, "serve", "--data-dir", "workspace"],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            **self.options,
+        )
+        if (
+            not select.select([self.process.stdout], [], [], TIMEOUT)[0]
+            or self.process.stdout.readline().strip() != b"ready"
+        ):
             sys.exit(f"census.py: `{' '.join(self.command)} serve` did not get ready")
         return self
 
@@ -77,7 +131,12 @@ class Millrace:
     def cli(self, verb, *args):
         """(whether it was done, stdout, the lines of stderr)"""
         try:
-            r = subprocess.run([*self.command, verb, "--data-dir", "workspace", *args], capture_output=True, timeout=TIMEOUT, **self.options)
+            r = subprocess.run(
+                [*self.command, verb, "--data-dir", "workspace", *args],
+                capture_output=True,
+                timeout=TIMEOUT,
+                **self.options,
+            )
         except subprocess.TimeoutExpired:
             return False, b"", [f"no answer within {TIMEOUT} s"]
         return r.returncode == 0, r.stdout, r.stderr.decode(errors="replace").splitlines()
@@ -114,14 +173,20 @@ def examine(engine, xml):
     done, _, said = engine.cli("import", "channel.xml")
     channels = channels_in(xml)
     names = [c.findtext("name", "").strip() for c in channels]
-    exports = [channels_in(engine.cli("export", "--channel", name)[1]) for name in names] if done else []
+    exports = (
+        [channels_in(engine.cli("export", "--channel", name)[1]) for name in names] if done else []
+    )
     if not exports or not all(exports):
         return {"import": said or ["no channel came of it"], "deploy": None, "round-trip": None}
-    result = {"import": [], "deploy": [], "round-trip": [d for c, e in zip(channels, exports) for d in differences(c, e[0])]}
+    result = {
+        "import": [],
+        "deploy": [],
+        "round-trip": [d for c, e in zip(channels, exports) for d in differences(c, e[0])],
+    }
     for name in names:
         done, _, said = engine.cli("deploy", "--channel", name)
         if done:
-            engine.cli("undeploy", "--channel", name)     # the next one may want its port
+            engine.cli("undeploy", "--channel", name)  # the next one may want its port
         else:
             result["deploy"] += said or ["no reason was given"]
     return result
@@ -132,28 +197,48 @@ def reason(line):
     if version := re.search(r"is of version (\d+\.\d+)", line):
         return "version " + version[1]
     line = re.sub(r'^millrace: (channel.xml: )?(Channel ".*?" was not deployed\. )?', "", line)
-    line = re.sub(r'^(Response of )?(Source|Destination \d+ ".*?")(, \w+ data type)?[:,]? ', "", line)
-    return "" if line.startswith((" ", "ERROR SOURCE")) else re.sub(r"\b(step|rule|line) \d+( '.*?')?", r"\1", line)[:160]
+    line = re.sub(
+        r'^(Response of )?(Source|Destination \d+ ".*?")(, \w+ data type)?[:,]? ', "", line
+    )
+    return (
+        ""
+        if line.startswith((" ", "ERROR SOURCE"))
+        else re.sub(r"\b(step|rule|line) \d+( '.*?')?", r"\1", line)[:160]
+    )
 
 
 def figures(results):
-    return ", ".join([f"{len(results)} files"] + [f"{sum(r[stage] == [] for r in results)} {stage}" for stage in STAGES])
+    return ", ".join(
+        [f"{len(results)} files"]
+        + [f"{sum(r[stage] == [] for r in results)} {stage}" for stage in STAGES]
+    )
 
 
 def report(results):
     for stage in STAGES:
-        counts = collections.Counter(text for r in results.values() for text in {reason(line) for line in r[stage] or []} if text)
+        counts = collections.Counter(
+            text
+            for r in results.values()
+            for text in {reason(line) for line in r[stage] or []}
+            if text
+        )
         for text, count in sorted(counts.items(), key=lambda item: (-item[1], item[0])):
             print(f"{count:5} {stage}: {text}")
     for folder in sorted({name.split("/")[0] for name in results if "/" in name}):
-        print(f"{folder}: {figures([r for name, r in results.items() if name.startswith(folder + '/')])}")
+        print(
+            f"{folder}: {figures([r for name, r in results.items() if name.startswith(folder + '/')])}"
+        )
     print(figures(results.values()))
 
 
 def main():
-    p = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    p = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     p.add_argument("--millrace", required=True, type=os.path.abspath)
-    p.add_argument("--json", default=os.devnull, help="write there what was said of each file, in full")
+    p.add_argument(
+        "--json", default=os.devnull, help="write there what was said of each file, in full"
+    )
     p.add_argument("--inside", nargs=4, help=argparse.SUPPRESS)
     p.add_argument("folder", type=pathlib.Path)
     a = p.parse_args()
@@ -168,13 +253,16 @@ def main():
     except OSError as e:
         refuse(e)
     os.umask(0o022)
-    binary = shutil.copy(a.millrace, scratch)     # where `nobody` can reach it
+    binary = shutil.copy(a.millrace, scratch)  # where `nobody` can reach it
     shutil.copy(pathlib.Path(a.millrace).with_name("millrace-render"), scratch)
     results = {}
     for file in sorted(f for f in a.folder.rglob("*.xml") if f.is_file()):
         xml = file.read_bytes()
         if b"<sourceConnector" in xml:
-            with tempfile.TemporaryDirectory(dir=scratch) as home, Millrace(binary, home, uid == "0") as engine:
+            with (
+                tempfile.TemporaryDirectory(dir=scratch) as home,
+                Millrace(binary, home, uid == "0") as engine,
+            ):
                 results[str(file.relative_to(a.folder))] = examine(engine, xml)
     with open(int(details), "w") as out:
         json.dump(results, out, indent=1)

@@ -8,12 +8,20 @@ Several connections send messages until the engine is killed at a random time. E
 message must then be stored exactly once and unchanged. After a restart, the engine must process
 another message under a new ID. Power loss is covered by tests/engine/store.
 """
-import argparse, os, pathlib, random, subprocess, sys, tempfile, threading, time
+import argparse
+import os
+import pathlib
+import random
+import subprocess
+import sys
+import tempfile
+import threading
+import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from driver import Millrace, Mllp, Tally, accepted, adt, load_channel, reserve_port
 from mllp_traffic import Sender, stored
-from driver import Millrace, Mllp, Tally, accepted, adt, reserve_port, load_channel
 
 
 def one_run(binary, mode, connections, chance):
@@ -46,7 +54,9 @@ def one_run(binary, mode, connections, chance):
         if not acknowledged:
             problems.append("nothing was acknowledged before the kill")
         if refused:
-            problems.append(f"{refused} replies that are no AA, as {next(r for s in senders for r in s.refused)!r}")
+            problems.append(
+                f"{refused} replies that are no AA, as {next(r for s in senders for r in s.refused)!r}"
+            )
         raw, times, last = stored(binary, data, channel)
         lost = [c for c in acknowledged if c not in raw]
         changed = [c for c, message in acknowledged.items() if c in raw and raw[c] != message]
@@ -67,12 +77,21 @@ def one_run(binary, mode, connections, chance):
         after, _, new_last = stored(binary, data, channel)
         if b"AFTER" not in after or new_last <= last:
             problems.append("the message after the restart is not there under a new number")
-        return {"after_ms": delay * 1000, "sent": sum(s.sent for s in senders), "acknowledged": len(acknowledged),
-                "stored": len(raw), "lost": len(lost), "changed": len(changed), "problems": problems}
+        return {
+            "after_ms": delay * 1000,
+            "sent": sum(s.sent for s in senders),
+            "acknowledged": len(acknowledged),
+            "stored": len(raw),
+            "lost": len(lost),
+            "changed": len(changed),
+            "problems": problems,
+        }
 
 
 def main():
-    p = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    p = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     p.add_argument("--millrace", required=True)
     p.add_argument("--runs", type=int, default=10)
     p.add_argument("--modes", default="development,production,raw")
@@ -80,13 +99,18 @@ def main():
     p.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
     a = p.parse_args()
     print(f"seed {a.seed}")
-    print(f"{'mode':12} {'run':>3} {'kill after ms':>13} {'sent':>6} {'acknowledged':>12} {'stored':>6} {'lost':>4} {'changed':>7}")
+    print(
+        f"{'mode':12} {'run':>3} {'kill after ms':>13} {'sent':>6} {'acknowledged':>12} {'stored':>6} {'lost':>4} {'changed':>7}"
+    )
     tally, chance = Tally(), random.Random(a.seed)
     for mode in a.modes.split(","):
         for run in range(1, a.runs + 1):
             try:
                 r = one_run(a.millrace, mode, a.connections, chance)
-                print(f"{mode:12} {run:3d} {r['after_ms']:13.0f} {r['sent']:6d} {r['acknowledged']:12d} {r['stored']:6d} {r['lost']:4d} {r['changed']:7d}", flush=True)
+                print(
+                    f"{mode:12} {run:3d} {r['after_ms']:13.0f} {r['sent']:6d} {r['acknowledged']:12d} {r['stored']:6d} {r['lost']:4d} {r['changed']:7d}",
+                    flush=True,
+                )
                 problems = r["problems"]
             except (OSError, RuntimeError, subprocess.SubprocessError, ValueError) as e:
                 print(f"{mode:12} {run:3d}")

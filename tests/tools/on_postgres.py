@@ -9,7 +9,11 @@ Starts a private server on a Unix socket and passes the tool a wrapper in place 
 wrapper creates a database for each new workspace, writes its URL to the file `database`, and runs
 BIN. Exits with 77 if PostgreSQL is not installed.
 """
-import pathlib, stat, subprocess, sys, tempfile
+import pathlib
+import stat
+import subprocess
+import sys
+import tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -43,9 +47,17 @@ def main():
         server.start()
         try:
             wrapper = top / "millrace"
-            wrapper.write_text(WRAPPER.format(psql=server.bin / "psql", socket=server.home, binary=pathlib.Path(sys.argv[2]).resolve()))
+            wrapper.write_text(
+                WRAPPER.format(
+                    psql=server.bin / "psql",
+                    socket=server.home,
+                    binary=pathlib.Path(sys.argv[2]).resolve(),
+                )
+            )
             wrapper.chmod(wrapper.stat().st_mode | stat.S_IXUSR)
-            return subprocess.run([sys.executable, sys.argv[3], "--millrace", wrapper, *sys.argv[4:]]).returncode
+            return subprocess.run(
+                [sys.executable, sys.argv[3], "--millrace", wrapper, *sys.argv[4:]]
+            ).returncode
         finally:
             server.stop()
 
