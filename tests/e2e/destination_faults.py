@@ -212,5 +212,16 @@ def a_response_transformer_can_accept_another_host(box):
     expect(numbers(peer), [1])
 
 
+@check
+def a_303_to_a_page_on_another_host_warns(box):
+    peer = Peer(box, Http)
+    box.serve(box.channel("out", destination=http_sender(peer)))
+    for host, page in ("localhost", b"<html>"), ("127.0.0.1", b"<html>"), ("localhost", b"{}"):
+        peer.answer = reply(303, b"", f"Location: http://{host}:{peer.port}/page")
+        peer.page = reply(200, page)
+        box.send("out", b"m1")
+    expect(outcomes(box, "out"), [("SENT", 1), ("SENT", 0), ("SENT", 0)])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
