@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module(millrace_services UNITY_BATCH_SIZE 10
     DEPENDS
+        millrace_testing
         millrace_api
         millrace_workspace
         millrace_runtime

@@ -170,7 +170,7 @@ void TestTemplateText::warnsOfReferencesLeftAsText()
     ConnectorMessage message;
     message.channelMap.insert(u"data"_s, u"${e}"_s);
     QStringList warnings;
-    QVERIFY(OutgoingProperties(configured, type).render({&message, {}}, warnings));
+    QVERIFY(OutgoingProperties(configured, type).render({&message, {}}, warnings, warnings));
     QCOMPARE(
         warnings,
         (QStringList{u"${a} has no value and was left as text in the setting \"body\"."_s,

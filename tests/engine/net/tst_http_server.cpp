@@ -22,7 +22,7 @@ struct Harness
 {
     Result<void> start(std::function<void(HttpExchange &)> handle)
     {
-        options.address = {u"127.0.0.1"_s, freePort()};
+        options.address = {u"127.0.0.1"_s, testing::freePort()};
         options.handle = std::move(handle);
         options.failed = [](const SocketAddress &, const Error &) {};
         options.connected = options.disconnected = [](const SocketAddress &) {};

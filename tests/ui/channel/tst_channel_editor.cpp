@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_pane.h"
@@ -24,7 +25,6 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/key_cap.h"
 #include "ui/widgets/message_bar.h"
-#include "workspace_fixture.h"
 
 #include <QAbstractItemModelTester>
 #include <QComboBox>

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
 #include "ui/channel/storage_table_model.h"
@@ -17,7 +18,6 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
-#include "workspace_fixture.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>

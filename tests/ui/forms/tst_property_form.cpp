@@ -9,6 +9,7 @@
 #include "tests/support/idle.h"
 #include "tests/support/pigeon_sender.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
 #include "ui/channel/connector_action_button.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/connector_text.h"
@@ -24,7 +25,6 @@
 #include "ui/forms/template_variables.h"
 #include "ui/messages/viewer/sent_properties.h"
 #include "ui/theme/theme.h"
-#include "workspace_fixture.h"
 
 #include <QAction>
 #include <QCheckBox>
