@@ -62,12 +62,12 @@ private Q_SLOTS:
             "batch.cpp: warning", // Names only a charset.
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentence()", // About settings.
+            "database_reader.cpp: rows", // Only their number.
             "error_events.cpp: text", // The callers pass literals.
             "error_events.cpp: warning", // ConnectorMessage::warnings quote no content.
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "natives.cpp: text", // What a script asks to log.
             "partial_write.cpp: offset", // A position in a file.
-            "remote_writer.cpp: offset", // Likewise.
             "source_queue.cpp: text", // The callers pass literals.
             "static_resources.cpp: encoded.warning", // Names only a charset.
         };
