@@ -6,6 +6,8 @@
 #include <QCoreApplication>
 #include <QFileDialog>
 #include <QInputDialog>
+#include <QPointer>
+#include <QScopeGuard>
 
 namespace millrace::ui {
 
@@ -36,13 +38,14 @@ QString askForEnginePath(QWidget *parent, const PathQuestion &question,
     QString label = QCoreApplication::translate("EnginePath", "Absolute path on %1:").arg(host);
     if (!question.warning.isEmpty())
         label.prepend(question.warning + u'\n');
-    QInputDialog dialog(parent);
-    dialog.setWindowTitle(question.title);
-    dialog.setLabelText(label);
-    dialog.setTextValue(question.current);
-    dialog.resize(scaled(560, parent), dialog.sizeHint().height());
-    while (dialog.exec() == QDialog::Accepted) {
-        if (const QString path = dialog.textValue().trimmed(); path.startsWith(u'/'))
+    const QPointer<QInputDialog> dialog = new QInputDialog(parent); // See askForEngineFolder().
+    const auto cleanup = qScopeGuard([&dialog] { delete dialog; });
+    dialog->setWindowTitle(question.title);
+    dialog->setLabelText(label);
+    dialog->setTextValue(question.current);
+    dialog->resize(scaled(560, parent), dialog->sizeHint().height());
+    while (dialog->exec() == QDialog::Accepted) {
+        if (const QString path = dialog->textValue().trimmed(); path.startsWith(u'/'))
             return path;
     }
     return {};
@@ -51,7 +54,14 @@ QString askForEnginePath(QWidget *parent, const PathQuestion &question,
 QString askForEngineFolder(QWidget *parent, const PathQuestion &question)
 {
     return askForEnginePath(parent, question, [&](const QString &title) {
-        return QFileDialog::getExistingDirectory(parent, title, question.current);
+        // The parent can be a dialog that deletes itself, and this one, when its save succeeds.
+        const QPointer<QFileDialog> dialog = new QFileDialog(parent, title, question.current);
+        dialog->setFileMode(QFileDialog::Directory);
+        dialog->setOption(QFileDialog::ShowDirsOnly);
+        const bool isAccepted = dialog->exec() == QDialog::Accepted && dialog;
+        const QString folder = isAccepted ? dialog->selectedFiles().value(0) : QString();
+        delete dialog;
+        return folder;
     });
 }
 
