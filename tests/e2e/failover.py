@@ -266,6 +266,12 @@ class Site:
 
     def fail_over(self, fault, with_backlog):
         """Returns the takeover time in seconds."""
+        # A message names the engine that queued it. That is also the one that sends it only if
+        # the backlog of the previous failover is gone.
+        earlier = {control for sender in self.senders for control in list(sender.acknowledged)}
+        until(
+            lambda: all(earlier <= set(peer.taken) for peer in self.peers.values()), "the backlog"
+        )
         old, new = self.active, self.spare
         if fault != "isolate":
             new.serve("--standby")
