@@ -143,7 +143,9 @@ def command_output(binary, data, *arguments, code=0, env=None):
 
 
 def check_commands_without_engine(binary, data, path, name):
-    command_output(binary, data, "import", path)
+    command_output(binary, data, "prune", code=1)  # There is no workspace yet.
+    data.mkdir(mode=0o700, exist_ok=True)
+    Millrace(binary, data, [path]).stop()
     command_output(binary, data, "pruner-settings", "--block-size", "77")
     assert json.loads(command_output(binary, data, "pruner-settings"))["blockSize"] == 77
     command_output(binary, data, "prune")
