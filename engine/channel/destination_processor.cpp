@@ -340,6 +340,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
         return m_settings.queueEnabled ? read()
                                        : m_compiled.storeOutage->outlast(m_processing.stop, read);
     };
+    m_wasSendable = false;
     Reattacher reattacher(m_compiled, m_message);
     const auto whole = readStore(
         [&] { return m_destination.withAttachments(reattacher, properties); });
@@ -381,7 +382,8 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
                     .error = reason,
                     .retry = SendRetry::Never};
         }
-        if (reattached)
+        m_wasSendable = reattached.ok();
+        if (m_wasSendable)
             return sent;
     }
     const Error &error = reattached.error();
@@ -413,7 +415,7 @@ Response DestinationProcessor::attempt(const PropertyTree &properties)
     Response response = sendAndValidate(properties);
     const bool wasAccepted = response.status == MessageStatus::Sent
         || (m_wasDelivered && response.retry == SendRetry::Never);
-    if (!warning.isEmpty() && !wasAccepted) {
+    if (!warning.isEmpty() && m_wasSendable && !wasAccepted) {
         explainFailure(response, warning);
         response.status = failed;
         if (m_settings.queueEnabled && response.retry == SendRetry::Never)

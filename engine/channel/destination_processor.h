@@ -88,6 +88,7 @@ private:
     QStringList m_storedWarnings;
     QStringList m_unsetCredentials; ///< The labels of such settings in the latest properties.
     bool m_isTransformed = false;
+    bool m_wasSendable = false; ///< Whether the last attempt had content that may be sent.
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
 };

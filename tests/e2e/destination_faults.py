@@ -120,6 +120,15 @@ def an_unset_credential_is_sent_with_a_warning(box):
 
 
 @check
+def a_missing_attachment_does_not_wait_for_the_credential(box):
+    peer = Peer(box, Http, SUCCESS)
+    box.serve(box.channel("out", destination=http_sender(peer, headers=BEARER, **QUEUED)))
+    box.send("out", b"${ATTACH:0f8fad5b-d9cb-469f-a165-70867728950e}")
+    box.send("out", b"m2")
+    box.wait_for("out", error=1, sent=1)
+
+
+@check
 def each_retry_resolves_the_credential(box):
     class LogsIn(Protected):
         def handle(self):
