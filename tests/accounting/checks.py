@@ -225,7 +225,10 @@ def check_backlog(workspace, model, round_):
         for each in round_.messages
         if (outcome := model.outcomes[round_.blocked].get(each.id))
     ]
-    certain = sum(each.content is not None and len(each.statuses) == 1 for each in outcomes)
+    certain = sum(
+        each.content is not None and len(each.statuses) == 1 and not each.may_fail_earlier
+        for each in outcomes
+    )
     # A queue may render a template or reattach only when it is the message's turn, and a stop can return the last marker to the broker.
     possible = sum(
         each.content is not None or each.rule in (Rule.TEMPLATE, Rule.TOKEN) for each in outcomes

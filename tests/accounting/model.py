@@ -60,6 +60,7 @@ class Outcome:
     is_taken: bool = False  # by the peer or the next channel
     is_doubtful: bool = False
     rule: Rule | None = None  # the special rule that this case exercises
+    may_fail_earlier: bool = False  # at a destination on the way to this one
 
     def allows(self, content):
         """Malformed UTF-8 may pass through unchanged, or become U+FFFD. The model does not know the IDs in a token."""
@@ -158,7 +159,7 @@ class Model:
             return 1 + stores
         return stores if self.meets_outage(message_id) else 0
 
-    def _process(self, channel, message_id, text):
+    def _process(self, channel, message_id, text, may_fail_earlier=False):
         if channel.extracts_attachments:
             text = re.sub(r"(?<=\|DOC\|\|)\w+", "${ATTACH:%s:*}" % channel.name, text)
         chain_has_ended = False
@@ -172,9 +173,11 @@ class Model:
                 outcome, chain_has_ended = Outcome({"ERROR"}), True
             else:
                 outcome = self._send(channel, destination, message_id, text)
+            outcome.may_fail_earlier = may_fail_earlier
             self.outcomes[destination.name][message_id] = outcome
             if destination.target and outcome.is_taken:
-                self._process(destination.target, message_id, outcome.content.decode())
+                may_fail = may_fail_earlier or "ERROR" in outcome.statuses
+                self._process(destination.target, message_id, outcome.content.decode(), may_fail)
 
     def _send(self, channel, destination, message_id, text):
         text = render(
