@@ -23,7 +23,7 @@ set(MILLRACE_QUICK_TESTS
     tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules)
 
 # These keep several cores busy. They count as three jobs, and are otherwise treated as long tests.
-set(MILLRACE_HEAVY_TESTS accounting tst_crashes)
+set(MILLRACE_HEAVY_TESTS accounting)
 
 # These start first, so that the run does not end with one of them alone, and have more time.
 set(MILLRACE_LONG_TESTS
@@ -32,4 +32,5 @@ set(MILLRACE_LONG_TESTS
     interop_broker_proton interop_ftp interop_postgresql interop_sftp interop_tcp_tls
     interop_webdav key_rotation key_rotation_on_postgres large_backlog lifecycle queue_order
     stalled_file_servers stored_data tst_conformance tst_contact_sheet tst_disk_trouble
-    tst_message_store tst_monkey tst_random_walk tst_search_index)
+    tst_message_store tst_monkey tst_random_walk tst_search_index tst_crashes tst_shared_objects
+    tst_hostile_scripts format)

@@ -453,11 +453,11 @@ def main():
             (folder / each).mkdir(0o700)
         os.environ["XDG_RUNTIME_DIR"] = str(folder / "run")
         path, name = load_channel("development", folder, port)
+        check_commands_without_engine(options.millrace, folder / "stopped", path, name)
         engine = Millrace(options.millrace, folder / "data", [path])
         try:
             check_malformed_requests(engine)
             check_relay(engine)
-            check_commands_without_engine(options.millrace, folder / "stopped", path, name)
             check_commands_through_ssh(options.millrace, folder, name)
             check_concurrent_commands(options.millrace, folder)
             check_other_user(engine)

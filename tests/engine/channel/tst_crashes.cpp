@@ -4,7 +4,7 @@
 // delivery must be in order, only the message in flight may be sent twice, and statistics must
 // match the stored rows.
 //
-// MILLRACE_RIG=full tests every occurrence of each crash point. The default is the first and
+// MILLRACE_CRASHES=full tests every occurrence of each crash point. The default is the first and
 // fourth.
 #include "engine/base/literals.h"
 #include "tests/engine/channel/crash_harness.h"
@@ -257,7 +257,7 @@ void TestCrashes::everyPoint()
     {
         const QTemporaryDir folder;
         World world({}, &disk, folder.path());
-        if (qEnvironmentVariable("MILLRACE_RIG") != QLatin1String("full"))
+        if (qEnvironmentVariable("MILLRACE_CRASHES") != QLatin1String("full"))
             world.wanted = {1, 4};
         PipelineHarness harness({}, folder.path(), shape.isJournaled ? 0 : messageCount);
         configure(harness, shape, world);
