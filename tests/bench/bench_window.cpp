@@ -368,10 +368,6 @@ void benchSelect()
     awaited(engine->messages().send(id, message));
     MessageBrowser *browser = openMessages(*window, id);
     Stopwatch timer;
-    browser->panes()->setStages({{0, ContentType::Raw},
-                                 {0, ContentType::Transformed},
-                                 {0, ContentType::Encoded},
-                                 {1, ContentType::Encoded}});
     wait("the message", [&] { return browser->shownMessage() > 0; });
     const auto isComplete = [&] {
         for (int number = 1; number <= 4; ++number) {

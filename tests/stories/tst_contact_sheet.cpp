@@ -397,11 +397,6 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
     look(u"messages"_s);
-    for (const PaneLayout layout : {PaneLayout::SourceStages, PaneLayout::Everything}) {
-        page->browser()->panes()->setPaneLayout(layout);
-        look(layout == PaneLayout::SourceStages ? u"messages-source-story"_s
-                                                : u"messages-everything"_s);
-    }
     for (const char *job : {"reprocess", "export", "import", "delete"}) {
         QAction *action = m_window->registry()->find(u"messages."_s + QLatin1String(job));
         QVERIFY(action);

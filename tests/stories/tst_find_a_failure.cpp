@@ -242,7 +242,7 @@ void tst_FindAFailure::reprocess()
     QVERIFY(waitForIdle());
     QCOMPARE(statuses(), sent);
     QCOMPARE(browser->shownMessage(), m_failed);
-    QVERIFY(m_person->click("detailsButton") && m_person->clickTab("detailTabs", u"Errors"_s));
+    QVERIFY(m_person->clickTab("detailTabs", u"Errors"_s));
     const auto *errors = m_person->see<QTextBrowser>("errors");
     QVERIFY(errors && errors->toPlainText().contains(u"No errors."_s));
     m_person->keepScreen("failure-8-sent");

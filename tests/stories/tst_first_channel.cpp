@@ -105,7 +105,6 @@ void tst_FirstChannel::readOne()
     QVERIFY(waitForIdle());
     QCOMPARE(browser->shownMessage(), qint64(97));
     MessagePanes *panes = browser->panes();
-    QVERIFY(m_person->chooseFromMenu("layoutButton", {paneLayoutName(PaneLayout::Everything)}));
     const auto shown = [panes](StageKey key) -> QString {
         for (int number = 1; number <= panes->paneCount(); ++number) {
             ContentPane *pane = panes->pane(number);

@@ -126,7 +126,6 @@ protected:
         m_panes->resize(1400, 700);
         m_panes->setChannel(channel());
         m_panes->setDestination(2);
-        m_panes->tools()->setOn(PaneTools::Toggle::Details, true);
         m_panes->setMessage(message());
         m_panes->show();
         QApplication::setActiveWindow(m_panes.get());

@@ -383,7 +383,6 @@ void tst_MessageBrowser::copiesInTheOtherForm()
     open();
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->shownMessage(), MessageId(1));
-    m_browser->panes()->setStages({{0, ContentType::Raw}, {0, ContentType::Transformed}});
     const auto copy = [this](int number) {
         QString name;
         ContentPane *pane = m_browser->panes()->pane(number);

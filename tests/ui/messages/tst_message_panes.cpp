@@ -6,6 +6,7 @@
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_path.h"
 #include "ui/messages/viewer/pane_panels.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
@@ -36,21 +37,20 @@ private Q_SLOTS:
     void initTestCase() { begin(u"tst_message_panes"_s); }
     void init() { openPanes(); }
     void fiveStagesAtOnce();
-    void stageMenu();
-    void detailsFollowTheScale();
     void panesByKey();
-    void layouts();
+    void pathChoosesTheConnector();
+    void longPathKeepsTheDestinationInView();
+    void takesTheChannelFromTheMessage();
+    void opensAtTheFirstChange_data();
+    void opensAtTheFirstChange();
+    void lateMessageClearsThePanes();
     void titleMenu();
-    void destinationFollows();
     void explainsMissingStages();
     void sentPanel();
     void responsePanel();
     void emptyContentKeepsNoOtherNotice();
     void errorOfAResponseFollowsTheTheme();
     void errorResponseIsAmongTheErrors();
-    void choosesColumns_data();
-    void choosesColumns();
-    void emptyPanesShrink();
     void wrapsLines();
     void maximizesAPane();
     void findsText();
@@ -80,39 +80,6 @@ void tst_MessagePanes::fiveStagesAtOnce()
     }
 }
 
-void tst_MessagePanes::stageMenu()
-{
-    m_panes->setStages({{0, ContentType::Raw}});
-    auto *menu = m_panes->findChild<QMenu *>(u"stageMenu"_s);
-    Q_EMIT menu->aboutToShow();
-    QVERIFY(action("Raw", menu)->isChecked() && !action("Raw", menu)->isEnabled());
-    action("Sent", menu)->trigger();
-    QCOMPARE(m_panes->stages(),
-             (std::vector<StageKey>{{0, ContentType::Raw}, {2, ContentType::Sent}}));
-    QCOMPARE(m_panes->activePane(), 2);
-    Q_EMIT menu->aboutToShow();
-    action("Raw", menu)->trigger();
-    QCOMPARE(m_panes->stages(), (std::vector<StageKey>{{2, ContentType::Sent}}));
-    QVERIFY(shownText(m_panes->pane(1)).contains(u"LABSYS"_s));
-}
-
-// At 200 % the details had half of what they need.
-void tst_MessagePanes::detailsFollowTheScale()
-{
-    const int before = m_panes->details()->width();
-    const QFont normal = QApplication::font();
-    QFont large = normal;
-    large.setPointSizeF(normal.pointSizeF() * 2);
-    QApplication::setFont(large);
-    m_panes = std::make_unique<MessagePanes>();
-    m_panes->resize(2800, 1400);
-    m_panes->tools()->setOn(PaneTools::Toggle::Details, true);
-    m_panes->show();
-    QVERIFY(waitForIdle());
-    QVERIFY(m_panes->details()->width() >= 2 * before - 8);
-    QApplication::setFont(normal);
-}
-
 void tst_MessagePanes::panesByKey()
 {
     for (int number = 1; number <= 5; ++number) {
@@ -122,23 +89,6 @@ void tst_MessagePanes::panesByKey()
     }
 }
 
-void tst_MessagePanes::layouts()
-{
-    auto *button = m_panes->findChild<QToolButton *>(u"layoutButton"_s);
-    QVERIFY(button);
-    const std::vector<size_t> counts{3, 3, 2, 5};
-    const QList<QAction *> actions = button->menu()->actions().first(4);
-    for (int i = 0; i < actions.size(); ++i) {
-        actions[i]->trigger();
-        QCOMPARE(m_panes->stages().size(), counts[size_t(i)]);
-        QCOMPARE(std::ranges::count_if(actions, &QAction::isChecked), 1);
-        QVERIFY(actions[i]->isChecked());
-    }
-    actions[2]->trigger();
-    QCOMPARE(m_panes->stages(),
-             (std::vector<StageKey>{{0, ContentType::Raw}, {2, ContentType::Sent}}));
-}
-
 void tst_MessagePanes::titleMenu()
 {
     auto *title = m_panes->pane(3)->findChild<QToolButton *>(u"stageTitle"_s);
@@ -146,36 +96,101 @@ void tst_MessagePanes::titleMenu()
     QVERIFY(title->text().startsWith(u"Source · Encoded"_s));
     Q_EMIT title->menu()->aboutToShow();
     QStringList texts;
-    QAction *response = nullptr;
-    for (QAction *action : title->menu()->actions()) {
+    for (const QAction *action : title->menu()->actions().first(6))
         texts += action->text();
-        if (action->text() == u"Response"_s)
-            response = action; // the last: D2's
-    }
-    QVERIFY(texts.contains(u"D1 Archive"_s));
-    QVERIFY(texts.contains(u"Resp. transformed"_s));
-    m_panes->setStages(
-        {{0, ContentType::Raw}, {0, ContentType::Transformed}, {0, ContentType::Encoded}});
-    response->trigger();
-    QCOMPARE(m_panes->pane(3)->stage(), (StageKey{2, ContentType::Response}));
-    QVERIFY(title->text().startsWith(u"D2 Lab · Response"_s));
+    QCOMPARE(texts.join(u','), u"Source,Encoded,D1 Archive,Encoded,D2 Lab,Encoded"_s);
+    title->menu()->actions().at(5)->trigger();
+    QCOMPARE(m_panes->pane(3)->stage(), (StageKey{2, ContentType::Encoded}));
+    QVERIFY(title->text().startsWith(u"D2 Lab · Encoded"_s));
 }
 
-void tst_MessagePanes::destinationFollows()
+void tst_MessagePanes::pathChoosesTheConnector()
 {
-    auto *button = m_panes->findChild<QAbstractButton *>(u"destinationButton"_s);
-    QVERIFY(button);
-    QCOMPARE(button->text(), u"D2 Lab"_s);
-    QVERIFY(button->accessibleName().contains(u"Error"_s));
-    QTest::mouseClick(button, Qt::LeftButton);
-    auto *menu = m_panes->findChild<QMenu *>(u"destinationMenu"_s);
-    QVERIFY(menu && menu->isVisible());
-    QTest::keyClick(menu, Qt::Key_Up); // from Lab to Archive
-    menu->setActiveAction(menu->actions().first());
-    QTest::keyClick(menu, Qt::Key_Return);
-    QCOMPARE(m_panes->destination(), 1);
-    QCOMPARE(m_panes->pane(5)->stage(), (StageKey{1, ContentType::Response}));
+    ChannelConfig config = channel();
+    config.destinations[1].transformer.steps.emplace_back().enabled = true;
+    m_panes->setChannel(config);
+    const auto steps = m_panes->findChildren<QAbstractButton *>(u"pathStep"_s);
+    QCOMPARE(steps.size(), 3);
+    QCOMPARE(steps[2]->accessibleName(), u"D2 Lab · Error"_s);
+    const auto connectorsAfter = [this](QAbstractButton *step) {
+        QTest::mouseClick(step, Qt::LeftButton);
+        QString connectors;
+        for (const StageKey stage : m_panes->stages())
+            connectors += QString::number(stage.connector);
+        return connectors;
+    };
+    QCOMPARE(connectorsAfter(steps[1]), u"00011"_s);
     QCOMPARE(m_panes->pane(5)->notice(), u"The response is empty."_s);
+    QCOMPARE(connectorsAfter(steps[2]), u"02222"_s);
+    QCOMPARE(connectorsAfter(steps[0]), u"00022"_s);
+}
+
+void tst_MessagePanes::longPathKeepsTheDestinationInView()
+{
+    Message wide = message();
+    for (int id = 3; id <= 40; ++id) {
+        wide.connectorMessages.push_back(wide.connectorMessages[1]);
+        wide.connectorMessages.back().metaDataId = id;
+    }
+    m_panes->setMessage(wide);
+    const auto steps = m_panes->findChildren<QAbstractButton *>(u"pathStep"_s);
+    QVERIFY(steps.first()->isVisible() && !steps.last()->isVisible());
+    auto *more = m_panes->findChild<QToolButton *>(u"wholePath"_s);
+    QVERIFY(m_panes->path()->rect().contains(more->geometry()) && more->isVisible());
+    Q_EMIT more->menu()->aboutToShow();
+    more->menu()->actions().last()->trigger();
+    QCOMPARE(m_panes->destination(), 40);
+    QVERIFY(steps.last()->isVisible());
+}
+
+void tst_MessagePanes::takesTheChannelFromTheMessage()
+{
+    ChannelConfig other = channel();
+    other.id = u"c2"_s;
+    other.name = u"Billing"_s;
+    other.destinations.resize(1);
+    other.destinations[0].name = u"Ledger"_s;
+    m_panes->setChannelLookup([&other](const ChannelId &) { return Result(other); });
+    Message billed = message();
+    billed.channelId = other.id;
+    billed.connectorMessages.pop_back();
+    m_panes->setMessage(billed);
+    m_panes->setChannel(channel());
+    QCOMPARE(m_panes->pane(4)->accessibleName(), u"D1 Ledger · Sent"_s);
+    QCOMPARE(m_panes->path()->steps().front().label, u"Billing: Source"_s);
+    QVERIFY(shownText(m_panes->pane(4)).startsWith(u"MSH|"_s));
+}
+
+void tst_MessagePanes::opensAtTheFirstChange_data()
+{
+    QTest::addColumn<QByteArray>("before");
+    QTest::newRow("HL7") << QByteArray(raw + QByteArray("NTE|1\r").repeated(200) + "NTE|2||old\r");
+    QTest::newRow("large") << QByteArray(withObservations(3000).connectorMessages[0].raw->data
+                                         + "NTE|2||old\r");
+    QTest::newRow("JSON") << QByteArray("{\"a\":[" + QByteArray("1,").repeated(200) + "\"old\"]}");
+}
+
+void tst_MessagePanes::opensAtTheFirstChange()
+{
+    QFETCH(QByteArray, before);
+    Message changed = message();
+    changed.connectorMessages[0].raw = Content{before, {}};
+    changed.connectorMessages[0].encoded = Content{before.replace("old", "new"), {}};
+    m_panes->setMessage(changed);
+    QVERIFY(waitForIdle());
+    const ContentText *text = m_panes->pane(3)->text();
+    QCOMPARE(text->differences().size(), 1u);
+    QVERIFY(text->viewport()->rect().contains(text->cursorRect(text->document()->find(u"new"_s))));
+}
+
+void tst_MessagePanes::lateMessageClearsThePanes()
+{
+    m_panes->expectMessage();
+    m_panes->setMessage(message());
+    QVERIFY(waitForIdle() && m_panes->message());
+    m_panes->expectMessage();
+    QVERIFY(waitForIdle() && !m_panes->message());
+    QVERIFY(shownText(m_panes->pane(1)).isEmpty() && m_panes->path()->steps().empty());
 }
 
 void tst_MessagePanes::explainsMissingStages()
@@ -294,55 +309,6 @@ void tst_MessagePanes::errorResponseIsAmongTheErrors()
     QCOMPARE(m_panes->details()->errorCount(), 0);
 }
 
-void tst_MessagePanes::choosesColumns_data()
-{
-    QTest::addColumn<QString>("shapes");
-    QTest::addColumn<int>("width");
-    QTest::addColumn<QString>("columns");
-    QTest::newRow("five stages") << "WTWWW" << 1200 << "14 2 35";
-    QTest::newRow("very wide") << "WTWWW" << 2800 << "1 2 3 4 5";
-    QTest::newRow("split view") << "WTWWW" << 600 << "134 25";
-    QTest::newRow("narrow") << "WW" << 400 << "12";
-    QTest::newRow("four") << "WWWW" << 1200 << "13 24";
-    QTest::newRow("not transformed") << "WEWWW" << 1200 << "124 35";
-    QTest::newRow("only raw") << "WEEEE" << 1200 << "12345";
-    QTest::newRow("first is empty") << "EW" << 1200 << "12";
-    QTest::newRow("no message") << "EEEEE" << 1200 << "14 2 35";
-}
-
-void tst_MessagePanes::choosesColumns()
-{
-    QFETCH(QString, shapes);
-    QFETCH(int, width);
-    std::vector<PaneShape> panes;
-    for (const QChar letter : shapes)
-        panes.push_back(PaneShape(u"WTE"_s.indexOf(letter)));
-    QString found;
-    for (const std::vector<size_t> &column : paneColumns(panes, width)) {
-        for (const size_t pane : column)
-            found += QString::number(pane + 1);
-        found += u' ';
-    }
-    QTEST(found.trimmed(), "columns");
-}
-
-void tst_MessagePanes::emptyPanesShrink()
-{
-    m_panes->focusPane(3);
-    QVERIFY(waitForIdle());
-    const int half = m_panes->pane(3)->height();
-    m_panes->setDestination(1); // Its response is empty.
-    QVERIFY(waitForIdle());
-    QVERIFY(m_panes->pane(5)->height() < 80);
-    QVERIFY(m_panes->pane(3)->height() > half * 3 / 2);
-    QCOMPARE(cutTexts(*m_panes->pane(5)), QStringList());
-    m_panes->resize(900, 700); // Pane 3 moves to another column.
-    QVERIFY(waitForIdle());
-    QCOMPARE(m_panes->pane(3)->parentWidget(), m_panes->pane(1)->parentWidget());
-    QVERIFY(m_panes->pane(3)->text()->hasFocus());
-    QCOMPARE(m_panes->activePane(), 3);
-}
-
 void tst_MessagePanes::wrapsLines()
 {
     Message wide = message();
@@ -382,7 +348,7 @@ void tst_MessagePanes::maximizesAPane()
     QTest::keyClick(m_panes->pane(2)->text(), Qt::Key_F4);
     QVERIFY(waitForIdle());
     QCOMPARE(visible(), u"2"_s);
-    QVERIFY(m_panes->pane(2)->width() > 3 * before.width());
+    QVERIFY(m_panes->pane(2)->width() >= 3 * before.width() - 2);
     QTest::keyClick(m_panes.get(), Qt::Key_4, Qt::ControlModifier);
     QCOMPARE(visible(), u"4"_s);
     QVERIFY(m_panes->pane(4)->text()->hasFocus());
@@ -392,8 +358,10 @@ void tst_MessagePanes::maximizesAPane()
     QCOMPARE(m_panes->pane(2)->size(), before);
     QTest::mouseClick(m_panes->pane(5)->findChild<QWidget *>(u"maximizePane"_s), Qt::LeftButton);
     QCOMPARE(visible(), u"5"_s);
-    m_panes->setPaneLayout(PaneLayout::BeforeAndAfter); // Removes the maximized pane.
-    QCOMPARE(visible().size(), 1);
+    QTest::keyClick(m_panes.get(), Qt::Key_6, Qt::ControlModifier);
+    QVERIFY(visible().isEmpty() && m_panes->details()->width() == m_panes->width());
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_F4);
+    QCOMPARE(visible(), u"12345"_s);
 }
 
 void tst_MessagePanes::findsText()
@@ -435,13 +403,20 @@ void tst_MessagePanes::revealsErrors()
     const auto show = [this](const Message &shown) {
         m_panes->setMessage(shown);
         m_panes->revealErrors();
-        return m_panes->details()->isVisible();
+        return m_panes->details()->page();
     };
-    QVERIFY(show(fine)); // The user has opened the details.
-    m_panes->tools()->setOn(PaneTools::Toggle::Details, false);
-    QVERIFY(show(message()));
-    QCOMPARE(m_panes->details()->page(), MessageDetails::Page::Errors);
-    QVERIFY(!show(fine));
+    using Page = MessageDetails::Page;
+    m_panes = std::make_unique<MessagePanes>();
+    m_panes->setChannel(channel());
+    m_panes->details()->setPage(Page::Info);
+    QCOMPARE(show(fine), Page::Info);
+    QCOMPARE(m_panes->destination(), 1);
+    QCOMPARE(show(message()), Page::Errors);
+    QCOMPARE(m_panes->destination(), 2);
+    QCOMPARE(show(fine), Page::Info);
+    m_panes->setDestination(1);
+    QCOMPARE(show(message()), Page::Errors);
+    QCOMPARE(m_panes->destination(), 1); // The user has chosen it.
 }
 
 void tst_MessagePanes::namesTheRejectingRule()
@@ -508,7 +483,7 @@ void tst_MessagePanes::notStoredLeadsToTheMode()
 
 void tst_MessagePanes::stateIsRemembered()
 {
-    m_panes->setStages({{0, ContentType::Encoded}, {2, ContentType::Sent}});
+    m_panes->showStage({2, ContentType::Encoded});
     const QByteArray state = m_panes->saveState();
     MessagePanes other;
     other.setChannel(channel());

@@ -49,8 +49,10 @@ class tst_MessageWorkflows : public QObject
 private Q_SLOTS:
     void init();
     void cleanup();
-    void contentGetsTheRoom_data();
-    void contentGetsTheRoom();
+    void showsRowsAndStages_data();
+    void showsRowsAndStages();
+    void movingThroughMessagesMovesNoPane();
+    void newSearchClearsThePanes();
     void maximizesViewerAndTable();
     void choosesColumns();
     void searchesByField();
@@ -106,46 +108,109 @@ void tst_MessageWorkflows::saveExample(const std::function<void(PropertyTree &)>
     QVERIFY(waitForIdle());
 }
 
-void tst_MessageWorkflows::contentGetsTheRoom_data()
+void tst_MessageWorkflows::showsRowsAndStages_data()
 {
     QTest::addColumn<QSize>("size");
-    QTest::addColumn<double>("leastShare");
-    QTest::newRow("1440") << QSize(1440, 900) << 0.45;
-    QTest::newRow("1280") << QSize(1280, 720) << 0.35;
-    QTest::newRow("1920") << QSize(1920, 1080) << 0.45;
+    QTest::addColumn<int>("leastRows");
+    QTest::newRow("1280") << QSize(1280, 720) << 6;
+    QTest::newRow("1440") << QSize(1440, 900) << 10;
+    QTest::newRow("1920") << QSize(1920, 1080) << 13;
 }
 
-// The share is that of the text viewports, which exclude headers, line numbers and scroll bars, in
-// the area of the window.
-void tst_MessageWorkflows::contentGetsTheRoom()
+void tst_MessageWorkflows::showsRowsAndStages()
 {
     QFETCH(QSize, size);
-    QFETCH(double, leastShare);
+    QFETCH(int, leastRows);
     m_window->resize(size);
+    QVERIFY(waitForIdle());
     m_browser->showMessage(3);
     QVERIFY(waitForIdle());
     keepScreen(*m_window, u"browser-%1"_s.arg(size.width()));
     QCOMPARE(m_window->size(), size);
     const MessagePanes *panes = m_browser->panes();
-    const QStringList expected{u"MSH|"_s, u"<HL7Message>"_s, u"MSH|"_s, u"|LABSYS|LAB|2026"_s,
+    // What is changed first must be in view.
+    const QStringList expected{u"MSH|"_s, u"MUSTERMANN"_s, u"MUSTERMANN"_s, u"LABSYS"_s,
                                u"MSA|AA|"_s};
     QCOMPARE(panes->paneCount(), expected.size());
-    double area = 0;
     for (int number = 1; number <= panes->paneCount(); ++number) {
         const ContentText *text = panes->pane(number)->text();
-        QVERIFY(text->toPlainText().contains(expected[number - 1]));
+        const QRect visible = text->viewport()->visibleRegion().boundingRect();
+        const QTextCursor found = text->document()->find(expected[number - 1]);
+        QVERIFY(!found.isNull() && visible.contains(text->cursorRect(found)));
         QCOMPARE(text->horizontalScrollBar()->maximum(), 0);
-        const QRect viewport = text->viewport()->visibleRegion().boundingRect();
-        area += viewport.width() * viewport.height();
+        QVERIFY(visible.height() >= 7 * text->fontMetrics().height());
+        QVERIFY(visible.width() >= 36 * text->fontMetrics().horizontalAdvance(u'x'));
     }
-    const double share = area / (size.width() * size.height());
-    qInfo("Content covers %.1f%% of the window", share * 100);
-    QVERIFY(share >= leastShare);
     const MessageTableView *table = m_browser->table();
     QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
     QVERIFY(table->columnWidth(model()->columnOf(Column::Note)) >= 200);
-    QVERIFY(table->viewport()->height() >= 4 * table->visualRect(model()->index(0, 0)).height());
+    const int rows = table->viewport()->visibleRegion().boundingRect().height()
+        / table->visualRect(model()->index(0, 0)).height();
+    qInfo("%d rows; panes of %d by %d pixels", rows, panes->pane(1)->width(),
+          panes->pane(1)->height());
+    QVERIFY(rows >= leastRows);
     QCOMPARE(cutTexts(*m_browser), QStringList());
+}
+
+void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()
+{
+    saveExample([](PropertyTree &channel) {
+        channel.set("preprocessingScript",
+                    "if (message == 'throw') throw 'no '.repeat(300); return message;");
+    });
+    Engine &engine = m_workspace->engine();
+    QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, exampleChannelId())));
+    QByteArrayList contents{"throw", "not HL7", QByteArray("\0\1\2", 3), "{\"a\": 1}"};
+    for (const SampleMessage &sample : sampleMessages())
+        contents += sample.content;
+    contents += contents.last() + "\rNTE|1||" + QByteArray("long ").repeated(2000);
+    for (int number = 0; number < 95; ++number) {
+        RawMessage message{contents[number % contents.size()]};
+        if (number % 7 == 0)
+            message.attachments = {{Attachment::newId(), u"text/plain"_s, "note"}};
+        QVERIFY(await(engine.messages().send(exampleChannelId(), message)));
+    }
+    m_window->resize(1280, 720);
+    m_browser->setFilterText(u"id:1.."_s);
+    QVERIFY(waitForIdle());
+    const MessagePanes *panes = m_browser->panes();
+    const auto places = [&] {
+        QList<QRect> rects;
+        for (int number = 1; number <= 6; ++number) {
+            const QWidget *cell = number < 6 ? static_cast<QWidget *>(panes->pane(number))
+                                             : panes->details();
+            rects += QRect(cell->mapTo(m_window.get(), QPoint()), cell->size());
+        }
+        return rects;
+    };
+    const QList<QRect> first = places();
+    m_browser->showMessage(100);
+    QSet<QString> looks;
+    for (MessageId id = 100; id >= 1; --id) {
+        QVERIFY(waitForIdle());
+        QCOMPARE(panes->message()->messageId, id);
+        QCOMPARE(places(), first);
+        looks += panes->pane(2)->notice().left(20) + panes->pane(4)->notice();
+        QTest::keyClick(m_browser->table(), Qt::Key_Down);
+    }
+    QVERIFY(looks.size() >= 2);
+    m_browser->setFilterText(u"Sampleson"_s); // The hits bring up the find bar.
+    QVERIFY(waitForIdle() && find<QLineEdit>("findInPanes")->isVisible());
+    QCOMPARE(places(), first);
+    keepScreen(*m_window, u"browser-hits"_s);
+    m_browser->setFilterText(u"status:E"_s);
+    QVERIFY(waitForIdle());
+    keepScreen(*m_window, u"browser-errors"_s);
+}
+
+void tst_MessageWorkflows::newSearchClearsThePanes()
+{
+    m_browser->setFilterText(u"Fictum"_s);
+    QVERIFY(!m_browser->panes()->message());
+    QVERIFY(m_browser->panes()->pane(1)->text()->toPlainText().isEmpty());
+    QVERIFY(!m_window->registry()->find(u"messages.trace"_s)->isEnabled());
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->panes()->message()->messageId, MessageId(5));
 }
 
 void tst_MessageWorkflows::maximizesViewerAndTable()
@@ -161,7 +226,6 @@ void tst_MessageWorkflows::maximizesViewerAndTable()
     QTest::keyClick(m_window.get(), Qt::Key_F7, Qt::ShiftModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->panes()->height(), height);
-    m_window->registry()->run(u"messages.details"_s);
     m_browser->panes()->focusPane(1);
     QVERIFY(m_browser->panes()->pane(1)->text()->find(u"Fictum"_s));
     QTest::keyClick(m_window.get(), Qt::Key_F, Qt::ControlModifier);

@@ -195,21 +195,20 @@ void tst_PaneContents::parsesLargeTextsInBackground()
     large.connectorMessages[0].raw->data = grown(raw);
     large.connectorMessages[0].encoded->data = grown(encoded);
     large.connectorMessages[2].sent->data = sentXml(grown(encoded));
-    m_panes->setStages({{0, ContentType::Raw}, {0, ContentType::Encoded}, {2, ContentType::Sent}});
     m_panes->setMessage(large);
-    QVERIFY(shownText(m_panes->pane(3)).isEmpty());
+    QVERIFY(shownText(m_panes->pane(4)).isEmpty());
     QVERIFY(waitForIdle());
-    QCOMPARE(differing(2), expected);
     QCOMPARE(differing(3), expected);
-    QVERIFY(shownText(m_panes->pane(3)).startsWith(u"MSH|"_s));
+    QCOMPARE(differing(4), expected);
+    QVERIFY(shownText(m_panes->pane(4)).startsWith(u"MSH|"_s));
     // What comes too late is dropped.
     m_panes->setMessage(large);
     m_panes->setMessage(message());
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
-    QCOMPARE(shownText(m_panes->pane(3)),
+    QCOMPARE(shownText(m_panes->pane(4)),
              QString::fromUtf8(encoded).replace(QLatin1Char('\r'), QLatin1Char('\n')));
-    QCOMPARE(differing(3), expected);
+    QCOMPARE(differing(4), expected);
 }
 
 void tst_PaneContents::hitsAreMarkedAndWalked()
@@ -264,7 +263,8 @@ void tst_PaneContents::matchesFollowDisplayedContent()
     auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
     m_panes->setSearch(searchFor(u"testfamily"_s));
     QCOMPARE(label->text(), u"4 hits"_s);
-    m_panes->setStages({{0, ContentType::Raw}, {0, ContentType::Encoded}});
+    for (const ContentType missing : {ContentType::ProcessedRaw, ContentType::Transformed})
+        m_panes->showStage({missing == ContentType::Transformed ? 2 : 0, missing});
     QCOMPARE(label->text(), u"2 hits"_s);
     QTest::mouseClick(tool("Mask"), Qt::LeftButton); // what is hidden is not found
     QCOMPARE(label->text(), u"No hits"_s);
@@ -272,6 +272,7 @@ void tst_PaneContents::matchesFollowDisplayedContent()
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
     QCOMPARE(label->text(), u"2 hits"_s);
     m_panes->clear(u"No message is selected."_s);
+    m_panes->showStage({0, ContentType::Raw});
     QVERIFY(!label->isVisible());
     // The first hit of the next message comes into view, also in a large one, when its slice has
     // come.
@@ -303,7 +304,6 @@ void tst_PaneContents::reportsMatchesInRemainder()
     while (data.size() < (2 << 20))
         data += "OBX|1|NM|3141-9^WEIGHT^LN||70.4|kg|||||F|||20260302101458\r";
     data += "NTE|1||needle\rNTE|2||needle\r";
-    m_panes->setStages({{0, ContentType::Raw}});
     m_panes->setSearch(searchFor(u"needle"_s));
     m_panes->setMessage(large);
     auto *bar = m_panes->pane(1)->findChild<MessageBar *>();

@@ -113,13 +113,13 @@ void tst_PatientMask::maskCoversTheSentPanel()
 
 void tst_PatientMask::maskCoversTheReason()
 {
-    m_panes->setStages({{2, ContentType::ResponseTransformed}});
-    QVERIFY2(m_panes->pane(1)->notice().contains(u"Unknown patient 000123"_s),
-             qPrintable(m_panes->pane(1)->notice()));
+    m_panes->showStage({2, ContentType::ResponseTransformed});
+    QVERIFY2(m_panes->pane(5)->notice().contains(u"Unknown patient 000123"_s),
+             qPrintable(m_panes->pane(5)->notice()));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QVERIFY2(m_panes->pane(1)->notice().contains(u"Unknown patient \u2022"_s),
-             qPrintable(m_panes->pane(1)->notice()));
-    QVERIFY(!m_panes->pane(1)->notice().contains(u"000123"_s));
+    QVERIFY2(m_panes->pane(5)->notice().contains(u"Unknown patient \u2022"_s),
+             qPrintable(m_panes->pane(5)->notice()));
+    QVERIFY(!m_panes->pane(5)->notice().contains(u"000123"_s));
 }
 
 void tst_PatientMask::masksLargeMessageInBackground()

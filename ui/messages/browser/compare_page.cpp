@@ -152,7 +152,6 @@ QWidget *ComparePage::buildBody()
     for (Side &side : m_sides) {
         side.pane = new ContentPane;
         side.pane->setNumber(panes->count() + 1);
-        side.pane->setClosable(ContentPane::Closable::No);
         side.pane->text()->setWrap(ContentText::Wrap::On);
         panes->addWidget(side.pane);
         connect(side.pane, &ContentPane::contentArrived, this, &ComparePage::markDifferences);

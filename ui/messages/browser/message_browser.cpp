@@ -67,6 +67,8 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_splitter = new QSplitter(Qt::Vertical, this);
     m_panes = new MessagePanes;
     m_panes->setConversions({authoring::serialize, authoring::deserialize, &m_conversions});
+    m_panes->setChannelLookup(
+        [&channelService](const ChannelId &id) { return channelService.channelConfig(id); });
     m_topBar = new QHBoxLayout;
     m_topBar->addWidget(m_searchBar, 1, Qt::AlignTop);
     m_topBar->addWidget(m_panes->tools(), 0, Qt::AlignTop);
@@ -186,7 +188,10 @@ void MessageBrowser::connectActions()
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
         Q_EMIT scriptRequested(m_channelId, connector, location);
     };
-    connect(m_panes, &MessagePanes::scriptRequested, this, openScript);
+    connect(m_panes, &MessagePanes::scriptRequested, this,
+            [this](MetaDataId connector, const SourceLocation &location) {
+                Q_EMIT scriptRequested(m_panes->channel().id, connector, location);
+            });
     connect(m_table, &MessageTableView::ruleRequested, this, openScript);
     connect(m_actions, &MessageActions::messageCreated, this, [this](MessageId id) {
         m_toFollow = id;
@@ -200,13 +205,15 @@ void MessageBrowser::connectActions()
                                : MessageTableModel::Texts::Shown);
     });
     connect(m_panes, &MessagePanes::storageRequested, this,
-            [this] { Q_EMIT storageRequested(m_channelId); });
+            [this] { Q_EMIT storageRequested(m_panes->channel().id); });
     connect(m_panes, &MessagePanes::attachmentRequested, this,
             [this](MessageId message, const QString &id) {
-                whenReady(this, m_messageService.attachment(m_channelId, message, id),
-                          [this, message, id](const Result<Attachment> &attachment) {
-                              m_panes->details()->attachments()->showContent(message, id,
-                                                                             attachment);
+                const ChannelId channel = m_panes->channel().id;
+                whenReady(this, m_messageService.attachment(channel, message, id),
+                          [this, channel, message, id](const Result<Attachment> &attachment) {
+                              if (channel == m_panes->channel().id)
+                                  m_panes->details()->attachments()->showContent(message, id,
+                                                                                 attachment);
                           });
             });
     connect(m_actions, &MessageActions::filterRequested, m_filterLine,
@@ -223,6 +230,7 @@ void MessageBrowser::connectActions()
     const auto update = [this] { updateActions(); };
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
     connect(m_model, &MessageTableModel::pageLoaded, this, update);
+    connect(m_panes, &MessagePanes::messageChanged, this, update);
     connect(m_model, &QAbstractItemModel::modelReset, this, update);
     updateActions();
 }
@@ -284,12 +292,11 @@ void MessageBrowser::resizeEvent(QResizeEvent *event)
     updateSplit();
 }
 
-// Unless the user decides, the table gets four rows, and a third of any height beyond that of a
-// laptop's screen.
+// Unless the user decides, the table gets whole rows: half of what the smallest panes leave.
 void MessageBrowser::updateSplit()
 {
     const int rowHeight = m_table->heightForRows(0);
-    const int rows = 4 + std::max(0, height() - scaled(750, this)) / 3 / rowHeight;
+    const int rows = std::max(3, (m_splitter->height() - scaled(150, this)) / 2 / rowHeight - 1);
     const int table = m_tableHeight > 0 ? m_tableHeight : m_table->heightForRows(rows);
     m_splitter->setSizes({table, m_splitter->height() - m_splitter->handleWidth() - table});
 }
@@ -461,7 +468,12 @@ void MessageBrowser::runFilter()
     m_failedBar->dismiss();
     m_selectFirst = true;
     m_wanted = 0; // A message that is still loading may not match the new filter.
+    if (const MessageId shown = std::exchange(m_shown, 0))
+        m_shownBefore = shown;
+    m_shownFailed = false;
+    m_panes->clear({});
     m_ranLine = m_filterLine->text().trimmed();
+    m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setQuery(filter.query(m_channelId));
     m_panes->setSearch({filter.conditions.contents, filter.conditions.connectors});
 }
@@ -507,7 +519,7 @@ void MessageBrowser::rowsArrived()
         }
     } else if (m_selectFirst && m_model->rowCount() > 0) {
         m_selectFirst = false;
-        const QModelIndex shown = m_model->indexOf(m_shown);
+        const QModelIndex shown = m_model->indexOf(m_shown ? m_shown : m_shownBefore);
         m_table->setCurrentIndex(shown.isValid() ? shown : m_model->index(0, 0));
     }
 }
@@ -562,7 +574,6 @@ void MessageBrowser::updateEmptyState()
     if (!m_shownFailed) {
         m_shown = 0;
         m_panes->clear(isFiltered ? tr("No message is selected.") : tr("Nothing to show yet."));
-        m_panes->revealErrors();
         updateActions();
     }
 }
@@ -608,6 +619,8 @@ void MessageBrowser::loadMessage(MessageId id)
 {
     // Load one message at a time, so that moving quickly through the rows skips those in between.
     m_wanted = id;
+    if (id != m_shown)
+        m_panes->expectMessage();
     if (m_isLoadingMessage)
         return;
     m_isLoadingMessage = true;

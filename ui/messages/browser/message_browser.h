@@ -115,6 +115,7 @@ private:
     const ChannelId m_channelId;
     ChannelConfig m_channel;
     MessageId m_shown = 0;
+    MessageId m_shownBefore = 0; ///< Selected again if the new search finds it.
     MessageId m_wanted = 0; ///< The latest request; other replies are ignored.
     MessageId m_toSelect = 0; ///< Selected when its row arrives.
     MessageId m_toFollow = 0; ///< Likewise, but without changing the filter to get that row.

@@ -76,29 +76,4 @@ std::vector<StageComparison> compareStages(const std::array<ComparedMessage, 2> 
     return stages;
 }
 
-std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
-                                           const std::array<TextFormat, 2> &formats)
-{
-    const std::array sources{OutlineSource(texts[0], formats[0].kind),
-                             OutlineSource(texts[1], formats[1].kind)};
-    const auto before = authoring::contentFields(sources[0].bytes(), formats[0]);
-    const auto after = authoring::contentFields(sources[1].bytes(), formats[1]);
-    std::array<ChangedRanges, 2> changed;
-    for (const authoring::FieldChange &change : authoring::changedFields(before, after)) {
-        for (const size_t side : {0u, 1u}) {
-            const authoring::ContentField *field = side == 0 ? change.before : change.after;
-            if (!field)
-                continue;
-            FieldRange range = field->range;
-            range.start = sources[side].positionOf(range.start);
-            range.end = sources[side].positionOf(range.end);
-            changed[side].ranges.push_back({range.start, range.end});
-            changed[side].byName.insert(field->name(), range);
-        }
-    }
-    for (ChangedRanges &side : changed)
-        std::ranges::sort(side.ranges, {}, &TextRange::start);
-    return changed;
-}
-
 } // namespace millrace::ui

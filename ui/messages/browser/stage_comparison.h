@@ -34,14 +34,4 @@ struct StageComparison
 /// masks hide the values of the differences, but do not change which are found.
 std::vector<StageComparison> compareStages(const std::array<ComparedMessage, 2> &messages);
 
-/// The fields of a displayed text that differ from those of another one.
-struct ChangedRanges
-{
-    std::vector<TextRange> ranges; ///< Sorted.
-    QHash<QString, FieldRange> byName; ///< With positions in the display text.
-};
-/// Returns the changed fields of each of two displayed texts.
-std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
-                                           const std::array<TextFormat, 2> &formats);
-
 } // namespace millrace::ui

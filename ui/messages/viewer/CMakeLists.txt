@@ -24,17 +24,17 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         content_search.cpp
         content_text.cpp
         content_tree.cpp
-        destination_button.cpp
         display_text.cpp
-        name_value_tree.cpp
         field_differences.cpp
         field_map.cpp
         hex_view.cpp
         maps_page.cpp
         message_details.cpp
         message_panes.cpp
+        message_path.cpp
+        name_value_tree.cpp
         pane_find_bar.cpp
-        pane_layout.cpp
+        pane_grid.cpp
         pane_panels.cpp
         pane_tools.cpp
         patient_mask.cpp

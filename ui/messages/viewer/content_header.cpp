@@ -142,7 +142,7 @@ void ContentHeader::setChannel(const ChannelConfig &channel)
 void ContentHeader::setTitle(const QString &title)
 {
     m_ownTitle = title;
-    m_badge->hide();
+    showOptionalParts();
     showTitle();
 }
 
@@ -206,7 +206,21 @@ void ContentHeader::setMaximized(bool isMaximized)
     m_maximize->setIcon(icon(isMaximized ? u"restore"_s : u"maximize"_s, Token::Text2));
     m_maximize->setToolTip(isMaximized ? tr("Show all panes") : tr("Maximize pane"));
     m_maximize->setAccessibleName(m_maximize->toolTip());
-    m_maximize->show();
+    m_canMaximize = true;
+    showOptionalParts();
+}
+
+// The keyboard and a double click do without these.
+void ContentHeader::showOptionalParts()
+{
+    const bool isWide = width() >= scaled(260, this);
+    m_badge->setVisible(isWide && m_ownTitle.isEmpty());
+    m_maximize->setVisible(isWide && m_canMaximize);
+}
+
+void ContentHeader::resizeEvent(QResizeEvent *)
+{
+    showOptionalParts();
 }
 
 void ContentHeader::mouseDoubleClickEvent(QMouseEvent *)
@@ -229,8 +243,12 @@ void ContentHeader::fillMenu()
         connectors.push_back(destination.metaDataId);
     for (const MetaDataId connector : connectors) {
         const ConnectorConfig *config = m_channel->connector(connector);
-        menu->addSection(connectorLabel(connector, config ? config->name : QString()));
-        for (const ContentType type : stagesOf(connector)) {
+        std::vector<ContentType> types = stagesOf(connector);
+        std::erase_if(
+            types, [this](ContentType type) { return m_keepsToPlace && paneOf(type) != m_number; });
+        if (!types.empty())
+            menu->addSection(connectorLabel(connector, config ? config->name : QString()));
+        for (const ContentType type : types) {
             const StageKey key{connector, type};
             QAction *action = menu->addAction(contentLabel(type), this,
                                               [this, key] { Q_EMIT stageChosen(key); });
@@ -241,8 +259,6 @@ void ContentHeader::fillMenu()
     menu->addSeparator();
     menu->addActions(actions());
     addSave();
-    menu->addAction(tr("Close pane"), this, &ContentHeader::closeRequested)
-        ->setEnabled(m_isClosable);
 }
 
 } // namespace millrace::ui

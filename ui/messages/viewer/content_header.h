@@ -41,8 +41,8 @@ public:
     void setDetail(const QString &text, std::optional<MessageStatus> status = {});
     /// Shows a button that emits maximizeRequested(), with the icon for the current state.
     void setMaximized(bool isMaximized);
-    /// Sets whether the menu lets the user close the pane.
-    void setClosable(bool isClosable) { m_isClosable = isClosable; }
+    /// Limits the menu to the stages that belong into the pane with this number; see paneOf().
+    void keepToPlace() { m_keepsToPlace = true; }
     /// Sets whether the menu lets the user save the content.
     void setSavable(bool isSavable) { m_isSavable = isSavable; }
     QToolButton *titleButton() const { return m_title; }
@@ -52,23 +52,25 @@ public:
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
     void saveRequested();
-    void closeRequested();
     void maximizeRequested();
 
 protected:
     void mouseDoubleClickEvent(QMouseEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void showDescription();
     void showTitle();
+    void showOptionalParts();
     void fillMenu();
 
     std::optional<ChannelConfig> m_channel;
     QString m_ownTitle;
     StageKey m_stage;
     int m_number = 1;
-    bool m_isClosable = true;
+    bool m_keepsToPlace = false;
     bool m_isSavable = false;
+    bool m_canMaximize = false;
     QString m_typeText;
     QString m_typeToolTip;
     QString m_detail;

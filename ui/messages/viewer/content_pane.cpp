@@ -26,6 +26,7 @@
 #include <QMenu>
 #include <QMetaMethod>
 #include <QPainter>
+#include <QScrollArea>
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QTreeView>
@@ -52,7 +53,7 @@ ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new Content
 {
     setFrameShape(NoFrame);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setContentsMargins(0, 0, 1, 0); // For the line that paintEvent() draws.
     layout->setSpacing(0);
     buildNotice();
     buildBody();
@@ -78,10 +79,8 @@ void ContentPane::buildNotice()
     m_storageLink = new LinkButton(tr("Change storage settings"));
     m_storageLink->setObjectName(u"storageLink"_s);
     m_storageLink->hide();
-    m_noticePage = new QWidget;
-    m_noticePage->setBackgroundRole(QPalette::Base);
-    m_noticePage->setAutoFillBackground(true);
-    auto *noticeLayout = new QVBoxLayout(m_noticePage);
+    auto *body = new QWidget;
+    auto *noticeLayout = new QVBoxLayout(body);
     noticeLayout->setContentsMargins(0, 0, 0, 0);
     noticeLayout->setSpacing(0);
     noticeLayout->addWidget(m_notice);
@@ -91,6 +90,15 @@ void ContentPane::buildNotice()
     m_links->addStretch();
     noticeLayout->addLayout(m_links);
     noticeLayout->addStretch();
+    auto *area = new QScrollArea;
+    area->setWidget(body);
+    area->setWidgetResizable(true);
+    area->setFrameShape(NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    for (QWidget *filled : {body, static_cast<QWidget *>(area)})
+        filled->setBackgroundRole(QPalette::Base);
+    m_noticePage = area;
 }
 
 void ContentPane::buildBody()
@@ -105,10 +113,8 @@ void ContentPane::buildBody()
     m_responseError = new ColorLabel(Token::Error, this);
     m_responseError->setTextFormat(Qt::PlainText);
     m_responseError->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_responseError->setWordWrap(true);
-    m_responseError->setContentsMargins(m_notice->contentsMargins());
-    m_responseError->setMinimumWidth(1);
-    m_responseError->setMaximumHeight(scaled(100, this));
+    m_responseError->setContentsMargins(scaled(12, this), scaled(2, this), 0, scaled(2, this));
+    m_responseError->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_bar = new MessageBar(this);
     m_pages = new QStackedWidget(this);
     m_pages->setMinimumSize(1, 1); // A notice needs less room than the hidden views.
@@ -127,7 +133,6 @@ void ContentPane::buildBody()
 
     connect(m_storageLink, &QAbstractButton::clicked, this, &ContentPane::storageRequested);
     connect(m_header, &ContentHeader::stageChosen, this, &ContentPane::stageChosen);
-    connect(m_header, &ContentHeader::closeRequested, this, &ContentPane::closeRequested);
     connect(m_header, &ContentHeader::saveRequested, this, [this] { saveAs(); });
     connect(m_header->views(), &SegmentedSwitch::currentChanged, this,
             [this](int index) { setView(View(index)); });
@@ -171,9 +176,10 @@ void ContentPane::setActive(Active active)
     update();
 }
 
-void ContentPane::setClosable(Closable closable)
+void ContentPane::setPlace(int number)
 {
-    m_header->setClosable(closable == Closable::Yes);
+    setNumber(number);
+    m_header->keepToPlace();
 }
 
 void ContentPane::setMaximized(Maximized maximized)
@@ -194,7 +200,6 @@ void ContentPane::setPage(QWidget *page)
     m_pages->setCurrentWidget(page);
     m_header->views()->setVisible(page != m_noticePage);
     m_header->setSavable(!m_bytes.isEmpty());
-    Q_EMIT noticeChanged();
 }
 
 void ContentPane::clearDetails()
@@ -255,16 +260,6 @@ QString ContentPane::notice() const
     return m_pages->currentWidget() == m_noticePage ? m_notice->text() : QString();
 }
 
-int ContentPane::noticeHeight(int width) const
-{
-    const int error = m_responseError->isHidden()
-        ? 0
-        : std::min(m_responseError->heightForWidth(width), m_responseError->maximumHeight());
-    const bool hasLinks = !m_storageLink->isHidden() || !m_ruleLinks.isEmpty();
-    return m_header->height() + error + m_notice->heightForWidth(width)
-        + (hasLinks ? m_storageLink->sizeHint().height() + scaled(4, this) : 0);
-}
-
 void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const PatientMask> mask)
 {
     m_mask = std::move(mask);
@@ -320,7 +315,9 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
 void ContentPane::showResponse(const Response &response)
 {
     m_header->setDetail(hidden(response.statusMessage), response.status);
-    m_responseError->setText(hidden(response.error).left(4000));
+    const QString error = hidden(response.error).left(4000);
+    m_responseError->setText(error.left(300).simplified());
+    m_responseError->setToolTip(Qt::convertFromPlainText(error, Qt::WhiteSpaceNormal));
     m_responseError->setVisible(!response.error.isEmpty());
 }
 
@@ -625,8 +622,9 @@ void ContentPane::paintEvent(QPaintEvent *)
     const Tokens &tokens = Tokens::of(palette());
     const QRect header = m_header->geometry();
     painter.fillRect(QRect(header.left(), header.bottom(), header.width(), 1), tokens[Token::Line]);
-    painter.fillRect(QRect(0, 0, width(), 2),
-                     tokens[m_active == Active::Yes ? Token::Accent : Token::Window]);
+    const bool isActive = m_active == Active::Yes;
+    painter.fillRect(QRect(0, 0, width(), isActive ? 2 : 1),
+                     tokens[isActive ? Token::Accent : Token::Line]);
     painter.fillRect(QRect(width() - 1, 0, 1, height()), tokens[Token::Line]);
 }
 

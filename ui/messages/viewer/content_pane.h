@@ -42,9 +42,6 @@ public:
     enum class View { Text, Tree, Hex };
     /// Whether this is the pane that commands apply to.
     enum class Active { No, Yes };
-    /// Whether the user may close the pane.
-    enum class Closable { No, Yes };
-
     /// Whether the pane is the only one of its group that is visible.
     enum class Maximized { No, Yes };
 
@@ -59,7 +56,8 @@ public:
     void setChannelNames(const QHash<ChannelId, QString> &names) { m_channelNames = names; }
     void setNumber(int number);
     void setActive(Active active);
-    void setClosable(Closable closable);
+    /// Like setNumber(), but the pane then offers only the stages of that place; see paneOf().
+    void setPlace(int number);
     /// Shows the state on a button that emits maximizeRequested(). There is none before this call.
     void setMaximized(Maximized maximized);
     void setStage(StageKey stage);
@@ -89,8 +87,6 @@ public:
     ContentText *text() const { return m_text; }
     /// Returns the text shown instead of content, or an empty string if content is shown.
     QString notice() const;
-    /// Returns the height that the pane needs to show notice() at `width`.
-    int noticeHeight(int width) const;
     /// Returns the unmasked bytes on display: the payload of Sent, the message of a response, or
     /// else the stage's content.
     const QByteArray &bytes() const { return m_bytes; }
@@ -100,12 +96,9 @@ public:
 
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
-    void closeRequested();
     /// The user wants the pane maximized, or restored if it is.
     void maximizeRequested();
     void caretMoved();
-    /// notice() may have changed.
-    void noticeChanged();
     /// The user wants to open a rule that filtered the message.
     void ruleRequested(const millrace::SourceLocation &rule);
     /// The user wants to open the channel's message storage settings.

@@ -153,7 +153,8 @@ void ContentText::setContent(PreparedText text)
     m_markStart = m_markEnd = -1;
     m_differences.clear();
     m_hits.clear();
-    m_hitIsToBeSeen = false;
+    m_toBeSeen.reset();
+    m_hasScrolledToDifference = false;
     m_isFilling = true;
     setPlainText({});
     // Structured content has no words, and breaking at spaces would strand its indentation.
@@ -188,7 +189,7 @@ void ContentText::appendSlice()
     }
     m_isFilling = wasFilling;
     m_nextSlice = end;
-    bringHitIntoView();
+    bringPendingIntoView();
     if (m_nextSlice < m_content.text.size())
         QTimer::singleShot(0, this, [this, text = m_content.text.constData()] {
             if (text == m_content.text.constData())
@@ -528,17 +529,26 @@ void ContentText::paintHits(QPainter &painter, Layer layer)
 void ContentText::setHits(std::vector<TextRange> hits)
 {
     m_hits = std::move(hits);
-    m_hitIsToBeSeen = !m_hits.empty();
-    bringHitIntoView();
+    if (!m_hits.empty())
+        m_toBeSeen = m_hits.front();
+    bringPendingIntoView();
     viewport()->update();
 }
 
-void ContentText::bringHitIntoView()
+void ContentText::showFirstDifference()
 {
-    if (!m_hitIsToBeSeen || m_hits.front().end >= document()->characterCount())
+    if (m_differences.empty() || std::exchange(m_hasScrolledToDifference, true) || !m_hits.empty()
+        || hasMark())
+        return;
+    m_toBeSeen = m_differences.front();
+    bringPendingIntoView();
+}
+
+void ContentText::bringPendingIntoView()
+{
+    if (!m_toBeSeen || m_toBeSeen->end >= document()->characterCount())
         return; // Its slice is not inserted yet.
-    m_hitIsToBeSeen = false;
-    bringIntoView(m_hits.front().start);
+    bringIntoView(std::exchange(m_toBeSeen, std::nullopt)->start);
 }
 
 void ContentText::setDifferences(std::vector<TextRange> differences)

@@ -68,6 +68,9 @@ public:
     bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
     /// Underlines fields that differ from another pane. The ranges must be sorted.
     void setDifferences(std::vector<TextRange> differences);
+    /// Scrolls to the first difference, once per text, unless a hit or a marked field is to be
+    /// seen.
+    void showFirstDifference();
     const std::vector<TextRange> &differences() const { return m_differences; }
     /// Outlines search hits and scrolls to the first. The ranges must be sorted.
     void setHits(std::vector<TextRange> hits);
@@ -112,7 +115,7 @@ private:
     std::vector<QRectF> visibleRects(const std::vector<TextRange> &ranges) const;
     /// Scrolls to `position` without moving the caret.
     void bringIntoView(int position);
-    void bringHitIntoView();
+    void bringPendingIntoView();
     /// Returns a viewport rectangle for each visible row of `block` that `range` covers.
     std::vector<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
 
@@ -130,7 +133,8 @@ private:
     FieldMark m_mark = FieldMark::Linked;
     std::vector<TextRange> m_differences;
     std::vector<TextRange> m_hits;
-    bool m_hitIsToBeSeen = false; ///< Scroll to the first hit once its slice is inserted.
+    std::optional<TextRange> m_toBeSeen; ///< Scrolled to once its slice is inserted.
+    bool m_hasScrolledToDifference = false;
     bool m_isFilling = false;
     QWidget *m_gutter;
 };

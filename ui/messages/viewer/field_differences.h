@@ -2,13 +2,14 @@
 #pragma once
 
 /// \file
-/// Compares HL7 v2 messages field by field, across ER7 and XML. An empty field equals a missing
-/// one. The functions are thread-safe and cannot fail.
+/// Compares displayed texts field by field. An empty field equals a missing one.
+/// The functions are thread-safe and cannot fail.
 
 #include "ui/messages/viewer/field_map.h"
 
 #include <QHash>
 
+#include <array>
 #include <memory>
 #include <vector>
 
@@ -31,14 +32,25 @@ FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &
 std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text,
                                         TextKind kind, const FieldMap &fields);
 
+/// The fields of a displayed text that differ from those of another one.
+struct ChangedRanges
+{
+    std::vector<TextRange> ranges; ///< Sorted.
+    QHash<QString, FieldRange> byName; ///< With positions in the display text.
+};
+/// Returns the changed fields of each of two displayed texts.
+std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
+                                           const std::array<TextFormat, 2> &formats);
+
 /// One input of differencesFromFirst().
 struct ComparedText
 {
     DisplayText text;
-    TextKind kind = TextKind::Plain;
+    TextFormat format = {};
     std::shared_ptr<const FieldMap> fields; ///< Null excludes the text.
 };
-/// Returns each text's differences from the first. All are empty if the first has no fields.
+/// Returns each text's differences from the first. HL7 v2 is compared across ER7 and XML,
+/// and any other format only with itself.
 std::vector<std::vector<TextRange>> differencesFromFirst(const std::vector<ComparedText> &texts);
 
 } // namespace millrace::ui

@@ -38,6 +38,9 @@ MapsPage::MapsPage(QWidget *parent)
     m_filter->setAccessibleName(tr("Filter the maps by name or value"));
     m_tree->setObjectName(u"maps"_s);
     m_tree->setHeaderLabels({tr("Name"), tr("Type"), tr("Value")});
+    m_tree->setHeaderHidden(true);
+    m_tree->setMinimumHeight(scaled(24, this));
+    m_value->setMinimumHeight(scaled(24, this));
     m_tree->header()->resizeSection(0, scaled(125, this));
     m_tree->header()->resizeSection(1, scaled(62, this));
     m_tree->header()->setStretchLastSection(true);
@@ -58,8 +61,8 @@ MapsPage::MapsPage(QWidget *parent)
     m_valueBox->hide();
 
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, scaled(8, this), 0, 0);
-    layout->setSpacing(scaled(8, this));
+    layout->setContentsMargins(0, scaled(4, this), 0, 0);
+    layout->setSpacing(scaled(2, this));
     auto *row = new QHBoxLayout;
     row->setContentsMargins(scaled(8, this), 0, scaled(8, this), 0);
     row->addWidget(m_filter);
@@ -82,7 +85,8 @@ MapsPage::MapsPage(QWidget *parent)
 void MapsPage::setConnector(const ConnectorMessage *connector,
                             std::shared_ptr<const PatientMask> mask)
 {
-    if (!connector || !m_connector || connector->messageId != m_connector->messageId)
+    if (!connector || !m_connector || connector->messageId != m_connector->messageId
+        || connector->channelId != m_connector->channelId)
         m_showCredentials->setChecked(false);
     m_connector = connector ? std::optional(*connector) : std::nullopt;
     m_mask = std::move(mask);

@@ -12,9 +12,10 @@
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
+#include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/key_cap.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
@@ -25,6 +26,7 @@
 #include <QTabBar>
 #include <QTextBlock>
 #include <QTextBrowser>
+#include <QToolButton>
 #include <QUrl>
 #include <QVBoxLayout>
 
@@ -75,24 +77,73 @@ QString errorOfResponse(const ConnectorMessage &connector)
     return MessageDetails::tr("The status is %1.").arg(messageStatusLabel(response->status));
 }
 
+// Five tabs must fit into a third of a laptop's screen, so they have less padding than others.
+class DetailTabs : public QTabBar
+{
+public:
+    using QTabBar::QTabBar;
+
+    QSize minimumSizeHint() const override { return {0, tabSizeHint(0).height()}; }
+
+protected:
+    QSize tabSizeHint(int index) const override
+    {
+        return {QFontMetrics(semibold(font())).horizontalAdvance(tabText(index)) + scaled(12, this),
+                scaled(25, this)};
+    }
+    QSize minimumTabSizeHint(int) const override { return {scaled(28, this), scaled(25, this)}; }
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        const Tokens &tokens = Tokens::of(palette());
+        for (int tab = 0; tab < count(); ++tab) {
+            const QRect place = tabRect(tab);
+            const bool isCurrent = tab == currentIndex();
+            const bool isAlarming = tabData(tab).toBool();
+            painter.setFont(isCurrent ? semibold(font()) : font());
+            painter.setPen(
+                tokens[isAlarming ? Token::Error : (isCurrent ? Token::Text : Token::Text2)]);
+            painter.drawText(place, Qt::AlignCenter,
+                             painter.fontMetrics().elidedText(tabText(tab), Qt::ElideRight,
+                                                              place.width() - scaled(4, this)));
+            if (!isCurrent)
+                continue;
+            painter.fillRect(place.adjusted(0, place.height() - 2, 0, 0), tokens[Token::Accent]);
+            if (hasFocus())
+                paintFocusRing(&painter, place, tokens[Token::Accent], 4);
+        }
+    }
+};
+
 } // namespace
 
 MessageDetails::MessageDetails(QWidget *parent)
-    : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)),
-      m_tree(new TreePage), m_maps(new MapsPage), m_errors(new QTextBrowser),
-      m_attachments(new AttachmentsPage),
-      m_info(createNameValueTree(2, tr("IDs, times and attempts"), this)),
-      m_errorBadge(new CountBadge(CountBadge::Kind::Error, this))
+    : QWidget(parent), m_tabs(new DetailTabs(this)), m_maximize(new QToolButton(this)),
+      m_pages(new QStackedWidget(this)), m_tree(new TreePage), m_maps(new MapsPage),
+      m_errors(new QTextBrowser), m_attachments(new AttachmentsPage),
+      m_info(createNameValueTree(2, tr("IDs, times and attempts"), this))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_tabs);
+    auto *header = new QHBoxLayout;
+    header->setContentsMargins(scaled(2, this), 1, scaled(4, this), 1);
+    header->addWidget(m_tabs, 1);
+    header->addWidget(m_maximize);
+    layout->addLayout(header);
+    m_pages->setMinimumSize(1, 1); // The hidden pages must not squeeze the tabs.
+    m_maximize->setObjectName(u"maximizeDetails"_s);
+    m_maximize->setFixedSize(scaled(22, this), scaled(22, this));
+    m_maximize->setFocusPolicy(Qt::NoFocus); // The command has a shortcut.
+    setMaximized(false);
+    connect(m_maximize, &QToolButton::clicked, this, &MessageDetails::maximizeRequested);
+    connect(m_tabs, &QTabBar::tabBarDoubleClicked, this, &MessageDetails::maximizeRequested);
     layout->addWidget(m_pages, 1);
     m_tabs->setObjectName(u"detailTabs"_s);
     for (const QString &name :
-         {tr("Tree"), tr("Maps"), tr("Errors"), tr("Attachments"), tr("Info")})
-        m_tabs->addTab(name);
+         {tr("Errors"), tr("Maps"), tr("Attachments"), tr("Tree"), tr("Info")})
+        m_tabs->setTabToolTip(m_tabs->addTab(name), name);
+    m_tabs->setUsesScrollButtons(false);
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
     m_tabs->setAccessibleName(tr("Message details"));
@@ -103,7 +154,7 @@ MessageDetails::MessageDetails(QWidget *parent)
 
     m_errors->setObjectName(u"errors"_s);
     m_errors->setFrameShape(QFrame::NoFrame);
-    m_errors->document()->setDocumentMargin(scaled(12, this));
+    m_errors->document()->setDocumentMargin(scaled(6, this));
     m_errors->setAccessibleName(tr("Errors"));
     m_errors->setLineWrapMode(QTextEdit::WidgetWidth);
     m_errors->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
@@ -121,14 +172,17 @@ MessageDetails::MessageDetails(QWidget *parent)
     m_info->header()->resizeSection(0, scaled(130, this));
 
     for (QWidget *page :
-         std::initializer_list<QWidget *>{m_tree, m_maps, m_errors, m_attachments, m_info})
+         std::initializer_list<QWidget *>{m_errors, m_maps, m_attachments, m_tree, m_info})
         m_pages->addWidget(page);
+    setPage(Page::Maps);
     setMessage(nullptr);
 }
 
 void MessageDetails::setMessage(const Message *message, std::shared_ptr<const PatientMask> mask)
 {
     m_mask = std::move(mask);
+    if (message && m_message && message->channelId != m_message->channelId)
+        m_attachments->setAttachments(0, {}); // Another channel can have the same IDs.
     if (message)
         m_message = *message;
     else
@@ -158,6 +212,18 @@ void MessageDetails::setPage(Page page)
 MessageDetails::Page MessageDetails::page() const
 {
     return Page(m_tabs->currentIndex());
+}
+
+void MessageDetails::setMaximized(bool isMaximized)
+{
+    m_maximize->setIcon(icon(isMaximized ? u"restore"_s : u"maximize"_s, Token::Text2));
+    m_maximize->setToolTip(isMaximized ? tr("Show all panes") : tr("Maximize pane"));
+    m_maximize->setAccessibleName(m_maximize->toolTip());
+}
+
+void MessageDetails::focusContent()
+{
+    m_tabs->setFocus(Qt::ShortcutFocusReason);
 }
 
 QTreeWidget *MessageDetails::maps() const
@@ -254,11 +320,7 @@ void MessageDetails::fillErrors()
         quiet.setForeground(tokens[Token::Text2]);
         cursor.insertText(tr("No errors."), quiet);
     }
-    m_errorBadge->setCount(m_errorCount);
-    // Reset the button so that the tab adopts the badge's new size.
-    m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide, nullptr);
-    if (m_errorCount > 0)
-        m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide, m_errorBadge);
+    m_tabs->setTabData(int(Page::Errors), m_errorCount > 0);
     m_tabs->setAccessibleTabName(int(Page::Errors), tr("Errors, %1").arg(m_errorCount));
 }
 
@@ -300,8 +362,8 @@ void MessageDetails::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.fillRect(rect(), palette().color(QPalette::Window));
-    painter.fillRect(QRect(0, m_tabs->geometry().bottom(), width(), 1),
-                     Tokens::of(palette())[Token::Line]);
+    painter.fillRect(QRect(0, m_pages->y() - 1, width(), 1), Tokens::of(palette())[Token::Line]);
+    painter.fillRect(QRect(0, 0, width(), 1), Tokens::of(palette())[Token::Line]);
 }
 
 void MessageDetails::changeEvent(QEvent *event)

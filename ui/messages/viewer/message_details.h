@@ -13,18 +13,18 @@
 class QStackedWidget;
 class QTabBar;
 class QTextBrowser;
+class QToolButton;
 class QTreeWidget;
 
 namespace millrace::ui {
 
 class AttachmentsPage;
-class CountBadge;
 class MapsPage;
 class PatientMask;
 class TreePage;
 
-/// The tabs beside the content panes: the active pane's tree, its connector's maps, and the
-/// message's errors, attachments, IDs and times.
+/// The tabs in the sixth place of the content panes: the message's errors, attachments, IDs and
+/// times, the active pane's tree, and its connector's maps.
 ///
 /// It displays the values it is given and cannot fail. Very long error texts are truncated. UI
 /// thread only.
@@ -34,7 +34,7 @@ class MessageDetails : public QWidget
 
 public:
     /// The tabs, in order.
-    enum class Page { Tree, Maps, Errors, Attachments, Info };
+    enum class Page { Errors, Maps, Attachments, Tree, Info };
 
     explicit MessageDetails(QWidget *parent = nullptr);
 
@@ -45,6 +45,9 @@ public:
     void setConnector(MetaDataId connector);
     void setPage(Page page);
     Page page() const;
+    /// Shows the state on the button that emits maximizeRequested().
+    void setMaximized(bool isMaximized);
+    void focusContent();
     int errorCount() const { return m_errorCount; }
     TreePage *tree() const { return m_tree; }
     QTreeWidget *maps() const;
@@ -54,6 +57,8 @@ public:
 
 Q_SIGNALS:
     void pageChanged();
+    /// The user wants the details maximized, or restored if they are.
+    void maximizeRequested();
     /// The user clicked the link from an error to its script line.
     void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
 
@@ -73,13 +78,13 @@ private:
     std::vector<std::pair<MetaDataId, SourceLocation>> m_scriptLinks; ///< Indexed by link number.
     QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;
+    QToolButton *m_maximize;
     QStackedWidget *m_pages;
     TreePage *m_tree;
     MapsPage *m_maps;
     QTextBrowser *m_errors;
     AttachmentsPage *m_attachments;
     QTreeWidget *m_info;
-    CountBadge *m_errorBadge;
 };
 
 } // namespace millrace::ui

@@ -6,9 +6,10 @@
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/content_tree.h"
-#include "ui/messages/viewer/destination_button.h"
 #include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_path.h"
 #include "ui/messages/viewer/pane_find_bar.h"
+#include "ui/messages/viewer/pane_grid.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
@@ -19,8 +20,8 @@
 #include <QIODevice>
 #include <QMenu>
 #include <QShortcut>
-#include <QSplitter>
 #include <QTextBlock>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -31,7 +32,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int stateVersion = 3;
+constexpr int stateVersion = 4;
 constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
 
 qsizetype contentSize(const Message &message)
@@ -49,34 +50,43 @@ qsizetype contentSize(const Message &message)
 } // namespace
 
 MessagePanes::MessagePanes(QWidget *parent)
-    : QWidget(parent), m_body(new QSplitter(Qt::Horizontal, this)), m_grid(new PaneGrid),
-      m_details(new MessageDetails), m_tools(new PaneTools(this)), m_findBar(new PaneFindBar(this))
+    : QWidget(parent), m_grid(new PaneGrid), m_details(new MessageDetails),
+      m_tools(new PaneTools(this)), m_path(new MessagePath), m_findBar(new PaneFindBar(this)),
+      m_patience(new QTimer(this))
 {
+    // The find bar comes and goes, so it gets no row of its own.
+    auto *line = new QWidget;
+    line->setFixedHeight(m_path->maximumHeight());
+    auto *lineLayout = new QHBoxLayout(line);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    for (QLayout *each : std::initializer_list<QLayout *>{lineLayout, layout}) {
+        each->setContentsMargins(0, 0, 0, 0);
+        each->setSpacing(0);
+    }
+    lineLayout->addWidget(m_path, 1);
+    lineLayout->addWidget(m_findBar);
     layout->addWidget(m_tools);
-    m_body->addWidget(m_grid);
-    m_body->addWidget(m_details);
-    m_body->setStretchFactor(0, 1);
-    m_body->setStretchFactor(1, 0);
-    m_body->setSizes({scaled(1040, this), scaled(360, this)});
-    m_body->setChildrenCollapsible(false);
-    layout->addWidget(m_body, 1);
-    layout->addWidget(m_findBar);
-    m_details->hide();
+    layout->addWidget(line);
+    layout->addWidget(m_grid, 1);
+    for (const ContentType type : {ContentType::Raw, ContentType::Transformed, ContentType::Encoded,
+                                   ContentType::Sent, ContentType::Response})
+        addPane(type);
+    m_grid->addCell(m_details);
     addCommands();
-    buildViewMenu();
     connectTools();
 
+    m_patience->setSingleShot(true);
+    m_patience->setInterval(100); // Clearing at once would flicker from row to row.
+    connect(m_patience, &QTimer::timeout, this, [this] { clear(tr("Reading…")); });
     connect(qApp, &QApplication::focusChanged, this,
             [this](QWidget *, QWidget *now) { focusMoved(now); });
-    for (int number = 1; number <= maxPanes; ++number) {
+    for (int number = 1; number <= paneCount() + 1; ++number) {
         auto *shortcut = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_0 + number)), this);
         shortcut->setContext(Qt::WindowShortcut);
-        connect(shortcut, &QShortcut::activated, this, [this, number] { focusPane(number); });
+        connect(shortcut, &QShortcut::activated, this,
+                [this, number] { number > paneCount() ? focusDetails() : focusPane(number); });
     }
-    setStages(stagesOfLayout(PaneLayout::Everything, 1));
+    setActive(1);
 }
 
 MessagePanes::~MessagePanes()
@@ -100,61 +110,20 @@ void MessagePanes::addCommands()
                                tr("Show only the active pane"), this);
     m_maximize->setCheckable(true);
     connect(m_maximize, &QAction::toggled, this, &MessagePanes::updateMaximized);
-    addAction(find);
+    QAction *details = createCommand("messages.details", tr("Details"), {}, Qt::CTRL | Qt::Key_D,
+                                     tr("Maximize the errors, maps and attachments"), this);
+    connect(details, &QAction::triggered, this, [this] {
+        const bool isShown = isPaneMaximized() && m_areDetailsActive;
+        focusDetails();
+        m_maximize->setChecked(!isShown);
+    });
+    m_tools->viewMenu()->addSeparator();
+    m_tools->viewMenu()->addActions({m_maximize, details});
+    addActions({find, details});
     addActions(m_findBar->hitActions());
     addAction(m_maximize);
     for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
         addAction(m_tools->action(PaneTools::Toggle(toggle)));
-}
-
-void MessagePanes::buildViewMenu()
-{
-    QMenu *menu = m_tools->viewMenu();
-    QAction *options = menu->insertSeparator(menu->actions().first());
-    for (const PaneLayout kind : {PaneLayout::SourceStages, PaneLayout::DestinationStages,
-                                  PaneLayout::BeforeAndAfter, PaneLayout::Everything}) {
-        auto *action = new QAction(paneLayoutName(kind), menu);
-        action->setCheckable(true);
-        connect(action, &QAction::triggered, this, [this, kind] { setPaneLayout(kind); });
-        connect(this, &MessagePanes::stagesChanged, action,
-                [this, action, kind] { action->setChecked(kind == m_layoutKind); });
-        menu->insertAction(options, action);
-    }
-    auto *stages = new QMenu(tr("Stages"), menu);
-    stages->setObjectName(u"stageMenu"_s);
-    stages->setToolTipsVisible(true);
-    connect(stages, &QMenu::aboutToShow, this, [this, stages] { fillStageMenu(stages); });
-    menu->insertMenu(options, stages);
-    menu->addSeparator();
-    menu->addAction(m_maximize);
-}
-
-void MessagePanes::fillStageMenu(QMenu *menu)
-{
-    menu->clear();
-    const std::vector<StageKey> shown = stages();
-    for (const MetaDataId connector : std::set{sourceMetaDataId, destination()}) {
-        const ConnectorConfig *config = m_channel ? m_channel->connector(connector) : nullptr;
-        menu->addSection(connectorLabel(connector, config ? config->name : QString()));
-        for (const ContentType type : stagesOf(connector)) {
-            const StageKey stage{connector, type};
-            const bool isShown = std::ranges::find(shown, stage) != shown.end();
-            QAction *action = menu->addAction(contentLabel(type), this, [this, stage, isShown] {
-                isShown ? closeStage(stage) : showStage(stage, Where::NewPane);
-            });
-            action->setCheckable(true);
-            action->setChecked(isShown);
-            action->setEnabled(isShown ? paneCount() > 1 : paneCount() < maxPanes);
-        }
-    }
-}
-
-void MessagePanes::closeStage(StageKey stage)
-{
-    std::vector<StageKey> left = stages();
-    std::erase(left, stage);
-    m_layoutKind = PaneLayout::Custom;
-    setStages(left);
 }
 
 bool MessagePanes::isPaneMaximized() const
@@ -164,18 +133,26 @@ bool MessagePanes::isPaneMaximized() const
 
 void MessagePanes::updateMaximized()
 {
-    ContentPane *active = pane(m_active);
+    QWidget *active = m_areDetailsActive ? static_cast<QWidget *>(m_details) : pane(m_active);
     const QWidget *focus = QApplication::focusWidget();
     const bool losesFocus = isPaneMaximized() && focus && m_grid->isAncestorOf(focus)
         && !active->isAncestorOf(focus);
     if (losesFocus) // Hiding that pane would pass the focus on to any other, and activate it.
         setFocus();
     m_grid->setMaximized(isPaneMaximized() ? active : nullptr);
+    m_details->setMaximized(isPaneMaximized());
     for (ContentPane *each : m_panes)
         each->setMaximized(isPaneMaximized() ? ContentPane::Maximized::Yes
                                              : ContentPane::Maximized::No);
     if (losesFocus)
-        active->focusContent();
+        m_areDetailsActive ? m_details->focusContent() : pane(m_active)->focusContent();
+}
+
+void MessagePanes::focusDetails()
+{
+    m_areDetailsActive = true;
+    updateMaximized();
+    m_details->focusContent();
 }
 
 void MessagePanes::keyPressEvent(QKeyEvent *event)
@@ -188,26 +165,39 @@ void MessagePanes::keyPressEvent(QKeyEvent *event)
 
 void MessagePanes::revealErrors()
 {
-    const bool hasErrors = m_message
-        && std::ranges::any_of(m_message->connectorMessages, [](const ConnectorMessage &connector) {
-                               return connector.status == MessageStatus::Error
-                                   || (connector.errorCode() != 0
-                                       && connector.status != MessageStatus::Queued);
-                           });
-    const bool isOpenByUser = m_tools->isOn(PaneTools::Toggle::Details) && !m_revealsErrors;
-    if (hasErrors && (!isOpenByUser || m_details->page() == MessageDetails::Page::Tree))
-        m_details->setPage(MessageDetails::Page::Errors);
-    if (isOpenByUser)
+    using Page = MessageDetails::Page;
+    const auto hasFailed = [](const ConnectorMessage &connector) {
+        return connector.status == MessageStatus::Error
+            || (connector.errorCode() != 0 && connector.status != MessageStatus::Queued);
+    };
+    if (!m_message)
         return;
-    m_tools->setOn(PaneTools::Toggle::Details, hasErrors);
-    m_revealsErrors = hasErrors;
+    const std::vector<ConnectorMessage> &connectors = m_message->connectorMessages;
+    const auto failed = std::ranges::find_if(connectors, hasFailed);
+    if (failed == connectors.end()) {
+        const std::optional<int> before = std::exchange(m_pageBeforeErrors, std::nullopt);
+        if (before && m_details->page() == Page::Errors)
+            m_details->setPage(Page(*before));
+        return;
+    }
+    // From one failed message to the next, the page stays as the user has left it.
+    if (!m_pageBeforeErrors) {
+        m_pageBeforeErrors = int(m_details->page());
+        m_details->setPage(Page::Errors);
+    }
+    const ConnectorMessage *shown = findConnector(*m_message, destination());
+    if (!m_isDestinationChosen && !failed->isSource() && !(shown && hasFailed(*shown)))
+        setStages(stagesWith(failed->metaDataId));
 }
 
 void MessagePanes::connectTools()
 {
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
-    connect(m_tools->destination(), &DestinationButton::destinationChosen, this,
-            &MessagePanes::setDestination);
+    connect(m_path, &MessagePath::connectorChosen, this, &MessagePanes::showConnector);
+    connect(m_details, &MessageDetails::maximizeRequested, this, [this] {
+        focusDetails();
+        m_maximize->toggle();
+    });
     connect(m_findBar, &PaneFindBar::hitRequested, this, &MessagePanes::goToHit);
     connect(m_findBar, &PaneFindBar::textChanged, this, &MessagePanes::updateSearch);
     connect(m_findBar, &PaneFindBar::closed, this, [this] {
@@ -236,14 +226,7 @@ void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
         updateDifferences();
         updateTree();
         return;
-    case PaneTools::Toggle::Mask:
-        updateMask();
-        Q_EMIT maskChanged(isOn);
-        return;
-    case PaneTools::Toggle::Details:
-        m_revealsErrors = false;
-        m_details->setVisible(isOn);
-        updateTree();
+    case PaneTools::Toggle::Mask: updateMask(); Q_EMIT maskChanged(isOn);
     }
 }
 
@@ -259,34 +242,71 @@ void MessagePanes::applyOptions(ContentPane *pane) const
 
 void MessagePanes::setChannel(const ChannelConfig &channel)
 {
-    m_channel = channel;
-    m_tools->destination()->setChannel(channel);
+    if (!m_lookup || !m_message || m_message->channelId == channel.id)
+        applyChannel(channel);
+}
+
+void MessagePanes::applyChannel(const ChannelConfig &channel)
+{
+    const bool isAnother = std::exchange(m_channel, channel).id != channel.id;
     for (ContentPane *pane : m_panes)
         pane->setChannel(channel);
-    if (m_layoutKind != PaneLayout::Custom)
-        setStages(stagesOfLayout(m_layoutKind, destination()));
+    const auto isValid = [this](StageKey stage) { return hasConnector(stage.connector); };
+    if (!isAnother && destination() != sourceMetaDataId && std::ranges::all_of(stages(), isValid))
+        return;
+    m_isDestinationChosen = false;
+    const MetaDataId first = channel.destinations.empty() ? sourceMetaDataId
+                                                          : channel.destinations.front().metaDataId;
+    setStages({{sourceMetaDataId, ContentType::Raw},
+               {sourceMetaDataId, ContentType::Transformed},
+               {sourceMetaDataId, ContentType::Encoded},
+               {first, ContentType::Sent},
+               {first, ContentType::Response}});
+}
+
+// A message keeps the connectors that have been removed from its channel.
+bool MessagePanes::hasConnector(MetaDataId connector) const
+{
+    return connector == sourceMetaDataId || m_channel.connector(connector)
+        || (m_message && findConnector(*m_message, connector));
 }
 
 void MessagePanes::setChannelNames(const QHash<ChannelId, QString> &names)
 {
-    m_channelNames = names;
     for (ContentPane *pane : m_panes)
         pane->setChannelNames(names);
 }
 
 void MessagePanes::setMessage(Message message)
 {
+    m_patience->stop();
+    if (m_lookup && message.channelId != m_channel.id) {
+        m_message.reset();
+        const Result<ChannelConfig> found = m_lookup(message.channelId);
+        ChannelConfig channel = found ? *found : ChannelConfig();
+        channel.id = message.channelId;
+        applyChannel(channel);
+    }
     m_message = std::move(message);
-    m_tools->destination()->setMessage(&*m_message);
+    m_path->setMessage(&*m_message, m_channel.name);
     updateMask();
+    Q_EMIT messageChanged();
+}
+
+void MessagePanes::expectMessage()
+{
+    if (m_message && !m_patience->isActive())
+        m_patience->start();
 }
 
 void MessagePanes::clear(const QString &notice)
 {
+    m_patience->stop();
     m_message.reset();
     m_notice = notice;
-    m_tools->destination()->setMessage(nullptr);
+    m_path->setMessage(nullptr, {});
     updateMask();
+    Q_EMIT messageChanged();
 }
 
 // Builds the patient mask. No content is shown until it is ready.
@@ -330,35 +350,26 @@ void MessagePanes::fillPane(ContentPane *pane)
 {
     if (m_awaitsMask)
         pane->setNotice(tr("Masking…"));
-    else if (m_message && m_channel)
-        pane->setContent(stageContent(*m_message, *m_channel, pane->stage()), m_mask);
+    else if (m_message)
+        pane->setContent(stageContent(*m_message, m_channel, pane->stage()), m_mask);
     else
         pane->setNotice(m_notice);
 }
 
-void MessagePanes::setPaneLayout(PaneLayout layout)
+void MessagePanes::addPane(ContentType type)
 {
-    m_layoutKind = layout;
-    setStages(stagesOfLayout(layout, destination()));
-}
-
-ContentPane *MessagePanes::addPane()
-{
-    auto *pane = new ContentPane(this);
+    auto *pane = new ContentPane;
+    const int number = paneOf(type);
     applyOptions(pane);
     pane->setConversions(&m_conversions);
-    pane->setChannelNames(m_channelNames);
-    if (m_channel)
-        pane->setChannel(*m_channel);
-    connect(pane, &ContentPane::stageChosen, this, [this, pane](StageKey stage) {
-        setActive(int(std::find(m_panes.begin(), m_panes.end(), pane) - m_panes.begin()) + 1);
-        showStage(stage, Where::FocusedPane);
+    pane->setPlace(number);
+    pane->setStage({sourceMetaDataId, type});
+    connect(pane, &ContentPane::stageChosen, this, [this, number](StageKey stage) {
+        showStage(stage);
+        focusPane(number);
     });
-    connect(
-        pane, &ContentPane::closeRequested, this, [this, pane] { closeStage(pane->stage()); },
-        Qt::QueuedConnection);
-    connect(pane, &ContentPane::maximizeRequested, this, [this, pane] {
-        focusPane(int(std::ranges::find(m_panes, pane) - m_panes.begin()) + 1);
+    connect(pane, &ContentPane::maximizeRequested, this, [this, number] {
+        focusPane(number);
         m_maximize->toggle();
     });
     connect(pane, &ContentPane::ruleRequested, this, [this, pane](const SourceLocation &rule) {
@@ -376,34 +387,26 @@ ContentPane *MessagePanes::addPane()
     pane->setSearch(m_search);
     connect(pane, &ContentPane::hitsChanged, this, &MessagePanes::updateHits);
     m_panes.push_back(pane);
-    return pane;
+    m_grid->addCell(pane);
 }
 
 void MessagePanes::setStages(const std::vector<StageKey> &stages)
 {
-    const int wanted = std::clamp(int(stages.size()), 1, maxPanes);
-    const int before = int(m_panes.size());
-    m_active = std::clamp(m_active, 1, wanted);
-    const int active = m_active; // Rearranging the panes can move the focus.
-    m_grid->setMaximized(nullptr); // That pane may be removed.
-    m_panes.resize(size_t(std::min(before, wanted)));
-    while (int(m_panes.size()) < wanted)
-        addPane();
-    for (size_t i = 0; i < m_panes.size() && i < stages.size(); ++i) {
-        const bool isNew = int(i) >= before || m_panes[i]->stage() != stages[i];
-        m_panes[i]->setNumber(int(i) + 1);
-        m_panes[i]->setClosable(wanted > 1 ? ContentPane::Closable::Yes
-                                           : ContentPane::Closable::No);
-        m_panes[i]->setStage(stages[i]);
-        if (isNew || !m_message)
-            fillPane(m_panes[i]);
+    for (const StageKey stage : stages) {
+        ContentPane *place = pane(paneOf(stage.type));
+        if (place->stage() == stage)
+            continue;
+        place->setStage(stage);
+        fillPane(place);
     }
-    m_grid->setPanes(m_panes);
-    setActive(active);
+    std::set<MetaDataId> connectors;
+    for (const ContentPane *pane : m_panes)
+        connectors.insert(pane->stage().connector);
+    m_path->setShownConnectors(connectors);
+    setActive(m_active);
     updateLinks();
     updateDifferences();
     updateHits();
-    Q_EMIT stagesChanged();
 }
 
 std::vector<StageKey> MessagePanes::stages() const
@@ -414,47 +417,57 @@ std::vector<StageKey> MessagePanes::stages() const
     return stages;
 }
 
-void MessagePanes::showStage(StageKey stage, Where where)
+void MessagePanes::showStage(StageKey stage)
+{
+    if (stage.type == ContentType::Sent)
+        setDestination(stage.connector);
+    else
+        setStages({stage});
+}
+
+// Returns the stages with `destination` in place of the current one.
+std::vector<StageKey> MessagePanes::stagesWith(MetaDataId destination) const
 {
     std::vector<StageKey> all = stages();
-    const auto shown = std::find(all.begin(), all.end(), stage);
-    if (shown != all.end()) {
-        focusPane(int(shown - all.begin()) + 1);
-        return;
+    for (StageKey &stage : all) {
+        if (stage.connector != sourceMetaDataId || stage.type == ContentType::Sent)
+            stage.connector = destination;
     }
-    if (where == Where::NewPane && int(all.size()) < maxPanes) {
-        all.push_back(stage);
-        m_active = int(all.size());
-    } else {
-        all[size_t(m_active - 1)] = stage;
-    }
-    m_layoutKind = PaneLayout::Custom;
-    setStages(all);
+    return all;
 }
 
 void MessagePanes::setDestination(MetaDataId destination)
 {
-    if (destination == sourceMetaDataId || destination == this->destination())
+    if (destination == sourceMetaDataId || !hasConnector(destination))
         return;
-    const MetaDataId old = this->destination();
-    m_tools->destination()->setDestination(destination);
-    std::vector<StageKey> all = stages();
-    for (StageKey &stage : all) {
-        if (stage.connector == old)
-            stage.connector = this->destination();
-    }
-    setStages(all);
+    m_isDestinationChosen = true;
+    setStages(stagesWith(destination));
 }
 
-MetaDataId MessagePanes::destination() const
+// A destination without steps has nothing of its own to show as Transformed and Encoded.
+void MessagePanes::showConnector(MetaDataId connector)
 {
-    return m_tools->destination()->destination();
+    const ConnectorConfig *config = m_channel.connector(connector);
+    const MetaDataId transformer = config && config->transformer.hasEnabledStep()
+        ? connector
+        : sourceMetaDataId;
+    std::vector<StageKey> stages{{sourceMetaDataId, ContentType::Raw},
+                                 {transformer, ContentType::Transformed},
+                                 {transformer, ContentType::Encoded}};
+    if (connector != sourceMetaDataId) {
+        m_isDestinationChosen = true;
+        stages.push_back({connector, ContentType::Sent});
+        stages.push_back({connector, ContentType::Response});
+    }
+    setStages(stages);
+    m_details->setConnector(connector);
 }
 
 void MessagePanes::focusPane(int number)
 {
     if (number < 1 || number > paneCount())
         return;
+    m_areDetailsActive = false;
     setActive(number);
     pane(number)->focusContent();
     updateHits();
@@ -475,8 +488,7 @@ void MessagePanes::setActive(int number)
 void MessagePanes::updateTree()
 {
     const int generation = ++m_treeGeneration;
-    if (!m_tools->isOn(PaneTools::Toggle::Details)
-        || m_details->page() != MessageDetails::Page::Tree)
+    if (m_details->page() != MessageDetails::Page::Tree)
         return;
     const ContentPane *active = pane(m_active);
     const ContentText *text = active->text();
@@ -499,6 +511,8 @@ void MessagePanes::updateTree()
 
 void MessagePanes::focusMoved(QWidget *now)
 {
+    if (now && m_grid->isAncestorOf(now))
+        m_areDetailsActive = m_details->isAncestorOf(now);
     for (size_t i = 0; now && i < m_panes.size(); ++i) {
         if (m_panes[i]->isAncestorOf(now) && m_active != int(i) + 1) {
             setActive(int(i) + 1);
@@ -570,7 +584,7 @@ void MessagePanes::updateDifferences()
         const ContentText *text = m_panes[i]->text();
         if (!isTheMessage(m_panes[i]) || text->fields().ranges().size() > maxComparedFields)
             continue;
-        texts[i] = {text->content(), text->kind(), text->sharedFields()};
+        texts[i] = {text->content(), text->format(), text->sharedFields()};
         size += text->content().text.size();
     }
     runInlineOrAsync(
@@ -582,8 +596,10 @@ void MessagePanes::updateDifferences()
             for (size_t i = 0; i < std::min(m_panes.size(), texts.size()); ++i) {
                 // A text that arrived meanwhile gets its own comparison.
                 if (ContentText *text = m_panes[i]->text();
-                    !texts[i].fields || texts[i].fields == text->sharedFields())
+                    !texts[i].fields || texts[i].fields == text->sharedFields()) {
                     text->setDifferences(differences[i]);
+                    text->showFirstDifference();
+                }
             }
         });
 }
@@ -638,6 +654,7 @@ void MessagePanes::goToHit(int step)
         const bool isWithin = QApplication::focusWidget()
             && m_grid->isAncestorOf(QApplication::focusWidget());
         shown->showHit(size_t(hit - shown->text()->hits().begin()));
+        m_areDetailsActive = false;
         setActive(number);
         if (isWithin)
             shown->focusContent();
@@ -661,50 +678,35 @@ QByteArray MessagePanes::saveState() const
 {
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
-    out << stateVersion << int(m_layoutKind) << int(destination()) << int(m_panes.size());
+    out << stateVersion;
     for (const ContentPane *pane : m_panes)
         out << int(pane->stage().connector) << int(pane->stage().type);
-    out << m_body->saveState();
-    for (int i = 0; i < PaneTools::toggleCount; ++i) {
-        const auto toggle = PaneTools::Toggle(i);
-        out << (m_tools->isOn(toggle)
-                && !(toggle == PaneTools::Toggle::Details && m_revealsErrors));
-    }
-    out << int(m_revealsErrors ? MessageDetails::Page::Tree : m_details->page());
+    for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
+        out << m_tools->isOn(PaneTools::Toggle(toggle));
+    out << m_pageBeforeErrors.value_or(int(m_details->page()));
     return state;
 }
 
 void MessagePanes::restoreState(const QByteArray &state)
 {
     QDataStream in(state);
-    int version = 0, layout = 0, destination = 0, count = 0;
-    in >> version >> layout >> destination >> count;
-    if (version != stateVersion || layout < 0 || layout > int(PaneLayout::Custom) || count < 1
-        || count > maxPanes)
-        return;
+    int version = 0;
+    in >> version;
     std::vector<StageKey> stages;
-    for (int i = 0; i < count; ++i) {
+    for (int number = 1; number <= paneCount(); ++number) {
         int connector = 0, type = 0;
         in >> connector >> type;
-        const std::vector<ContentType> possible = stagesOf(connector);
-        if (std::find(possible.begin(), possible.end(), ContentType(type)) == possible.end()
-            || (m_channel && !m_channel->connector(connector)))
-            return; // the channel has changed since
-        stages.push_back({connector, ContentType(type)});
+        if (hasConnector(connector) && std::ranges::count(stagesOf(connector), ContentType(type)))
+            stages.push_back({connector, ContentType(type)});
     }
-    QByteArray body;
     std::array<bool, PaneTools::toggleCount> toggles{};
-    int page = 0;
-    in >> body;
     for (bool &isOn : toggles)
         in >> isOn;
+    int page = 0;
     in >> page;
-    if (in.status() != QDataStream::Ok)
+    if (version != stateVersion || in.status() != QDataStream::Ok)
         return;
-    m_tools->destination()->setDestination(destination);
-    m_layoutKind = PaneLayout(layout);
     setStages(stages);
-    m_body->restoreState(body);
     for (size_t i = 0; i < toggles.size(); ++i)
         m_tools->setOn(PaneTools::Toggle(i), toggles[i]);
     m_details->setPage(MessageDetails::Page(std::clamp(page, 0, int(MessageDetails::Page::Info))));

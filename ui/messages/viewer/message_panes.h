@@ -4,45 +4,52 @@
 #include "engine/model/source_location.h"
 #include "ui/messages/viewer/content_menu.h"
 #include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/pane_layout.h"
 #include "ui/messages/viewer/pane_tools.h"
 
 #include <QWidget>
 
-class QMenu;
-class QSplitter;
+class QTimer;
 
 namespace millrace::ui {
 
 class MessageDetails;
+class MessagePath;
 class PaneFindBar;
+class PaneGrid;
 
-/// The viewer of the Message Browser: up to six ContentPanes for one message, MessageDetails beside
-/// them, and a toolbar that the owner may move elsewhere. It keeps field highlights, differences,
-/// search hits and patient masking consistent across the panes. Its QWidget::actions() are
-/// commands for the page.
+/// The viewer of the Message Browser: the path of one message above five ContentPanes and the
+/// MessageDetails, each in a fixed place, and a toolbar that the owner may move elsewhere. It keeps
+/// field highlights, differences, search hits and patient masking consistent across the panes. Its
+/// QWidget::actions() are commands for the page.
 ///
 /// It loads nothing itself; the owner reports load errors through clear(). Panes are numbered from
-/// 1. UI thread only.
+/// 1; see paneOf(). UI thread only.
 class MessagePanes : public QWidget
 {
     Q_OBJECT
 
 public:
-    static constexpr int maxPanes = 6;
-    /// Where showStage() opens a stage.
-    enum class Where { FocusedPane, NewPane };
+    /// Returns the saved configuration of a channel, or fails if it no longer exists.
+    using ChannelLookup = std::function<Result<ChannelConfig>(const ChannelId &)>;
 
     explicit MessagePanes(QWidget *parent = nullptr);
     ~MessagePanes() override;
 
+    /// Makes the panes take the channel from each message that they show.
+    void setChannelLookup(ChannelLookup lookup) { m_lookup = std::move(lookup); }
+    /// Sets the channel whose connectors the panes name. With a lookup, this does nothing while a
+    /// message of another channel is shown.
     void setChannel(const ChannelConfig &channel);
+    /// Returns the channel of the displayed message.
+    const ChannelConfig &channel() const { return m_channel; }
     /// See ContentPane::setChannelNames().
     void setChannelNames(const QHash<ChannelId, QString> &names);
     void setConversions(const Conversions &conversions) { m_conversions = conversions; }
     void setMessage(Message message);
     /// Returns the displayed message, or null.
     const Message *message() const { return m_message ? &*m_message : nullptr; }
+    /// Announces another message. Unless it arrives in a moment, the displayed one is removed.
+    void expectMessage();
     /// Highlights the hits of `search` in the panes that it applies to.
     void setSearch(const ContentSearch &search);
     PaneTools *tools() const { return m_tools; }
@@ -51,65 +58,70 @@ public:
     /// Removes the message and shows `notice` in every pane.
     void clear(const QString &notice);
 
-    void setPaneLayout(PaneLayout layout);
-    /// Shows one pane per stage, keeping at least one pane and at most maxPanes.
-    void setStages(const std::vector<StageKey> &stages);
     std::vector<StageKey> stages() const;
-    void showStage(StageKey stage, Where where);
-    /// Selects the destination whose stages are shown.
+    /// Shows `stage` in the pane that has its place.
+    void showStage(StageKey stage);
+    /// Selects the destination whose Sent and Response are shown. revealErrors() respects this.
     void setDestination(MetaDataId destination);
-    MetaDataId destination() const;
+    /// Returns sourceMetaDataId if the channel has no destinations.
+    MetaDataId destination() const { return pane(paneOf(ContentType::Sent))->stage().connector; }
 
     int paneCount() const { return int(m_panes.size()); }
     /// Returns a pane. `number` must be in [1, paneCount()].
     ContentPane *pane(int number) const { return m_panes[size_t(number - 1)]; }
     int activePane() const { return m_active; }
     void focusPane(int number);
-    /// Whether only the active pane is visible.
+    /// Whether only the active pane, or only the details, are visible.
     bool isPaneMaximized() const;
     PaneFindBar *findBar() const { return m_findBar; }
     MessageDetails *details() const { return m_details; }
-    /// Opens the details at the errors if the message has any. Otherwise, closes the details if
-    /// that is how they were opened.
+    MessagePath *path() const { return m_path; }
+    /// If the message has errors, shows them and the first destination that failed. Otherwise,
+    /// returns to the details that were shown before.
     void revealErrors();
     /// Returns the name of the HL7 field at the active pane's caret, such as "PID-5.1".
     QString fieldText() const { return m_fieldName; }
     /// Describes the caret position and the field there.
     QString statusText() const { return m_statusText; }
 
-    /// Returns the layout, stages and toggles for restoreState().
+    /// Returns the stages and toggles for restoreState().
     QByteArray saveState() const;
-    /// Restores a saved state. Does nothing if it is malformed or names a connector that no longer
-    /// exists.
+    /// Restores a saved state. Does nothing if it is malformed. Stages of connectors that no longer
+    /// exist are skipped.
     void restoreState(const QByteArray &state);
 
 Q_SIGNALS:
-    void stagesChanged();
+    /// message() has been set or removed.
+    void messageChanged();
     void statusTextChanged();
     void filterRequested(const QString &terms);
+    /// The user wants to open a script in the channel of message().
     void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
-    /// An attachment is needed. Reply with details()->attachments()->showContent().
+    /// An attachment of message() is needed. Reply with details()->attachments()->showContent().
     void attachmentRequested(millrace::MessageId message, const QString &id);
     void maskChanged(bool isOn);
     /// Emitted when the patient of the displayed message has become known to patientMask().
     void maskBuilt();
-    /// The user wants to open the channel's message storage settings.
+    /// The user wants to open the message storage settings of the channel of message().
     void storageRequested();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void buildViewMenu();
-    void fillStageMenu(QMenu *menu);
     void addCommands();
-    void closeStage(StageKey stage);
+    void applyChannel(const ChannelConfig &channel);
+    bool hasConnector(MetaDataId connector) const;
+    void setStages(const std::vector<StageKey> &stages);
+    std::vector<StageKey> stagesWith(MetaDataId destination) const;
+    void showConnector(MetaDataId connector);
     void applyOptions(ContentPane *pane) const;
+    void focusDetails();
     void updateMaximized();
     void updateSearch();
     void connectTools();
     void toolToggled(PaneTools::Toggle toggle, bool isOn);
-    ContentPane *addPane();
+    void addPane(ContentType type);
     void fillPane(ContentPane *pane);
     void setActive(int number);
     void caretMoved(ContentPane *pane);
@@ -122,28 +134,31 @@ private:
     void showMessage();
     void focusMoved(QWidget *now);
 
-    std::optional<ChannelConfig> m_channel;
-    QHash<ChannelId, QString> m_channelNames;
+    ChannelLookup m_lookup;
+    ChannelConfig m_channel;
     std::optional<Message> m_message;
     QString m_notice;
-    PaneLayout m_layoutKind = PaneLayout::Everything;
     std::vector<ContentPane *> m_panes;
     int m_active = 1;
+    bool m_areDetailsActive = false; ///< Maximizing applies to them instead of the active pane.
+    bool m_isDestinationChosen = false;
     Conversions m_conversions;
     std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
     QString m_fieldName;
     QString m_statusText;
-    bool m_revealsErrors = false; ///< The details are open only because of revealErrors().
+    /// The page of the details that revealErrors() has left, while messages have errors.
+    std::optional<int> m_pageBeforeErrors;
 
     ContentSearch m_filterSearch;
     /// The text in the find bar, or else m_filterSearch.
     std::shared_ptr<const ContentSearch> m_search = std::make_shared<const ContentSearch>();
 
-    QSplitter *m_body;
     PaneGrid *m_grid;
     MessageDetails *m_details;
     PaneTools *m_tools;
+    MessagePath *m_path;
     PaneFindBar *m_findBar;
+    QTimer *m_patience; ///< Runs while another message is expected.
     QAction *m_maximize = nullptr;
     std::shared_ptr<const PatientMask> m_mask; ///< Null while masking is off.
     bool m_awaitsMask = false;

@@ -21,10 +21,10 @@ PaneFindBar::PaneFindBar(QWidget *parent)
       m_hits(new QLabel(this))
 {
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(scaled(8, this), scaled(3, this), scaled(8, this), scaled(3, this));
+    layout->setContentsMargins(0, 0, scaled(8, this), 0);
     layout->setSpacing(scaled(4, this));
     m_input->setObjectName(u"findInPanes"_s);
-    m_input->setMaximumWidth(scaled(320, this));
+    m_input->setFixedWidth(scaled(170, this));
     m_hits->setObjectName(u"hits"_s);
     layout->addWidget(m_input, 1);
     const auto addStep = [&](int step, const char *buttonName, QAction *action) {
@@ -41,7 +41,6 @@ PaneFindBar::PaneFindBar(QWidget *parent)
             createCommand("messages.nextHit", tr("Ne&xt hit"), u"chevron-down"_s, Qt::Key_F3,
                           tr("Go to the next search hit"), this));
     layout->addWidget(m_hits);
-    layout->addStretch();
     connect(m_input, &QLineEdit::textChanged, this, &PaneFindBar::textChanged);
     // Typing into a bar that a filter has brought up opens it.
     connect(m_input, &QLineEdit::textEdited, this, [this] { m_isOpen = true; });

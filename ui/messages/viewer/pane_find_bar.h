@@ -8,7 +8,7 @@ class QLineEdit;
 
 namespace millrace::ui {
 
-/// The row below the content panes in which the user finds text and steps through hits. It is
+/// The bar beside the path of a message in which the user finds text and steps through hits. It is
 /// visible while it is open or a filter has hits to show. Nothing can fail. UI thread only.
 class PaneFindBar : public QWidget
 {

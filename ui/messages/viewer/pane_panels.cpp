@@ -46,6 +46,7 @@ SentSettings::SentSettings(QWidget *parent) : QTreeWidget(parent)
     setItemDelegate(new SmallRowDelegate(this));
     setAccessibleName(tr("All settings of the connector as sent"));
     setMaximumHeight(scaled(160, this));
+    setMinimumHeight(scaled(40, this));
     header()->resizeSection(0, scaled(180, this));
 }
 

@@ -2,7 +2,6 @@
 #include "ui/messages/viewer/pane_tools.h"
 
 #include "engine/base/literals.h"
-#include "ui/messages/viewer/destination_button.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
@@ -35,8 +34,7 @@ QToolButton *createIconButton(QAction *action)
 }
 
 PaneTools::PaneTools(QWidget *parent)
-    : QWidget(parent), m_tools(new QHBoxLayout(this)), m_destination(new DestinationButton(this)),
-      m_viewMenu(new QMenu(this))
+    : QWidget(parent), m_tools(new QHBoxLayout(this)), m_viewMenu(new QMenu(this))
 {
     m_tools->setContentsMargins(scaled(4, this), scaled(3, this), scaled(8, this), scaled(3, this));
     m_tools->setSpacing(scaled(2, this));
@@ -60,20 +58,12 @@ PaneTools::PaneTools(QWidget *parent)
     view->setObjectName(u"layoutButton"_s);
     view->setText(tr("View"));
     view->setIcon(icon(u"columns"_s));
-    view->setToolTip(tr("Choose the stages and how they are shown"));
+    view->setToolTip(tr("Choose how the stages and the table are shown"));
     view->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     view->setPopupMode(QToolButton::InstantPopup);
     view->setFocusPolicy(Qt::TabFocus);
     view->setMenu(m_viewMenu);
-    QToolButton *details = createIconButton(
-        add(Toggle::Details, "messages.details", tr("Details"),
-            tr("Show tree, maps, errors, attachments and IDs beside the panes"), u"stack"_s,
-            Qt::CTRL | Qt::Key_D));
-    details->setObjectName(u"detailsButton"_s);
-    details->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_tools->addWidget(m_destination);
     m_tools->addWidget(view);
-    m_tools->addWidget(details);
     m_tools->addStretch();
     addTool(
         createIconButton(add(Toggle::Mask, "messages.mask", tr("Mask"),

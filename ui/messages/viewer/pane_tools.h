@@ -11,8 +11,6 @@ class QToolButton;
 
 namespace millrace::ui {
 
-class DestinationButton;
-
 /// Creates the action of a page command, owned by `parent`. Its shortcut works while the focus is
 /// within a widget that it is added to.
 QAction *createCommand(const char *id, const QString &text, const QString &iconName,
@@ -20,7 +18,7 @@ QAction *createCommand(const char *id, const QString &text, const QString &iconN
 /// Creates a button that shows the icon of `action`.
 QToolButton *createIconButton(QAction *action);
 
-/// The toolbar of the content panes: the destination, the View menu and display options. It only
+/// The toolbar of the content panes: the View menu with the display options. It only
 /// displays state and emits signals, so nothing can fail. UI thread only.
 class PaneTools : public QWidget
 {
@@ -28,15 +26,14 @@ class PaneTools : public QWidget
 
 public:
     /// The display options. Selection highlights the field at the caret in all panes.
-    enum class Toggle { Selection, Differences, LineEnds, Indent, Wrap, Mask, Details };
-    static constexpr int toggleCount = int(Toggle::Details) + 1;
+    enum class Toggle { Selection, Differences, LineEnds, Indent, Wrap, Mask };
+    static constexpr int toggleCount = int(Toggle::Mask) + 1;
 
     explicit PaneTools(QWidget *parent = nullptr);
 
     bool isOn(Toggle toggle) const;
     void setOn(Toggle toggle, bool isOn);
     QAction *action(Toggle toggle) const { return m_toggles[size_t(toggle)]; }
-    DestinationButton *destination() const { return m_destination; }
     /// Returns the View menu, which holds the display options that have no button.
     QMenu *viewMenu() const { return m_viewMenu; }
     /// Adds `tool` on the right and takes ownership of it.
@@ -50,7 +47,6 @@ private:
 
     std::array<QAction *, toggleCount> m_toggles{};
     QHBoxLayout *m_tools;
-    DestinationButton *m_destination;
     QMenu *m_viewMenu;
 };
 

@@ -92,6 +92,8 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
             ? StageContentTr::tr(
                   "The preprocessor did not change the message: Processed is the same as Raw.")
             : StageContentTr::tr("Destinations have no preprocessor.");
+    if (type == ContentType::Sent && isSource)
+        return StageContentTr::tr("The channel has no destinations.");
     if (type == ContentType::Transformed && config && !config->transformer.hasEnabledStep()
         && !config->filter.hasEnabledRule())
         return StageContentTr::tr("Nothing to transform: %1 has no filter rules or transformer "
@@ -169,6 +171,18 @@ std::vector<ContentType> stagesOf(MetaDataId connector)
             ContentType::ProcessedResponse};
 }
 
+int paneOf(ContentType type)
+{
+    switch (type) {
+    case ContentType::Raw:
+    case ContentType::ProcessedRaw: return 1;
+    case ContentType::Transformed: return 2;
+    case ContentType::Encoded: return 3;
+    case ContentType::Sent: return 4;
+    default: return 5;
+    }
+}
+
 QString stageTitle(const ChannelConfig &channel, StageKey key)
 {
     const ConnectorConfig *config = channel.connector(key.connector);
@@ -237,8 +251,8 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
     const bool isStored = key.type == ContentType::Raw && !connector->isSource()
         ? settings.storeSourceEncoded
         : settings.stores(key.type, connector->isSource());
-    stage.isNotStored = !isStored;
-    if (!isStored)
+    stage.isNotStored = !isStored && !(connector->isSource() && key.type == ContentType::Sent);
+    if (stage.isNotStored)
         stage.reason = notStoredReason(channel.storageMode, key);
     else if (isRemoved)
         stage.reason = StageContentTr::tr(

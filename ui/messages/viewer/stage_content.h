@@ -44,6 +44,8 @@ StageKey storedAs(StageKey stage);
 
 /// Returns the stages that a connector can have, in processing order.
 std::vector<ContentType> stagesOf(MetaDataId connector);
+/// Returns the number, from 1 to 5, of the Message Browser's pane in which `type` is shown.
+int paneOf(ContentType type);
 /// Returns a title such as "Source · Raw" or "D2 Lab · Sent".
 QString stageTitle(const ChannelConfig &channel, StageKey key);
 /// Returns a pointer into `message`, or null if that connector did not receive it.

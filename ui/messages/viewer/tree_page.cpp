@@ -45,7 +45,7 @@ TreePage::TreePage(QWidget *parent)
     m_filterPause->setInterval(150);
 
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, scaled(8, this), 0, 0);
+    layout->setContentsMargins(0, scaled(4, this), 0, 0);
     layout->setSpacing(scaled(4, this));
     auto *row = new QHBoxLayout;
     row->setContentsMargins(scaled(8, this), 0, scaled(8, this), 0);
