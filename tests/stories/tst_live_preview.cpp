@@ -118,7 +118,7 @@ private Q_SLOTS:
     {
         start(previewChannel({scriptStep("Capitals", capitals)}));
         go(u"steps"_s, u"0/transformer/0"_s);
-        run("preview.mask");
+        run("view.mask");
         QString shown = m_person->content() + outcome(0);
         for (int line = 1; line <= 4; ++line)
             shown += m_person->note(line);

@@ -319,8 +319,9 @@ private Q_SLOTS:
         QCOMPARE(text("listenerText").trimmed(), text("senderContent").trimmed());
         look("test-peer");
         const QString name = text("listenerText").section(u"PID|"_s, 1).section(u'|', 4, 4);
-        QVERIFY(m_user->click("listenerMask") && m_user->page()->isMasking());
+        QVERIFY(m_user->click("statusMask"));
         QVERIFY(!name.isEmpty() && !text("listenerText").contains(name));
+        QVERIFY(!m_user->find("senderContent") && m_user->click("statusMask"));
 
         QVERIFY(m_user->click("listenerStart")
                 && m_user->clickSegment("listenerProtocol", u"HTTP"_s));

@@ -9,6 +9,7 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
@@ -189,7 +190,7 @@ void tst_TestAChannel::catchesARegressionInHistory()
     QVERIFY(messages);
     QCOMPARE(messages->browser()->shownMessage(), 3);
 
-    messages->browser()->panes()->tools()->setOn(PaneTools::Toggle::Mask, true);
+    setMasking(Masking::On);
     m_user->press(Qt::Key_Left, Qt::AltModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(m_user->cell("historyDifferences", u"Message 3"_s, u"After"_s), QString(8, u'•'));

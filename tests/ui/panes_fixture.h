@@ -8,6 +8,7 @@
 #include "tests/ui/screens.h"
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QAction>
 #include <QApplication>
@@ -122,6 +123,7 @@ protected:
     }
     void openPanes()
     {
+        setMasking(Masking::Off);
         m_panes = std::make_unique<MessagePanes>();
         m_panes->resize(1400, 700);
         m_panes->setChannel(channel());
@@ -131,14 +133,7 @@ protected:
         QApplication::setActiveWindow(m_panes.get());
         QVERIFY(QTest::qWaitForWindowActive(m_panes.get()));
     }
-    QToolButton *tool(const char *text) const
-    {
-        for (QToolButton *button : m_panes->findChildren<QToolButton *>()) {
-            if (button->text() == QLatin1String(text))
-                return button;
-        }
-        return nullptr;
-    }
+    static void toggleMask() { setMasking(isMaskOn() ? Masking::Off : Masking::On); }
 
     /// Returns the action with `text` in a menu of `parent` or of the panes, or null.
     QAction *action(const char *text, const QWidget *parent = nullptr) const

@@ -52,11 +52,6 @@ AdminPage::AdminPage(const QString &type, const QString &tabsName, QWidget *pare
     layout->addLayout(problemRow);
     layout->addWidget(m_bar); // Above the tabs' content, which can be taller than the window.
     layout->addWidget(m_bodies, 1);
-
-    m_mask = addButton(m_tabRow, u"mask"_s, tr("Mask"), u"mask"_s)->defaultAction();
-    m_mask->setCheckable(true);
-    m_mask->setToolTip(tr("Hide patient data in messages and documents"));
-    connect(m_mask, &QAction::toggled, this, &Page::maskingChanged);
 }
 
 QToolButton *AdminPage::addButton(QBoxLayout *row, const QString &id, const QString &text,
@@ -144,11 +139,6 @@ void AdminPage::goTo(const NavigationTarget &location)
         if (m_tabBar->tabData(index).toString() == location.subpath.value(0))
             m_tabBar->setCurrentIndex(index);
     }
-}
-
-bool AdminPage::isMasking() const
-{
-    return m_mask->isChecked();
 }
 
 } // namespace millrace::ui

@@ -25,7 +25,6 @@ class AdminPage : public Page
 public:
     NavigationTarget location() const override;
     void goTo(const NavigationTarget &location) override;
-    bool isMasking() const override;
 
 protected:
     /// `type` is the page type, which also begins the names of objects and commands. `tabsName` is
@@ -34,8 +33,6 @@ protected:
 
     /// Returns the bar for questions, results and errors.
     MessageBar &bar() const { return *m_bar; }
-    /// Returns the action that is checked while patient data is hidden.
-    const QAction &maskAction() const { return *m_mask; }
     /// Returns the row of the tab bar, for buttons that apply to the whole page.
     QBoxLayout *tabRow() const { return m_tabRow; }
     /// Returns the row of the current tab's buttons.
@@ -71,7 +68,6 @@ private:
     QBoxLayout *m_commandRow;
     QStackedWidget *m_toolRows;
     QStackedWidget *m_bodies;
-    QAction *m_mask = nullptr;
     QList<AdminTab *> m_tabs;
 };
 

@@ -5,13 +5,12 @@
 #include "ui/messages/viewer/name_value_tree.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
-
-#include <QAction>
+#include "ui/widgets/mask_switch.h"
 
 namespace millrace::ui {
 
-ContentPreview::ContentPreview(const QString &title, const QAction &mask, QWidget *parent)
-    : QSplitter(Qt::Vertical, parent), m_mask(mask), m_pane(new ContentPane(this)),
+ContentPreview::ContentPreview(const QString &title, QWidget *parent)
+    : QSplitter(Qt::Vertical, parent), m_pane(new ContentPane(this)),
       m_properties(createNameValueTree(2, tr("Properties"), this))
 {
     m_pane->setTitle(title);
@@ -20,7 +19,7 @@ ContentPreview::ContentPreview(const QString &title, const QAction &mask, QWidge
     m_properties->hide();
     setChildrenCollapsible(false);
     setSizes({scaled(3000, this), scaled(2000, this)});
-    connect(&mask, &QAction::toggled, this, &ContentPreview::showContent);
+    onMaskChanged(this, [this] { showContent(); });
 }
 
 void ContentPreview::setContent(const PreviewContent &content)
@@ -44,12 +43,12 @@ void ContentPreview::showContent()
     StageContent stage;
     stage.content = Content{m_content->body, {}};
     std::shared_ptr<const PatientMask> mask;
-    if (m_mask.isChecked()) {
+    if (isMaskOn()) {
         Message message;
         message.connectorMessages.emplace_back().raw = stage.content;
         mask = std::make_shared<PatientMask>(message);
     }
-    m_pane->setContent(stage, mask);
+    m_pane->setContent(stage, m_content->isHarmless ? nullptr : mask);
     m_properties->clear();
     if (const QString &error = m_content->error; !error.isEmpty()) {
         setFullValue(new QTreeWidgetItem(m_properties, QStringList{tr("Error")}), 1,

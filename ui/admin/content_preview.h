@@ -5,7 +5,6 @@
 
 #include <optional>
 
-class QAction;
 class QTreeWidget;
 
 namespace millrace::ui {
@@ -18,6 +17,7 @@ struct PreviewContent
     QByteArray body;
     QList<std::pair<QString, QString>> properties = {};
     QString error = {}; ///< It can quote content that is not in `body`, so all of it is masked.
+    bool isHarmless = false; ///< Whether `body` is shown as it is while Mask is on.
 };
 
 /// Shows content in a pane of the Message Browser, above its properties. No operation can fail. UI
@@ -27,8 +27,7 @@ class ContentPreview : public QSplitter
     Q_OBJECT
 
 public:
-    /// `mask` is a checkable action that hides patient data. It must outlive this object.
-    ContentPreview(const QString &title, const QAction &mask, QWidget *parent);
+    ContentPreview(const QString &title, QWidget *parent);
 
     void setContent(const PreviewContent &content);
     /// Clears the content and shows `text` instead.
@@ -37,7 +36,6 @@ public:
 private:
     void showContent();
 
-    const QAction &m_mask;
     std::optional<PreviewContent> m_content;
     ContentPane *m_pane;
     QTreeWidget *m_properties;

@@ -62,7 +62,6 @@ struct As4Context
     const ChannelList &channels;
     As4Feed &feed;
     MessageBar &bar; ///< For questions, results and errors.
-    const QAction &mask; ///< Checked while patient data is hidden.
 };
 
 } // namespace millrace::ui

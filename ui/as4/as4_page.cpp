@@ -15,7 +15,7 @@ As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
     : AdminPage(u"as4"_s, tr("Parts of the AS4 page"), parent)
 {
     auto *feed = new As4Feed(service, this);
-    const As4Context context{service, workspace, channels, *feed, bar(), maskAction()};
+    const As4Context context{service, workspace, channels, *feed, bar()};
     const QToolButton *settings = addButton(tabRow(), u"settings"_s, tr("AS4 settings…"),
                                             u"settings"_s);
     connect(settings->defaultAction(), &QAction::triggered, this, [this, context] {

@@ -73,8 +73,8 @@ QString As4Text::maskedDetail(const QString &text)
     return text.left(kept) + masked(text.mid(kept));
 }
 
-// PatientMask knows only HL7 v2 fields, but a partner can put anything into a property, a
-// conversation ID, an error or the body. So this lists what may be shown.
+// Unlike PatientMask, this leaves the values that describe the protocol. A partner can put anything
+// into the others.
 QByteArray As4Text::maskedEnvelope(const QByteArray &envelope)
 {
     static const QStringList shownElements =

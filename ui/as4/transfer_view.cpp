@@ -17,6 +17,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -55,7 +56,7 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
                              {tr("Detail"), 80}},
                             splitter);
     m_events->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_preview = new ContentPreview(tr("SOAP envelope"), context.mask, splitter);
+    m_preview = new ContentPreview(tr("SOAP envelope"), splitter);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({scaled(3000, this), scaled(2600, this)});
 
@@ -82,7 +83,7 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
         if (m_followsEvents && m_events->selectedKeys().isEmpty())
             bar->setValue(bar->maximum());
     });
-    connect(&context.mask, &QAction::toggled, this, [this] {
+    onMaskChanged(this, [this] {
         showFacts();
         showEvents();
         showEnvelope();
@@ -171,7 +172,7 @@ void TransferView::showFacts()
     m_facts->setVisible(!facts.isEmpty());
 
     const QString error = transfer.error.left(maxErrorLength).simplified();
-    m_error->setText(m_context.mask.isChecked() ? As4Text::maskedDetail(error) : error);
+    m_error->setText(isMaskOn() ? As4Text::maskedDetail(error) : error);
     m_error->setVisible(!error.isEmpty());
 }
 
@@ -179,12 +180,11 @@ void TransferView::showEvents()
 {
     std::vector<StateRow> rows;
     for (const as4::Event &each : m_detail.events) {
-        rows.push_back(
-            {QString::number(each.id),
-             {shortTime(each.time), each.isError ? u"✕ "_s + each.name : each.name,
-              each.fragment > 0 ? grouped(each.fragment) : QString(),
-              each.hasEnvelope ? tr("Yes") : QString(),
-              m_context.mask.isChecked() ? As4Text::maskedDetail(each.detail) : each.detail}});
+        rows.push_back({QString::number(each.id),
+                        {shortTime(each.time), each.isError ? u"✕ "_s + each.name : each.name,
+                         each.fragment > 0 ? grouped(each.fragment) : QString(),
+                         each.hasEnvelope ? tr("Yes") : QString(),
+                         isMaskOn() ? As4Text::maskedDetail(each.detail) : each.detail}});
     }
     m_events->setRows(std::move(rows));
 }
@@ -238,7 +238,8 @@ void TransferView::showEnvelope()
 {
     if (m_envelope)
         m_preview->setContent(
-            {m_context.mask.isChecked() ? As4Text::maskedEnvelope(*m_envelope) : *m_envelope});
+            {.body = isMaskOn() ? As4Text::maskedEnvelope(*m_envelope) : *m_envelope,
+             .isHarmless = true});
 }
 
 void TransferView::saveReceipt()

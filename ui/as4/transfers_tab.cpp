@@ -9,6 +9,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
@@ -52,7 +53,7 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
         m_context.feed.watch(m_table->selectedKey().toLongLong());
         showSelection();
     });
-    connect(&context.mask, &QAction::toggled, this, &TransfersTab::refresh);
+    onMaskChanged(this, [this] { refresh(); });
 }
 
 QComboBox *TransfersTab::addFilter(const QString &name, const QString &all,
@@ -150,7 +151,7 @@ StateRow TransfersTab::rowOf(const as4::Transfer &transfer) const
              u"%1 / %2"_s.arg(grouped(transfer.fragmentsDone), total),
              transfer.size > 0 ? byteSize(transfer.size) : QString(),
              As4Text::time(transfer.created),
-             m_context.mask.isChecked() ? As4Text::maskedDetail(transfer.error) : transfer.error}};
+             isMaskOn() ? As4Text::maskedDetail(transfer.error) : transfer.error}};
 }
 
 void TransfersTab::refresh()

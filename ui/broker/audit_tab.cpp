@@ -7,6 +7,7 @@
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/widgets/filter_edit.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -32,7 +33,7 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
                               {tr("Document type"), 120},
                               {tr("Number"), 64, RowTable::Column::Number},
                               {tr("Error"), 100}},
-                             shared.mask, this)),
+                             this)),
       m_status(new QComboBox(this)), m_type(new FilterEdit(u"filter"_s, tr("Document type"), this))
 {
     m_resubmit = addCommand(u"resubmit"_s, tr("Resubmit"), u"reprocess"_s, [this] { resubmit(); });
@@ -56,7 +57,7 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
     connect(m_list, &ContentList::rowsRequested, this, &AuditTab::load);
     connect(m_list, &ContentList::contentRequested, this, &AuditTab::showContent);
     connect(m_list->table(), &RowTable::keysChanged, this, &AuditTab::updateCommands);
-    connect(&shared.mask, &QAction::toggled, this, [this] {
+    onMaskChanged(this, [this] {
         if (m_list->table()->model()->rowCount() > 0)
             m_list->table()->setRows(rows().rows);
     });
@@ -95,7 +96,7 @@ ContentList::Rows AuditTab::rows() const
             {QString::number(entry.id),
              {shortTime(entry.time), auditStatusCodes().at(int(entry.status)), entry.documentType,
               entry.number > 0 ? QString::number(entry.number) : u"–"_s,
-              context().mask.isChecked() ? maskedError(entry.error) : entry.error}});
+              isMaskOn() ? maskedError(entry.error) : entry.error}});
     }
     return ContentList::firstPage(std::move(all));
 }

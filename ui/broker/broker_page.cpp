@@ -50,7 +50,7 @@ BrokerPage::BrokerPage(BrokerService &broker, PublisherService &publisher, QWidg
 
 BrokerContext BrokerPage::context() const
 {
-    return {m_broker, m_publisher, *m_feed, bar(), maskAction()};
+    return {m_broker, m_publisher, *m_feed, bar()};
 }
 
 void BrokerPage::addControls()

@@ -13,7 +13,6 @@ struct BrokerContext
     PublisherService &publisher;
     BrokerFeed &feed;
     MessageBar &bar; ///< For questions, results and errors.
-    const QAction &mask; ///< Checked while patient data is hidden.
 };
 
 /// The base class of the tabs of the Broker page. UI thread only.

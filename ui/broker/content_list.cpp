@@ -12,8 +12,7 @@
 namespace millrace::ui {
 
 ContentList::ContentList(const QString &name, const QString &title,
-                         const std::vector<RowTable::Column> &columns, const QAction &mask,
-                         QWidget *parent)
+                         const std::vector<RowTable::Column> &columns, QWidget *parent)
     : QSplitter(parent), m_filters(new QHBoxLayout)
 {
     auto *list = new QWidget(this);
@@ -29,7 +28,7 @@ ContentList::ContentList(const QString &name, const QString &title,
     m_nextButton = makeButton(u"chevron-right"_s, tr("Next page"));
     m_table = new RowTable(name, title, columns, list);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_preview = new ContentPreview(tr("Content"), mask, this);
+    m_preview = new ContentPreview(tr("Content"), this);
 
     auto *heading = new QLabel(title, list);
     heading->setFont(semibold(font()));

@@ -28,9 +28,9 @@ public:
         std::optional<qint64> next = {};
     };
 
-    /// See RowTable for `name`, `title` and `columns`, and ContentPreview for `mask`.
+    /// See RowTable for `name`, `title` and `columns`.
     ContentList(const QString &name, const QString &title,
-                const std::vector<RowTable::Column> &columns, const QAction &mask, QWidget *parent);
+                const std::vector<RowTable::Column> &columns, QWidget *parent);
 
     /// Returns the page for the result of a request for `pageSize + 1` rows. The extra row tells
     /// whether another page follows.

@@ -19,7 +19,7 @@ broker::DestinationName deadQueueName()
 
 DeadMessagesTab::DeadMessagesTab(const BrokerContext &shared, QWidget *parent)
     : BrokerTab(shared, parent),
-      m_browser(new QueueBrowser(QueueBrowser::Kind::Dead, shared.broker, shared.mask, this))
+      m_browser(new QueueBrowser(QueueBrowser::Kind::Dead, shared.broker, this))
 {
     QAction *resend = addCommand(u"resend"_s, tr("Resend"), u"reprocess"_s, [this] {
         await(context().broker.resend(m_browser->selectedNumbers()),

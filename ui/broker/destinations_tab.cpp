@@ -35,7 +35,7 @@ DestinationsTab::DestinationsTab(const BrokerContext &shared, QWidget *parent)
                            this)),
       m_depth(new TrafficChart(TrafficChart::Kind::Depth, this)),
       m_rate(new TrafficChart(TrafficChart::Kind::InAndOut, this)),
-      m_browser(new QueueBrowser(QueueBrowser::Kind::Waiting, shared.broker, shared.mask, this))
+      m_browser(new QueueBrowser(QueueBrowser::Kind::Waiting, shared.broker, this))
 {
     addCommand(u"newDestination"_s, tr("New…"), u"plus"_s,
                [this] { BrokerDialogs::editDestination(context(), nullptr, this); });

@@ -21,7 +21,7 @@ DocumentTypesTab::DocumentTypesTab(const BrokerContext &shared, QWidget *parent)
                             {tr("Time to live"), 90},
                             {tr("Connection"), 90}},
                            this)),
-      m_schema(new ContentPreview(tr("Schema"), shared.mask, this))
+      m_schema(new ContentPreview(tr("Schema"), this))
 {
     addCommand(u"newType"_s, tr("New…"), u"plus"_s,
                [this] { BrokerDialogs::editDocumentType(context(), m_types, {}, this); });
@@ -77,7 +77,7 @@ void DocumentTypesTab::showSelection()
     else if (type->schema.isEmpty())
         m_schema->setNotice(tr("This type has no schema."));
     else
-        m_schema->setContent({type->schema});
+        m_schema->setContent({.body = type->schema, .isHarmless = true});
 }
 
 void DocumentTypesTab::remove()

@@ -7,6 +7,7 @@
 #include "ui/broker/traffic_chart.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
@@ -31,7 +32,7 @@ OutboundTab::OutboundTab(const BrokerContext &shared, QWidget *parent)
                                    {tr("Size"), 76, RowTable::Column::Number},
                                    {tr("Attempts"), 70, RowTable::Column::Number},
                                    {tr("Recipient"), 90}},
-                                  shared.mask, this))
+                                  this))
 {
     addCommand(u"publish"_s, tr("Publish…"), u"send"_s,
                [this] { BrokerDialogs::publish(context(), {}, this); });
@@ -47,7 +48,7 @@ OutboundTab::OutboundTab(const BrokerContext &shared, QWidget *parent)
         showSelection();
     });
     connect(m_table, &RowTable::activated, m_edit, &QAction::trigger);
-    connect(&shared.mask, &QAction::toggled, this, &OutboundTab::refresh);
+    onMaskChanged(this, [this] { refresh(); });
     connect(m_documents, &ContentList::rowsRequested, this, &OutboundTab::loadDocuments);
     connect(m_documents, &ContentList::contentRequested, this, [this](qint64 number) {
         m_documents->loadContent(context().publisher.storedContent(m_table->selectedKey(), number),
@@ -67,7 +68,7 @@ QString OutboundTab::stateText(const publisher::ConnectionStatus &store) const
     if (store.blockedPublishers > 0)
         parts << tr("store full, publishers waiting: %1").arg(store.blockedPublishers);
     if (!store.lastError.isEmpty())
-        parts << (context().mask.isChecked() ? maskedError(store.lastError) : store.lastError);
+        parts << (isMaskOn() ? maskedError(store.lastError) : store.lastError);
     return parts.join(u" · "_s);
 }
 

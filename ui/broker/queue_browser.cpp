@@ -47,9 +47,9 @@ QString timeOrDash(Timestamp time)
 
 } // namespace
 
-QueueBrowser::QueueBrowser(Kind kind, BrokerService &service, const QAction &mask, QWidget *parent)
+QueueBrowser::QueueBrowser(Kind kind, BrokerService &service, QWidget *parent)
     : ContentList(kind == Kind::Dead ? u"brokerDeadMessages"_s : u"brokerMessages"_s,
-                  tr("Messages"), queueColumns(kind), mask, parent),
+                  tr("Messages"), queueColumns(kind), parent),
       m_kind(kind), m_service(service),
       m_selectorField(new FilterEdit(u"filter"_s, tr("Selector, such as JMSPriority > 4"), this))
 {

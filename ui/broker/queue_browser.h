@@ -18,8 +18,8 @@ public:
     /// Selects the columns. Dead messages show their reason and original destination.
     enum class Kind { Waiting, Dead };
 
-    /// `service` and `mask` must outlive this object.
-    QueueBrowser(Kind kind, BrokerService &service, const QAction &mask, QWidget *parent);
+    /// `service` must outlive this object.
+    QueueBrowser(Kind kind, BrokerService &service, QWidget *parent);
 
     /// Shows the subscription `id`, or `notice` if `feed` has none. Browsing is audited, so it
     /// reads the messages again only if the counters have changed, and then at most every five

@@ -9,6 +9,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QBoxLayout>
 #include <QPainter>
@@ -105,7 +106,7 @@ void SentPreview::updateViewing()
 void SentPreview::showResult()
 {
     const PreviewRun *run = m_session.lastRun().get();
-    const PreviewMask mask{m_previews.isMasked(), run};
+    const PreviewMask mask{isMaskOn(), run};
     m_bar->refresh(m_isViewing ? &m_session : nullptr, mask);
     m_sample->clear();
     if (!m_isViewing)

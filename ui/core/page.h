@@ -32,8 +32,6 @@ public:
     virtual QString iconName() const = 0;
     /// Returns the text for the status bar while the page is current.
     virtual QString statusText() const { return {}; }
-    /// Returns whether the page hides patient data, which the tool panes must then do too.
-    virtual bool isMasking() const { return false; }
     /// Returns the term that F1 looks up in the documentation's headings, such as a connector type.
     virtual QString helpKeyword() const { return {}; }
 
@@ -57,7 +55,6 @@ Q_SIGNALS:
     /// Emitted when title(), iconName() or isModified() changes.
     void titleChanged();
     void statusTextChanged();
-    void maskingChanged();
     /// Emitted when the position changes. Adds an entry to the navigation history.
     void moved();
     /// Asks the main window to navigate to a target on any page.

@@ -6,8 +6,10 @@
 #include "engine/model/alert_event.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/mask_switch.h"
 
 namespace millrace::ui {
 
@@ -70,10 +72,20 @@ int EventModel::columnCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : ColumnCount;
 }
 
+QString EventModel::shownAttribute(const ServerEvent &event, const QString &name)
+{
+    // An error, or the text of an alert, can quote a message.
+    const bool isPrivate = name == u"error"
+        || (event.attributes.contains(AlertAttribute::name) && name != AlertAttribute::name
+            && !name.startsWith(u"channel"));
+    const QString value = event.attributes.value(name);
+    return isPrivate && isMaskOn() ? maskedError(value) : value;
+}
+
 QString EventModel::text(const ServerEvent &event, Column column) const
 {
     const auto attribute = [&event](const char *name) {
-        return event.attributes.value(QLatin1String(name));
+        return shownAttribute(event, QLatin1String(name));
     };
     switch (column) {
     case Time: return shortTime(event.time);
@@ -98,7 +110,7 @@ QString EventModel::text(const ServerEvent &event, Column column) const
                                                      : attribute("channel"),
                       channels.join(u", "_s),
                       event.attributes.value(AlertAttribute::name),
-                      event.attributes.value(AlertAttribute::subject),
+                      shownAttribute(event, AlertAttribute::subject),
                       attribute("address"),
                       attribute("changes"),
                       attribute("error")};
@@ -107,7 +119,7 @@ QString EventModel::text(const ServerEvent &event, Column column) const
         static const QStringList actorKeys{u"user"_s, u"loginUser"_s, u"process"_s};
         for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it) {
             if (!actorKeys.contains(it.key()) && !it.value().isEmpty())
-                parts << it.key() + u": "_s + it.value().left(maxLength);
+                parts << it.key() + u": "_s + shownAttribute(event, it.key()).left(maxLength);
         }
     }
     return parts.join(u" · "_s).left(maxLength).simplified();

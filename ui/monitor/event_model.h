@@ -27,6 +27,8 @@ public:
     const EventQuery &query() const { return m_query; }
     /// Returns the event in `row`, which must exist.
     const ServerEvent &eventAt(int row) const { return m_events[size_t(row)]; }
+    /// Returns the value of an attribute, masked if Mask is on and it can hold patient data.
+    static QString shownAttribute(const ServerEvent &event, const QString &name);
     bool hasOlderEvents() const { return m_hasOlder; }
 
     int rowCount(const QModelIndex &parent = {}) const override;

@@ -12,6 +12,7 @@
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/filter_edit.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -54,6 +55,10 @@ EventsPage::EventsPage(MonitorService &monitor, const ChannelList &channels, QWi
     m_attributes = new QTextBrowser(m_splitter);
     m_attributes->setObjectName(u"eventAttributes"_s);
     m_attributes->setAccessibleName(tr("Attributes of the selected event"));
+    onMaskChanged(this, [this] {
+        m_table->viewport()->update();
+        showAttributes();
+    });
     m_attributes->setFrameShape(QFrame::NoFrame);
     m_attributes->document()->setDocumentMargin(scaled(10, this));
     m_splitter->setChildrenCollapsible(false);
@@ -241,7 +246,7 @@ void EventsPage::showAttributes()
     };
     QString html = entry(event.name, dateAndTime(event.time));
     for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it)
-        html += entry(it.key(), it.value());
+        html += entry(it.key(), EventModel::shownAttribute(event, it.key()));
     html += entry(tr("Event ID"), QString::number(event.id));
     html += entry(tr("Server ID"), event.serverId);
     m_attributes->setHtml(html);

@@ -8,6 +8,7 @@
 #include "ui/preview/script_marks.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/small_rows.h"
 
@@ -233,11 +234,11 @@ void DebuggerView::loadChildren(QTreeWidgetItem *parent, int reference)
                       showError(new QTreeWidgetItem(parent), values.error());
                       return;
                   }
-                  const PreviewMask mask(m_previews.isMasked(), m_session->lastRun().get());
+                  const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
                   for (const DebugValue &value : *values) {
                       auto *item = new QTreeWidgetItem(parent);
                       setFullValue(item, NameColumn,
-                                   item->parent() ? mask.sentence(value.name) : value.name);
+                                   item->parent() ? mask.name(value.name) : value.name);
                       showValue(item, value);
                   }
               });
@@ -247,7 +248,7 @@ void DebuggerView::showValue(QTreeWidgetItem *item, const DebugValue &value)
 {
     setFullValue(item, TypeColumn, value.type);
     item->setForeground(TypeColumn, Tokens::of(palette())[Token::Text2]);
-    setFullValue(item, TextColumn, PreviewMask(m_previews.isMasked(), nullptr).value(value.text));
+    setFullValue(item, TextColumn, PreviewMask(isMaskOn(), nullptr).value(value.text));
     item->setFont(TextColumn, editorFont());
     if (value.reference == 0)
         return;
@@ -262,7 +263,7 @@ void DebuggerView::showValue(QTreeWidgetItem *item, const DebugValue &value)
 
 void DebuggerView::showError(QTreeWidgetItem *item, const Error &error)
 {
-    const PreviewMask mask(m_previews.isMasked(), m_session->lastRun().get());
+    const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
     setFullValue(item, TextColumn, mask.sentence(error.message));
     item->setForeground(TextColumn, Tokens::of(palette())[Token::Error]);
 }

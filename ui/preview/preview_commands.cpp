@@ -36,7 +36,6 @@ PreviewCommands::PreviewCommands(QObject *owner)
                        ScriptWorkbench::tr("Keep the sample and its results as a test")});
     autoRun = make("preview.autoRun", {ScriptWorkbench::tr("Run while typing")});
     values = make("preview.values", {ScriptWorkbench::tr("Show values beside the lines")});
-    mask = make("preview.mask", {ScriptWorkbench::tr("Mask patient data in the preview")});
     pane = make("preview.pane", {ScriptWorkbench::tr("Show the preview"), {}, u"Ctrl+J"_s});
     reference = make(
         "preview.reference",
@@ -55,15 +54,15 @@ PreviewCommands::PreviewCommands(QObject *owner)
     exceptions = make("debug.exceptions", {ScriptWorkbench::tr("Pause on uncaught exceptions")});
     clearBreakpoints = make("debug.clearBreakpoints",
                             {ScriptWorkbench::tr("Remove all breakpoints")});
-    for (QAction *toggle : {autoRun, values, mask, pane, reference, exceptions})
+    for (QAction *toggle : {autoRun, values, pane, reference, exceptions})
         toggle->setCheckable(true);
 }
 
 QList<QAction *> PreviewCommands::all() const
 {
-    return {run,     olderMessage, newerMessage, saveAsTest, autoRun,    values,
-            mask,    pane,         reference,    debug,      stepOver,   stepInto,
-            stepOut, stop,         breakpoint,   condition,  exceptions, clearBreakpoints};
+    return {run,  olderMessage, newerMessage, saveAsTest, autoRun,         values,
+            pane, reference,    debug,        stepOver,   stepInto,        stepOut,
+            stop, breakpoint,   condition,    exceptions, clearBreakpoints};
 }
 
 } // namespace millrace::ui

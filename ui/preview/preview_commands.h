@@ -21,7 +21,6 @@ struct PreviewCommands
     QAction *saveAsTest;
     QAction *autoRun;
     QAction *values;
-    QAction *mask;
     QAction *pane;
     QAction *reference;
     QAction *debug; ///< Starts or continues.

@@ -9,6 +9,7 @@
 #include "ui/preview/sample_menu.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QHBoxLayout>
 #include <QInputDialog>
@@ -226,8 +227,7 @@ void PreviewFooter::askForText(const QString &title, const QByteArray &content,
                                const std::function<void(const QByteArray &)> &accept)
 {
     constexpr qsizetype maxEditedBytes = 256 << 10;
-    const QByteArray start = m_previews.isMasked() || content.size() > maxEditedBytes ? QByteArray()
-                                                                                      : content;
+    const QByteArray start = isMaskOn() || content.size() > maxEditedBytes ? QByteArray() : content;
     auto *dialog = new QInputDialog(this);
     dialog->setObjectName(u"previewTextDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

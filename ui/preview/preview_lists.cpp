@@ -150,7 +150,7 @@ void PreviewList::showChanges(const PreviewSession &session, std::optional<MetaD
                 mask.value(change.after), mask.value(change.before));
         }
         for (const MapChange &change : outcome.mapChanges) {
-            add(change.map + u": "_s + mask.sentence(change.key),
+            add(change.map + u": "_s + mask.name(change.key),
                 change.value ? mask.value(*change.value) : tr("Removed"), {});
         }
     }

@@ -17,6 +17,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
@@ -142,7 +143,7 @@ QWidget *PreviewPane::makeHeader(const PreviewCommands &commands)
     for (QAction *action : {commands.run, commands.debug, commands.saveAsTest, commands.reference})
         addButton(action->objectName() + u".tool"_s, action->text())->setDefaultAction(action);
     auto *menu = new QMenu(this);
-    menu->addActions({commands.autoRun, commands.values, commands.mask});
+    menu->addActions({commands.autoRun, commands.values});
     addSideEffectMenu(menu);
     menu->addSeparator();
     menu->addActions(
@@ -247,7 +248,7 @@ void PreviewPane::paintEvent(QPaintEvent *)
 
 PreviewMask PreviewPane::currentMask() const
 {
-    return {m_previews.isMasked(), m_session ? m_session->lastRun().get() : nullptr};
+    return {isMaskOn(), m_session ? m_session->lastRun().get() : nullptr};
 }
 
 // A code template can be called from any connector, so it shows the one that was edited last.

@@ -4,6 +4,7 @@
 #include "ui/core/script_target.h"
 #include "ui/document/channel_documents.h"
 #include "ui/preview/preview_session.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QSettings>
 
@@ -13,7 +14,7 @@ namespace {
 
 QString optionKey(Previews::Option option)
 {
-    constexpr const char *names[] = {"autoRun", "values", "pane", "mask", "exceptions"};
+    constexpr const char *names[] = {"autoRun", "values", "pane", "exceptions"};
     return u"preview/"_s + QLatin1String(names[int(option)]);
 }
 
@@ -25,6 +26,7 @@ Previews::Previews(const Services &services, ChannelDocuments &documents,
 {
     connect(&services.configuration, &ConfigurationService::workspaceChanged, this,
             &Previews::followSharedCode);
+    onMaskChanged(this, [this] { Q_EMIT optionsChanged(); });
     connect(&documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
         if (const auto found = m_sessions.find(document->id()); found != m_sessions.end())
             found->second->watch(*document);
@@ -117,7 +119,7 @@ void Previews::open(const ChannelId &channel, const ScriptPosition &position)
 
 bool Previews::isOn(Option option) const
 {
-    return QSettings().value(optionKey(option), option < Option::Mask).toBool();
+    return QSettings().value(optionKey(option), option < Option::Exceptions).toBool();
 }
 
 void Previews::setOn(Option option, bool on)
@@ -126,12 +128,6 @@ void Previews::setOn(Option option, bool on)
         return;
     QSettings().setValue(optionKey(option), on);
     Q_EMIT optionsChanged();
-}
-
-void Previews::setWindowMasked(bool isMasked)
-{
-    if (std::exchange(m_isWindowMasked, isMasked) != isMasked)
-        Q_EMIT optionsChanged();
 }
 
 } // namespace millrace::ui

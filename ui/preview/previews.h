@@ -68,20 +68,16 @@ public:
     /// Opens the editor of `position`, if the script still exists.
     void open(const ChannelId &channel, const ScriptPosition &position);
 
-    /// Preferences that are kept in QSettings. Mask and Exceptions are off by default.
-    enum class Option { AutoRun, Values, Pane, Mask, Exceptions };
+    /// Preferences that are kept in QSettings. Exceptions is off by default.
+    enum class Option { AutoRun, Values, Pane, Exceptions };
     bool isOn(Option option) const;
     void setOn(Option option, bool isOn);
-    /// Sets whether a page of the window hides patient data.
-    void setWindowMasked(bool isMasked);
-    bool isWindowMasked() const { return m_isWindowMasked; }
-    bool isMasked() const { return m_isWindowMasked || isOn(Option::Mask); }
 
 Q_SIGNALS:
     /// Emitted when libraries, global scripts or other workspace settings may have changed.
     void sharedCodeChanged();
     void currentChannelChanged();
-    /// Emitted when an option or isMasked() changes.
+    /// Emitted when an option or Mask changes.
     void optionsChanged();
     /// The user wants to save the sample of the channel's session as a test.
     void testRequested(const QString &channelId);
@@ -97,7 +93,6 @@ private:
     std::optional<std::vector<CodeTemplateLibrary>> m_libraries;
     std::optional<ChannelScripts> m_globalScripts;
     ChannelId m_currentChannel;
-    bool m_isWindowMasked = false;
     std::map<ChannelId, std::unique_ptr<PreviewSession>> m_sessions;
 };
 

@@ -77,6 +77,11 @@ QString PreviewMask::sentence(const QString &text) const
     return !m_isOn ? text : m_known ? m_known->hidden(text) : masked(text);
 }
 
+QString PreviewMask::name(const QString &text) const
+{
+    return !m_isOn ? text : m_known ? m_known->withoutKnown(text) : masked(text);
+}
+
 QString PreviewMask::value(const QString &text) const
 {
     static const QStringList harmless{u"true"_s, u"false"_s, u"null"_s, u"undefined"_s};
@@ -86,7 +91,7 @@ QString PreviewMask::value(const QString &text) const
 // A converted value is not among the known ones, so masking hides the whole explanation.
 QString fhirProblemText(const fhir::Problem &problem, const PreviewMask &mask)
 {
-    return mask.isOn() ? ScriptMarks::tr("Invalid FHIR at %1").arg(mask.sentence(problem.path))
+    return mask.isOn() ? ScriptMarks::tr("Invalid FHIR at %1").arg(mask.name(problem.path))
                        : problem.sentence();
 }
 
@@ -208,7 +213,7 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
     for (const ContentChange &change : run.changes[index])
         add(change.name, change.after);
     for (const MapChange &change : outcome.mapChanges)
-        add(mask.sentence(change.key), change.value.value_or(u"null"_s));
+        add(mask.name(change.key), change.value.value_or(u"null"_s));
     return {u"check"_s, Token::Good, text};
 }
 

@@ -40,6 +40,8 @@ public:
     std::shared_ptr<const PatientMask> known() const { return m_isOn ? m_known : nullptr; }
     /// Hides the known values in an error or log entry, or all of it if none are known.
     QString sentence(const QString &text) const;
+    /// Hides the known values in the name of a variable or field.
+    QString name(const QString &text) const;
     /// Hides all of a variable's value, because it may be a mere part of a patient field. Booleans,
     /// `null` and `undefined` stay readable.
     QString value(const QString &text) const;

@@ -9,6 +9,7 @@
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QInputDialog>
 #include <QKeyEvent>
@@ -97,8 +98,7 @@ void ScriptWorkbench::connectCommands()
     using enum Previews::Option;
     for (const auto &[action, option] :
          {std::pair(m_commands.autoRun, AutoRun), std::pair(m_commands.values, Values),
-          std::pair(m_commands.mask, Mask), std::pair(m_commands.pane, Pane),
-          std::pair(m_commands.exceptions, Exceptions)})
+          std::pair(m_commands.pane, Pane), std::pair(m_commands.exceptions, Exceptions)})
         on(action, [this, option = option](bool isOn) { m_previews.setOn(option, isOn); });
 }
 
@@ -123,8 +123,6 @@ void ScriptWorkbench::updateCommands()
     for (QAction *action :
          {m_commands.autoRun, m_commands.values, m_commands.pane, m_commands.reference})
         action->setEnabled(isShown);
-    m_commands.mask->setEnabled(isShown && !m_previews.isWindowMasked());
-    m_commands.mask->setChecked(m_previews.isMasked());
     m_commands.autoRun->setChecked(m_previews.isOn(Previews::Option::AutoRun));
     m_commands.values->setChecked(m_previews.isOn(Previews::Option::Values));
     m_commands.pane->setChecked(m_previews.isOn(Previews::Option::Pane));
@@ -349,7 +347,7 @@ void ScriptWorkbench::showMarks()
     m_editor->overlay()->setColumn(showsValues ? LineOverlay::Column::Reserved
                                                : LineOverlay::Column::None);
     const PreviewRun *run = showsValues ? m_session->lastRun().get() : nullptr;
-    const PreviewMask mask(m_previews.isMasked(), run);
+    const PreviewMask mask(isMaskOn(), run);
     if (run && !m_session->isFresh() && !mask.isOn())
         return;
     LineNotes notes;
@@ -371,8 +369,7 @@ void ScriptWorkbench::showProblems()
         return;
     std::vector<CodeProblem> problems;
     if (m_session)
-        problems = runProblems(*m_session, *m_script,
-                               {m_previews.isMasked(), m_session->lastRun().get()});
+        problems = runProblems(*m_session, *m_script, {isMaskOn(), m_session->lastRun().get()});
     const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channel);
     if (document && m_previews.problems().isCurrent(m_channel)) {
         std::ranges::copy(nameWarnings(m_previews.problems().problemsOf(m_channel),

@@ -105,7 +105,7 @@ void StageView::setStage(const StageContent &stage, ContentType type,
 {
     const auto hidden = [mask](const QString &text) { return mask ? mask->hidden(text) : text; };
     if (!stage.content) {
-        setNotice(hidden(stage.reason));
+        setNotice(stage.maskedReason(mask.get()));
         return;
     }
     QStringList status;

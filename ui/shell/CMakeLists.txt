@@ -42,6 +42,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         locator_index.cpp
         look_commands.cpp
         main_window.cpp
+        mask_command.cpp
         navigation_history.cpp
         page_area.cpp
         page_editors.cpp

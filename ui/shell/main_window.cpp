@@ -18,6 +18,7 @@
 #include "ui/shell/environment_label.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
+#include "ui/shell/mask_command.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/page_rail.h"
@@ -36,6 +37,7 @@
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/key_cap.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -102,6 +104,7 @@ MainWindow::MainWindow(const EngineServices &services,
     if (attached)
         setEngineHost(*this, attached->host);
     m_commands.setDocuments(&m_documents);
+    addMaskCommand(*m_registry, *statusBar());
     makeCentralWidget();
     makeCommands();
     addTestCommands(m_pages->context(), m_pages, m_notice);
@@ -462,16 +465,14 @@ void MainWindow::makePanels()
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
     connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
     auto *maps = new MapsPanel(m_services.configuration, m_services.monitor, m_channels);
-    const auto updateMasking = [this, log, connections, queues, maps] {
-        const bool isMasking = std::ranges::any_of(m_pages->pages(), &Page::isMasking);
-        log->model()->setMasked(isMasking);
-        connections->model()->setMasked(isMasking);
-        maps->setMasked(isMasking);
-        m_previews.setWindowMasked(isMasking);
-        queues->setMasked(isMasking);
+    const auto followMask = [log, connections, queues, maps] {
+        log->model()->setMasked(isMaskOn());
+        connections->model()->setMasked(isMaskOn());
+        maps->setMasked(isMaskOn());
+        queues->setMasked(isMaskOn());
     };
-    connect(m_pages, &PageArea::maskingChanged, this, updateMasking);
-    connect(m_pages, &PageArea::currentChanged, this, updateMasking);
+    onMaskChanged(m_bottom, followMask);
+    followMask();
     addPanel(maps, u"maps"_s, tr("Global maps"), tr("Global maps and the configuration map"));
     addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
              tr("Engine threads"));

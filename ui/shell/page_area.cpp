@@ -124,7 +124,6 @@ void PageArea::watch(Page *page)
 {
     page->installEventFilter(this);
     connect(page, &Page::navigationRequested, this, &PageArea::navigationRequested);
-    connect(page, &Page::maskingChanged, this, &PageArea::maskingChanged);
     connect(page, &Page::moved, this, [this, page] {
         if (page != current() || m_isNavigating)
             return;
@@ -305,7 +304,6 @@ void PageArea::closeNow(Page *page)
     m_panes->remove(page);
     page->setParent(m_panes); // It must not outlive the shared objects if the window closes first.
     page->deleteLater();
-    Q_EMIT maskingChanged();
     if (pages().isEmpty())
         Q_EMIT emptied();
 }

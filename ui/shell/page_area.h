@@ -81,8 +81,6 @@ Q_SIGNALS:
     void emptied();
     /// Emitted by discardEdits().
     void editsDiscarded(millrace::ui::Page *page);
-    /// Emitted when a page starts or stops masking, or closes.
-    void maskingChanged();
     /// Forwards Page::navigationRequested().
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 

@@ -45,6 +45,7 @@
 #include "ui/test_peer/test_peer_page.h"
 #include "ui/testing/test_status.h"
 #include "ui/testing/tests_page.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <algorithm>
 
@@ -196,6 +197,11 @@ Page *makeTests(const NavigationTarget &location, const PageContext &context, QW
                                context.channels, context.documents, location.subject, parent);
     QObject::connect(&context.previews, &Previews::sharedCodeChanged, page,
                      &TestsPage::scheduleRefresh);
+    const auto followMask = [page] {
+        page->setPatientText(isMaskOn() ? PatientText::Masked : PatientText::Shown);
+    };
+    onMaskChanged(page, followMask);
+    followMask();
     return page;
 }
 

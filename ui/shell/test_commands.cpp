@@ -15,6 +15,7 @@
 #include "ui/testing/example_tests.h"
 #include "ui/testing/test_dialog.h"
 #include "ui/testing/tests_page.h"
+#include "ui/widgets/mask_switch.h"
 
 namespace millrace::ui {
 
@@ -25,9 +26,8 @@ TestDialog *openTestDialog(const PageContext &context, const ChannelId &id, cons
                            Page *page, MessageBar *bar)
 {
     Previews *previews = &context.previews;
-    const bool isMasked = page->isMasking() || previews->isMasked();
     auto *dialog = new TestDialog(context.services.tests, testSetupLookup(*previews)(id), draft,
-                                  isMasked ? PatientText::Masked : PatientText::Shown, page);
+                                  isMaskOn() ? PatientText::Masked : PatientText::Shown, page);
     QObject::connect(dialog, &TestDialog::saved, bar, [previews, bar, id](const QString &folder) {
         const auto showTests = [previews, bar, id, folder] {
             bar->dismiss();
@@ -90,16 +90,6 @@ void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *no
                      [context, pages, notice](const ChannelId &id) {
                          savePreviewAsTest(context, id, pages->current(), notice);
                      });
-
-    const auto updateMask = [pages] {
-        const bool isMasking = std::ranges::any_of(pages->pages(), &Page::isMasking);
-        for (Page *page : pages->pages()) {
-            if (auto *tests = qobject_cast<TestsPage *>(page))
-                tests->setPatientText(isMasking ? PatientText::Masked : PatientText::Shown);
-        }
-    };
-    QObject::connect(pages, &PageArea::maskingChanged, pages, updateMask);
-    QObject::connect(pages, &PageArea::currentChanged, pages, updateMask);
 
     QObject::connect(&context.maker, &ChannelMaker::finished, pages,
                      [services = context.services, pages](const ChannelId &id) {

@@ -15,9 +15,9 @@ class PageArea;
 /// Returns the lookup of what tests run: the same edits that `previews` run.
 SetupLookup testSetupLookup(const Previews &previews);
 
-/// Registers the commands that open the tests of the selected channel, applies the Mask to the
-/// tests pages in `pages`, and gives the example its tests when it is created. It also connects
-/// Save as test in previews, whose success `notice` reports.
+/// Registers the commands that open the tests of the selected channel, and gives the example its
+/// tests when it is created. It also connects Save as test in previews, whose success `notice`
+/// reports.
 void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *notice);
 
 /// Makes Save as test open its dialog for the message that `page` shows.

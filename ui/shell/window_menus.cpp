@@ -26,7 +26,7 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
              "edit.history"});
     QMenu *view = addMenu(tr("&View"),
                           {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back",
-                           "go.forward", "-", "view.workspace"});
+                           "go.forward", "-", "view.mask", "-", "view.workspace"});
     addAll(view, u"view.panel."_s);
     view->addSeparator();
     addAll(view->addMenu(tr("&Theme")), u"view.theme."_s);

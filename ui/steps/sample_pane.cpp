@@ -18,6 +18,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/undo_keys.h"
@@ -123,7 +124,7 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     textLayout->setContentsMargins(0, 0, 0, 0);
     textLayout->setSpacing(0);
     textLayout->addWidget(m_textTitle);
-    textLayout->addWidget(m_text, 1);
+    textLayout->addWidget(coveredWhileMasked(m_text), 1);
 
     m_splitter->setObjectName(nameOf("Splitter"));
     m_splitter->setChildrenCollapsible(false);
@@ -424,7 +425,7 @@ void SamplePane::refresh()
     const QString by = u"%1/%2/%3/%4/"_s.arg(type)
                            .arg(m_list.connector)
                            .arg(m_list.part == StepPart::ResponseTransformer)
-                           .arg(m_previews.isMasked())
+                           .arg(isMaskOn())
         + QString::fromUtf8(writeProperties(dataType().properties));
     if (treeContent() == m_shownContent && by == m_shownType)
         return;
@@ -531,7 +532,7 @@ void SamplePane::parse()
         Result<QByteArray> serialized;
         SampleTree tree;
     };
-    auto work = [type = dataType(), bytes, side = m_side, isMasked = m_previews.isMasked()] {
+    auto work = [type = dataType(), bytes, side = m_side, isMasked = isMaskOn()] {
         Parsed parsed{authoring::serialize(type, bytes), {}};
         if (parsed.serialized)
             parsed.tree = sampleTree(*parsed.serialized);
@@ -553,7 +554,7 @@ void SamplePane::showValues()
 {
     if (m_side == TemplateSide::Inbound || !transformer())
         return;
-    auto work = [type = dataType(), bytes = m_previews.isMasked() ? QByteArray() : m_previewed] {
+    auto work = [type = dataType(), bytes = isMaskOn() ? QByteArray() : m_previewed] {
         QHash<QString, QString> values;
         const Result<QByteArray> serialized = authoring::serialize(type, bytes);
         const SampleTree tree = serialized ? sampleTree(*serialized) : SampleTree();
@@ -571,7 +572,7 @@ void SamplePane::showValues()
 
 void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
 {
-    const PreviewMask mask(m_previews.isMasked(),
+    const PreviewMask mask(isMaskOn(),
                            nullptr); // A parser's error may quote the message.
     if (!tree.error.isEmpty())
         m_treeWarning->show(MessageBar::Kind::Warning, tr("The message is malformed."),

@@ -14,6 +14,7 @@
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_list_pane.h"
 #include "ui/steps/step_pane.h"
+#include "ui/widgets/mask_switch.h"
 
 namespace millrace::ui {
 
@@ -133,7 +134,7 @@ void StepPreview::showOutcomes()
         // Of a batch, show the first message unless another one fails.
         if (isSameScript(outcome.position, positionOfStep(m_steps.list(), index))
             && (!outcomes.contains(index) || outcome.verdict == ElementOutcome::Verdict::Failed))
-            outcomes[index] = outcomeText(*run, at, {m_previews.isMasked(), run});
+            outcomes[index] = outcomeText(*run, at, {isMaskOn(), run});
     }
     m_steps.setOutcomes(std::move(outcomes));
 }
@@ -166,7 +167,7 @@ void StepPreview::offerFields()
     m_trees.outbound()->setPreviewed(previewed(TemplateSide::Outbound));
     if (input.isEmpty())
         input = transformer.inboundTemplate;
-    const bool isMasked = m_previews.isMasked();
+    const bool isMasked = isMaskOn();
     const QByteArrayList sources{input, transformer.outboundTemplate,
                                  transformer.inbound.name.toUtf8(),
                                  transformer.outbound.name.toUtf8(), QByteArray::number(isMasked)};

@@ -6,14 +6,13 @@
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
-#include <QAction>
 #include <QBoxLayout>
 #include <QPlainTextEdit>
 #include <QStackedLayout>
-#include <QToolButton>
 
 namespace millrace::ui {
 
@@ -33,9 +32,9 @@ PatientMask maskFor(const TestExchange &exchange)
 
 } // namespace
 
-ExchangeView::ExchangeView(const QString &name, Part part, QAction *mask,
-                           const QString &placeholder, QWidget *parent)
-    : QWidget(parent), m_mask(mask), m_placeholder(placeholder),
+ExchangeView::ExchangeView(const QString &name, Part part, const QString &placeholder,
+                           QWidget *parent)
+    : QWidget(parent), m_placeholder(placeholder),
       m_part(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
       m_form(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
       m_outcome(new ColorLabel(Token::Text2, this)),
@@ -54,10 +53,6 @@ ExchangeView::ExchangeView(const QString &name, Part part, QAction *mask,
     m_outcome->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_outcome->setWordWrap(true);
     m_outcome->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto *maskButton = new QToolButton(this);
-    maskButton->setObjectName(name + u"Mask"_s);
-    maskButton->setAccessibleName(mask->text());
-    maskButton->setDefaultAction(mask);
     m_text->setReadOnly(true);
     m_hex->setObjectName(name + u"Hex"_s);
     m_hex->setAccessibleName(tr("Bytes"));
@@ -68,7 +63,6 @@ ExchangeView::ExchangeView(const QString &name, Part part, QAction *mask,
     header->addWidget(m_part);
     header->addWidget(m_outcome, 1);
     header->addWidget(m_form);
-    header->addWidget(maskButton);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(6, this));
@@ -76,7 +70,7 @@ ExchangeView::ExchangeView(const QString &name, Part part, QAction *mask,
     layout->addLayout(m_stack, 1);
     connect(m_part, &SegmentedSwitch::currentChanged, this, &ExchangeView::showExchange);
     connect(m_form, &SegmentedSwitch::currentChanged, m_stack, &QStackedLayout::setCurrentIndex);
-    connect(mask, &QAction::toggled, this, &ExchangeView::showExchange);
+    onMaskChanged(this, [this] { showExchange(); });
     showExchange();
 }
 
@@ -114,7 +108,7 @@ void ExchangeView::showExchange()
     DisplayText text = displayText(start, kind, Indent::Off);
     QString head = QString::fromUtf8(part.head);
     QByteArray bytes = part.bytes;
-    if (m_mask->isChecked()) {
+    if (isMaskOn()) {
         const PatientMask mask = maskFor(exchange);
         mask.hide(text, kind);
         head = mask.hidden(head);

@@ -26,10 +26,8 @@ public:
     /// The two halves of an exchange.
     enum class Part { Message, Reply };
 
-    /// `name` is the prefix of object names. `mask` is a checkable action that hides patient data
-    /// and must outlive this object. `placeholder` is shown while there is no exchange.
-    ExchangeView(const QString &name, Part part, QAction *mask, const QString &placeholder,
-                 QWidget *parent);
+    /// `name` is the prefix of object names. `placeholder` is shown while there is no exchange.
+    ExchangeView(const QString &name, Part part, const QString &placeholder, QWidget *parent);
 
     void setExchange(const std::optional<TestExchange> &exchange);
     /// Returns a few words about the reply, such as "AA", or why there is none.
@@ -38,7 +36,6 @@ public:
 private:
     void showExchange();
 
-    const QAction *m_mask;
     const QString m_placeholder;
     std::optional<TestExchange> m_exchange;
     SegmentedSwitch *m_part;

@@ -33,7 +33,7 @@ constexpr int exchangeNumberRole = Qt::UserRole;
 
 } // namespace
 
-ListenerPane::ListenerPane(TestPeerService &service, QAction *mask, QWidget *parent)
+ListenerPane::ListenerPane(TestPeerService &service, QWidget *parent)
     : QWidget(parent), m_service(service), m_listen(new QAction(icon(u"plug"_s), {}, this)),
       m_timer(new QTimer(this)), m_protocol(makeProtocolSwitch(u"listenerProtocol"_s, this)),
       m_host(new QLineEdit(TestListenerAddress().host, this)), m_port(new QLineEdit(this)),
@@ -41,7 +41,7 @@ ListenerPane::ListenerPane(TestPeerService &service, QAction *mask, QWidget *par
       m_delay(new QSpinBox(this)),
       m_replyText(makeContentEditor(u"listenerReplyText"_s, tr("Text of the reply"), this)),
       m_list(new QTreeWidget(this)),
-      m_view(new ExchangeView(u"listener"_s, ExchangeView::Part::Message, mask,
+      m_view(new ExchangeView(u"listener"_s, ExchangeView::Part::Message,
                               tr("Start the listener and send a message to its port."), this))
 {
     makeFields();

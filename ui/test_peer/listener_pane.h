@@ -29,8 +29,8 @@ class ListenerPane : public QWidget
     Q_OBJECT
 
 public:
-    /// `service` and `mask` must outlive this object; see ExchangeView.
-    ListenerPane(TestPeerService &service, QAction *mask, QWidget *parent);
+    /// `service` must outlive this object.
+    ListenerPane(TestPeerService &service, QWidget *parent);
     ~ListenerPane() override;
 
     /// Returns the command that starts or stops the listener.

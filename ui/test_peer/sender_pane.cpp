@@ -10,6 +10,7 @@
 #include "ui/test_peer/peer_fields.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
@@ -27,16 +28,15 @@
 
 namespace millrace::ui {
 
-SenderPane::SenderPane(TestPeerService &service, const ChannelList &channels, QAction *mask,
-                       QWidget *parent)
+SenderPane::SenderPane(TestPeerService &service, const ChannelList &channels, QWidget *parent)
     : QWidget(parent), m_service(service), m_send(new QAction(icon(u"send"_s), {}, this)),
       m_protocol(makeProtocolSwitch(u"senderProtocol"_s, this)), m_address(new QLineEdit(this)),
       m_button(new QPushButton(this)), m_timeout(new QSpinBox(this)), m_method(new QComboBox(this)),
       m_headers(
           makeContentEditor(u"senderHeaders"_s, tr("Headers, one “Name: value” per line"), this)),
       m_content(makeContentEditor(u"senderContent"_s, tr("Message to send"), this)),
-      m_view(new ExchangeView(u"sender"_s, ExchangeView::Part::Reply, mask,
-                              tr("The reply appears here."), this))
+      m_view(new ExchangeView(u"sender"_s, ExchangeView::Part::Reply, tr("The reply appears here."),
+                              this))
 {
     m_send->setObjectName(u"testPeer.send"_s);
     m_send->setShortcut(QKeySequence(u"Ctrl+Return"_s));
@@ -83,7 +83,7 @@ SenderPane::SenderPane(TestPeerService &service, const ChannelList &channels, QA
     layout->addLayout(addressRow);
     layout->addLayout(optionRow);
     layout->addWidget(m_headers);
-    layout->addWidget(m_content, 1);
+    layout->addWidget(coveredWhileMasked(m_content), 1);
     layout->addWidget(m_view, 1);
 
     connect(m_send, &QAction::triggered, this, &SenderPane::sendOrCancel);

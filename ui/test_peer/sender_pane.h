@@ -25,9 +25,8 @@ class SenderPane : public QWidget
     Q_OBJECT
 
 public:
-    /// `service` and `mask` must outlive this object; see ExchangeView.
-    SenderPane(TestPeerService &service, const ChannelList &channels, QAction *mask,
-               QWidget *parent);
+    /// `service` must outlive this object.
+    SenderPane(TestPeerService &service, const ChannelList &channels, QWidget *parent);
     ~SenderPane() override;
 
     /// Returns the command that sends, or cancels while a reply is awaited.

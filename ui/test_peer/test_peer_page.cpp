@@ -6,7 +6,6 @@
 #include "ui/test_peer/listener_pane.h"
 #include "ui/test_peer/sender_pane.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -15,15 +14,12 @@
 namespace millrace::ui {
 
 TestPeerPage::TestPeerPage(TestPeerService &service, const ChannelList &channels, QWidget *parent)
-    : Page(parent), m_mask(new QAction(icon(u"mask"_s), tr("Mask"), this))
+    : Page(parent)
 {
     constexpr int defaultSenderPort = 6660; // That of a new TCP Sender.
-    m_mask->setObjectName(u"testPeer.mask"_s);
-    m_mask->setToolTip(tr("Hide patient data in the messages and replies"));
-    m_mask->setCheckable(true);
     auto *splitter = new QSplitter(this);
-    auto *sender = new SenderPane(service, channels, m_mask, splitter);
-    auto *listener = new ListenerPane(service, m_mask, splitter);
+    auto *sender = new SenderPane(service, channels, splitter);
+    auto *listener = new ListenerPane(service, splitter);
     const int margin = scaled(8, this);
     for (const QWidget *pane : std::initializer_list<QWidget *>{sender, listener})
         pane->layout()->setContentsMargins(margin, margin, margin, margin);
@@ -31,8 +27,7 @@ TestPeerPage::TestPeerPage(TestPeerService &service, const ChannelList &channels
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(splitter);
-    addActions({sender->sendAction(), listener->listenAction(), m_mask});
-    connect(m_mask, &QAction::toggled, this, &Page::maskingChanged);
+    addActions({sender->sendAction(), listener->listenAction()});
     whenReady(this, channels.findFreePort(defaultSenderPort), [sender, listener](int port) {
         sender->suggestPort(port);
         listener->suggestPort(port);
@@ -57,11 +52,6 @@ QString TestPeerPage::iconName() const
 QString TestPeerPage::helpKeyword() const
 {
     return u"Test sender and listener"_s;
-}
-
-bool TestPeerPage::isMasking() const
-{
-    return m_mask->isChecked();
 }
 
 } // namespace millrace::ui

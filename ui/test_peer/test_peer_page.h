@@ -26,10 +26,6 @@ public:
     QString title() const override;
     QString iconName() const override;
     QString helpKeyword() const override;
-    bool isMasking() const override;
-
-private:
-    QAction *m_mask;
 };
 
 } // namespace millrace::ui

@@ -12,6 +12,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         error_line.cpp
         filter_edit.cpp
         focus_target.cpp
+        mask_switch.cpp
         header_state.cpp
         color_label.cpp
         compact_row.cpp

@@ -13,6 +13,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -135,7 +136,9 @@ private Q_SLOTS:
                 + column("as4Events", 4).join(u' ') + find<ErrorLine>("as4Error")->text();
         };
         QVERIFY(shownText().contains(u"Lovelace"_s));
-        run("mask");
+        setMasking(Masking::On);
+        const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+        settle();
         QVERIFY2(!all().contains(u"Lovelace"_s), qPrintable(all()));
         QVERIFY(shownText().contains(u">m-2<"_s));
         QVERIFY(find<ErrorLine>("as4Error")->text().startsWith(u"EBMS:0302"_s));
@@ -170,7 +173,9 @@ private Q_SLOTS:
     {
         open();
         select("as4Transfers", 1);
-        run("mask");
+        setMasking(Masking::On);
+        const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+        settle();
         QFile file(m_workspace->file(u"receipt.xml"_s, {}));
         QVERIFY(file.remove());
         runWithFile("saveReceipt", file.fileName());

@@ -12,6 +12,7 @@
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDoubleSpinBox>
@@ -180,8 +181,9 @@ private Q_SLOTS:
 
         select("brokerMessages", 0);
         QCOMPARE(shownText().count(u"Lovelace"_s), 2); // In the body and in a property.
-        run("mask");
-        QVERIFY(m_page->isMasking());
+        setMasking(Masking::On);
+        const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+        settle();
         QVERIFY(shownText().contains(u"ADT^A01"_s) && !shownText().contains(u"Lovelace"_s));
 
         // When it is consumed, its neighbor is neither selected nor viewed in its place.
@@ -304,7 +306,9 @@ private Q_SLOTS:
         select("brokerAudit", 1);
         run("resubmit"); // That document is still in the store.
         QVERIFY(shownText().contains(u"Lovelace"_s));
-        run("mask");
+        setMasking(Masking::On);
+        const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+        settle();
         QVERIFY(!shownText().contains(u"Lovelace"_s));
         QVERIFY(!column("brokerAudit", 4).join(u' ').contains(u"Lovelace"_s));
         select("brokerAudit", 0);

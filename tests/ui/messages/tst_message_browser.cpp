@@ -15,6 +15,7 @@
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
@@ -416,7 +417,7 @@ void tst_MessageBrowser::copiesInTheOtherForm()
     QCOMPARE(clipboard().toUtf8(), source.encoded->data); // as the engine made it
 
     // With masking on, neither identifies the patient.
-    m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, true);
+    setMasking(Masking::On);
     QVERIFY(waitForIdle());
     QVERIFY(!m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
     for (int number : {1, 2}) {
@@ -424,7 +425,7 @@ void tst_MessageBrowser::copiesInTheOtherForm()
         QVERIFY2(!clipboard().contains(u"FAM1"_s) && clipboard().contains(u"ADT"_s),
                  qPrintable(clipboard()));
     }
-    m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, false);
+    setMasking(Masking::Off);
     QVERIFY(waitForIdle());
     QVERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
 

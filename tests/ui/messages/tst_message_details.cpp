@@ -408,7 +408,7 @@ void tst_MessageDetails::embeddedBase64OfAnAttachmentIsFolded()
 
 void tst_MessageDetails::maskedDetailsAreFilledOnce()
 {
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QSignalSpy filled(m_panes->details()->maps()->model(), &QAbstractItemModel::modelReset);
     m_panes->setMessage(message());
     QCOMPARE(filled.count(), 1);

@@ -312,19 +312,18 @@ void tst_MessageWorkflows::comparesMessages()
     stages->setCurrentItem(stages->findItems(u"Sent"_s, Qt::MatchRecursive).first());
     QCOMPARE(row(u"PID-5.1"_s).value(1), u"SAMPLESON"_s);
 
-    m_window->registry()->run(u"compare.mask"_s);
+    m_window->registry()->run(u"view.mask"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(row(u"PID-5.1"_s).value(1), QString(9, QChar(0x2022)));
     for (const ContentText *text : page->findChildren<ContentText *>())
         QVERIFY(!text->toPlainText().contains(u"SAMPLESON"_s));
+    m_window->registry()->run(u"view.mask"_s);
 
-    m_window->navigateTo(
-        targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 1}, Masking::Off));
+    m_window->navigateTo(targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 1}));
     QVERIFY(waitForIdle());
     stages->setCurrentItem(stages->topLevelItem(0)->child(0));
     QCOMPARE(row(u"MSH-5"_s).mid(1), (QStringList{u"MILLRACE"_s, u"LABSYS"_s}));
-    m_window->navigateTo(
-        targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 99}, Masking::Off));
+    m_window->navigateTo(targetForComparison({exampleChannelId(), 1}, {exampleLabId(), 99}));
     QVERIFY(waitForIdle());
     QString notices;
     for (const ContentPane *pane : page->findChildren<ContentPane *>())
@@ -403,7 +402,7 @@ void tst_MessageWorkflows::showsBadFrames()
         QVERIFY(dialog->findChild<HexView *>()->line(0).contains(QLatin1String(expected)));
         keepScreen(*dialog, u"bad-frame"_s);
         delete dialog;
-        m_window->registry()->run(u"messages.mask"_s);
+        m_window->registry()->run(u"view.mask"_s);
     }
 }
 

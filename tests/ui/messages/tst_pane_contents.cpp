@@ -266,10 +266,10 @@ void tst_PaneContents::matchesFollowDisplayedContent()
     for (const ContentType missing : {ContentType::ProcessedRaw, ContentType::Transformed})
         m_panes->showStage({missing == ContentType::Transformed ? 2 : 0, missing});
     QCOMPARE(label->text(), u"2 hits"_s);
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton); // what is hidden is not found
+    toggleMask(); // what is hidden is not found
     QCOMPARE(label->text(), u"No hits"_s);
     QVERIFY(!m_panes->findBar()->hitActions().first()->isEnabled());
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QCOMPARE(label->text(), u"2 hits"_s);
     m_panes->clear(u"No message is selected."_s);
     m_panes->showStage({0, ContentType::Raw});

@@ -35,6 +35,8 @@ private Q_SLOTS:
     void maskCoversTheReason();
     void masksReformattedValues();
     void masksAcrossAWrap();
+    void hidesWhatItCannotMask_data();
+    void hidesWhatItCannotMask();
     void keepsTheCategoryOfAnError();
     void showsCredentialsOnRequest();
     void masksLargeMessageInBackground();
@@ -47,7 +49,7 @@ void tst_PatientMask::maskHidesThePatient()
     m_panes->setMessage(withMaps);
     m_panes->focusPane(1);
     const int family = int(shownText(m_panes->pane(1)).indexOf(u"TESTFAMILY"_s));
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     for (int number = 1; number <= 5; ++number) {
         const QString text = shownText(m_panes->pane(number));
         QVERIFY2(!text.contains(u"TESTFAMILY"_s) && !text.contains(u"000123"_s), qPrintable(text));
@@ -74,7 +76,7 @@ void tst_PatientMask::maskHidesThePatient()
         bytes += hex->line(line).right(16);
     QVERIFY2(!bytes.contains(u"TESTFAM"_s), qPrintable(bytes));
     m_panes->pane(1)->setView(ContentPane::View::Text);
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QVERIFY(shownText(m_panes->pane(1)).contains(u"TESTFAMILY"_s));
     QVERIFY(details->errors()->toPlainText().contains(u"000123"_s));
 }
@@ -104,7 +106,7 @@ void tst_PatientMask::maskCoversTheSentPanel()
     };
     QVERIFY2(told().contains(u"/out/TESTFAMILY_000123.hl7"_s) && told().contains(u"for 000123"_s),
              qPrintable(told()));
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QVERIFY2(!told().contains(u"TESTFAMILY"_s) && !told().contains(u"000123"_s),
              qPrintable(told()));
     QVERIFY2(told().contains(u"/out/"_s), qPrintable(told()));
@@ -116,7 +118,7 @@ void tst_PatientMask::maskCoversTheReason()
     m_panes->showStage({2, ContentType::ResponseTransformed});
     QVERIFY2(m_panes->pane(5)->notice().contains(u"Unknown patient 000123"_s),
              qPrintable(m_panes->pane(5)->notice()));
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QVERIFY2(m_panes->pane(5)->notice().contains(u"Unknown patient \u2022"_s),
              qPrintable(m_panes->pane(5)->notice()));
     QVERIFY(!m_panes->pane(5)->notice().contains(u"000123"_s));
@@ -133,7 +135,7 @@ void tst_PatientMask::masksLargeMessageInBackground()
     ContentPane *pane = m_panes->pane(1);
     QVERIFY(waitForIdle());
     QVERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QCOMPARE(pane->notice(), u"Masking…"_s); // nothing is seen before it is known
     QCOMPARE(m_panes->details()->maps()->topLevelItemCount(), 0);
     QVERIFY(waitForIdle());
@@ -150,7 +152,7 @@ void tst_PatientMask::masksLargeMessageInBackground()
     pane->setView(ContentPane::View::Text);
     // A mask that comes too late is dropped.
     m_panes->setMessage(large);
-    QTest::mouseClick(tool("Mask"), Qt::LeftButton);
+    toggleMask();
     QVERIFY(waitForIdle());
     QVERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
     QThreadPool::globalInstance()->waitForDone();
@@ -169,12 +171,51 @@ void tst_PatientMask::masksReformattedValues()
     QCOMPARE(mask.hidden(u"2026-03-02"_s), u"2026-03-02"_s);
 }
 
+// The name is in a field that is otherwise shown, and in the patient's own.
 void tst_PatientMask::masksAcrossAWrap()
 {
-    const QByteArray line = QByteArray(4092, '-') + "TESTFAMILY end\nnext";
-    DisplayText text = displayText(QByteArrayView(line), TextKind::Plain, Indent::Off);
-    PatientMask(message()).hide(text, TextKind::Plain);
-    QCOMPARE(text.text.mid(4092), QString(masked(u"TEST\nFAMILY"_s) + u" end\nnext"_s));
+    for (const QByteArray &field : QByteArrayList{"ORC|1|", "PID|2||||"}) {
+        for (int before = 1; before < 10; ++before) {
+            const QByteArray content = raw + field.leftJustified(4096 - before, '-') + "TESTFAMILY";
+            DisplayText text = displayText(QByteArrayView(content), TextKind::Hl7, Indent::Off);
+            PatientMask(message()).hide(text, TextKind::Hl7);
+            QCOMPARE(text.text.right(11), masked(u"TESTFAMILY"_s.insert(before, u'\n')));
+        }
+    }
+}
+
+void tst_PatientMask::hidesWhatItCannotMask_data()
+{
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<QByteArray>("shown");
+    const auto row = [](const char *name, const QByteArray &content, const QByteArray &shown) {
+        QTest::newRow(name) << content << shown;
+    };
+    row("text", "Ann Lee", "*** ***");
+    row("JSON", R"({"name":["A\"nn"],"id":47,"ok":true})",
+        R"({"name":["*****"],"id":**,"ok":true})");
+    row("cut JSON", R"({"name":"Ann)", R"({"name":"***)");
+    row("XML", "<p id='4>7'>Ann<!-- <b>Lee --><![CDATA[<Lee>]]></p>",
+        "<p id='***'>******* ****** ********************</p>");
+    row("cut XML", "<p>Ann <Lee", "<p>*** ****");
+    const QByteArray header = "MSH|^~\\&|LAB\r";
+    row("short name", header + "PID|1||||Li", header + "PID|1||||**");
+    row("free text", header + "NTE|1||Ann\rOBX|1|TX|c||Ann\rOBX|2|NM|c||70",
+        header + "NTE|1||***\rOBX|1|TX|c||***\rOBX|2|NM|c||70");
+    row("custom segment", header + "ZPI|Ann^Lee", header + "ZPI|***^***");
+    row("stray line", header + "Ann Lee\rLEE|x", header + "*** ***\r***|*");
+}
+
+void tst_PatientMask::hidesWhatItCannotMask()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(QByteArray, shown);
+    QCOMPARE(PatientMask().hidden(content), shown);
+    const TextKind kind = authoring::textKindOf(content, {});
+    DisplayText text = displayText(QByteArrayView(content), kind, Indent::Off);
+    PatientMask().hide(text, kind);
+    QCOMPARE(text.text, QString::fromUtf8(shown).replace(u'*', u'•').replace(u'\r', u'\n'));
+    QCOMPARE(PatientMask().hidden(u"No Ann"_s), u"•• •••"_s);
 }
 
 void tst_PatientMask::keepsTheCategoryOfAnError()

@@ -18,6 +18,7 @@
 #include "ui/shell/stall_watchdog.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/language.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemModelTester>
@@ -380,10 +381,10 @@ void tst_FrameLook::maskCoversTheToolPanes()
                              pollTimeoutMs);
 
     Page *browser = m_window->pages()->current();
-    browser->findChild<PaneTools *>()->setOn(PaneTools::Toggle::Mask, true);
+    browser->findChild < PaneTools setMasking(Masking::On);
     QVERIFY(!shows("logTable", u"1970-03"_s) && !shows("mapsTable", u"<bed>"_s));
     QVERIFY(shows("logTable", u"Channel deployed"_s) && shows("mapsTable", u"lab.test"_s));
-    m_window->pages()->close({browser});
+    setMasking(Masking::Off);
     QVERIFY(shows("logTable", u"1970-03"_s) && shows("mapsTable", u"<bed>"_s));
 }
 

@@ -7,13 +7,12 @@
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/viewer/name_value_tree.h"
-#include "ui/messages/viewer/pane_tools.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/text.h"
 
-#include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QHeaderView>
@@ -21,7 +20,6 @@
 #include <QLineEdit>
 #include <QRegularExpressionValidator>
 #include <QSplitter>
-#include <QToolButton>
 
 namespace millrace::ui {
 
@@ -29,7 +27,6 @@ namespace {
 
 constexpr size_t maxListedDifferences = 500;
 constexpr int stageIndexRole = Qt::UserRole + 1;
-const QString maskSubpath = u"mask"_s;
 
 QString comparisonText(const StageComparison &stage)
 {
@@ -58,14 +55,11 @@ QStringList connectorRow(const Message &first, const Message &second, MetaDataId
 
 } // namespace
 
-NavigationTarget targetForComparison(const MessageAddress &first, const MessageAddress &second,
-                                     Masking masking)
+NavigationTarget targetForComparison(const MessageAddress &first, const MessageAddress &second)
 {
-    QStringList subpath{first.channel, QString::number(first.id), second.channel,
-                        QString::number(second.id)};
-    if (masking == Masking::On)
-        subpath += maskSubpath;
-    return {u"compare"_s, {}, subpath};
+    return {u"compare"_s,
+            {},
+            {first.channel, QString::number(first.id), second.channel, QString::number(second.id)}};
 }
 
 ComparePage::ComparePage(ChannelService &channelService, MessageService &messageService,
@@ -80,6 +74,7 @@ ComparePage::ComparePage(ChannelService &channelService, MessageService &message
     layout->addWidget(buildBody(), 1);
     setFocusProxy(m_stageList);
     connect(&channels, &ChannelList::listChanged, this, &ComparePage::fillChannels);
+    onMaskChanged(this, [this] { load(); });
 }
 
 QWidget *ComparePage::buildBar()
@@ -114,13 +109,6 @@ QWidget *ComparePage::buildBar()
         connect(side.id, &QLineEdit::editingFinished, this, chosen);
     }
     layout->addStretch();
-    m_mask = createCommand("compare.mask", tr("Mask"), u"mask"_s, {},
-                           tr("Hide patient identifiers, including in copied text"), this);
-    m_mask->setCheckable(true);
-    addAction(m_mask);
-    connect(m_mask, &QAction::triggered, this, &ComparePage::load);
-    connect(m_mask, &QAction::toggled, this, &Page::maskingChanged);
-    layout->addWidget(createIconButton(m_mask));
     return bar;
 }
 
@@ -200,8 +188,7 @@ void ComparePage::fillChannels()
 
 NavigationTarget ComparePage::location() const
 {
-    return targetForComparison(address(m_sides[0]), address(m_sides[1]),
-                               isMasking() ? Masking::On : Masking::Off);
+    return targetForComparison(address(m_sides[0]), address(m_sides[1]));
 }
 
 void ComparePage::goTo(const NavigationTarget &location)
@@ -212,8 +199,6 @@ void ComparePage::goTo(const NavigationTarget &location)
         side.channel->setCurrentIndex(side.channel->findData(location.subpath.value(at++)));
         side.id->setText(location.subpath.value(at++));
     }
-    if (location.subpath.value(at) == maskSubpath) // Navigating never uncovers anything.
-        m_mask->setChecked(true);
     load();
 }
 
@@ -225,11 +210,6 @@ QString ComparePage::title() const
 QString ComparePage::iconName() const
 {
     return u"difference"_s;
-}
-
-bool ComparePage::isMasking() const
-{
-    return m_mask->isChecked();
 }
 
 void ComparePage::load()
@@ -271,7 +251,7 @@ void ComparePage::compare()
 {
     using Messages = std::array<ComparedMessage, 2>;
     const auto work = [loaded = Messages{*m_sides[0].loaded, *m_sides[1].loaded},
-                       masks = isMasking()] {
+                       masks = isMaskOn()] {
         Messages messages = loaded;
         for (ComparedMessage &side : messages)
             side.mask = masks ? std::make_shared<const PatientMask>(side.message) : nullptr;
@@ -291,7 +271,7 @@ void ComparePage::compare()
 
 void ComparePage::showStages()
 {
-    if (!m_sides[0].loaded || !m_sides[1].loaded || (isMasking() && !m_sides[0].loaded->mask))
+    if (!m_sides[0].loaded || !m_sides[1].loaded || (isMaskOn() && !m_sides[0].loaded->mask))
         return;
     const QSignalBlocker blocker(m_stageList);
     m_stageList->clear();

@@ -21,12 +21,9 @@ struct MessageAddress
     ChannelId channel;
     MessageId id = 0;
 };
-/// Whether patient data is hidden.
-enum class Masking { Off, On };
 
 /// Returns the target that compares two messages.
-NavigationTarget targetForComparison(const MessageAddress &first, const MessageAddress &second,
-                                     Masking masking);
+NavigationTarget targetForComparison(const MessageAddress &first, const MessageAddress &second);
 
 /// Compares two stored messages, which may belong to different channels: it lists their stages,
 /// shows the selected one side by side, and lists the fields that differ.
@@ -45,7 +42,6 @@ public:
     void goTo(const NavigationTarget &location) override;
     QString title() const override;
     QString iconName() const override;
-    bool isMasking() const override;
 
 private:
     /// One of the two messages, with the widgets that choose and show it.
@@ -75,7 +71,6 @@ private:
     std::vector<StageComparison> m_stages;
     std::array<ChangedRanges, 2> m_changed;
     StageKey m_stage;
-    QAction *m_mask = nullptr;
     QTreeWidget *m_stageList = nullptr;
     QTreeWidget *m_differences = nullptr;
     // These identify stale background results.

@@ -17,6 +17,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -132,8 +133,9 @@ void MessageBrowser::connectSearchBar()
         m_model->setLive(isLive ? MessageTableModel::Live::On : MessageTableModel::Live::Off);
     });
     connect(m_filterLine, &FilterLine::run, this, &MessageBrowser::runFilter);
-    m_filterLine->setColumnValues(
-        [this](const QString &column) { return m_model->valuesOf(column); });
+    m_filterLine->setColumnValues([this](const QString &column) {
+        return isMaskOn() ? QStringList() : m_model->valuesOf(column);
+    });
     auto *focusFilter = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_L), this);
     focusFilter->setContext(Qt::WidgetWithChildrenShortcut);
     connect(focusFilter, &QShortcut::activated, this, [this] {
@@ -200,9 +202,19 @@ void MessageBrowser::connectActions()
     connect(m_panes, &MessagePanes::maskBuilt, m_model, [this] {
         m_model->setPatientMask(m_panes->message()->messageId, *m_panes->patientMask());
     });
-    connect(m_panes, &MessagePanes::maskChanged, m_model, [this](bool isOn) {
-        m_model->setTexts(isOn ? MessageTableModel::Texts::Masked
-                               : MessageTableModel::Texts::Shown);
+    hideWhileMasked(m_filterLine, [this] {
+        const MessageFilter filter = m_filterLine->filter();
+        return !filter.isValid() || !filter.conditions.contents.empty()
+            || !filter.conditions.columns.empty();
+    });
+    const auto maskTexts = [this] {
+        m_model->setTexts(isMaskOn() ? MessageTableModel::Texts::Masked
+                                     : MessageTableModel::Texts::Shown);
+    };
+    maskTexts();
+    onMaskChanged(this, [this, maskTexts] {
+        maskTexts();
+        updateEmptyState();
     });
     connect(m_panes, &MessagePanes::storageRequested, this,
             [this] { Q_EMIT storageRequested(m_panes->channel().id); });
@@ -332,7 +344,7 @@ JobScope MessageBrowser::jobScope() const
     JobScope scope;
     scope.selected = m_table->selectedMessages();
     scope.matching = m_model->query();
-    scope.filter = m_ranLine;
+    scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
@@ -561,8 +573,8 @@ void MessageBrowser::updateEmptyState()
     const bool isFiltered = !m_filterLine->text().trimmed().isEmpty();
     const bool keepsNothing = m_channel.storageMode == StorageMode::Disabled;
     if (isFiltered)
-        m_emptyText->setText(
-            tr("No messages match: all are hidden by %1.").arg(m_filterLine->text().trimmed()));
+        m_emptyText->setText(tr("No messages match: all are hidden by %1.")
+                                 .arg(m_filterLine->displayText().trimmed()));
     else if (keepsNothing)
         m_emptyText->setText(tr("No messages: message storage is DISABLED for this channel. New "
                                 "messages are counted, but not stored."));

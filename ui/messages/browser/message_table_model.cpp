@@ -28,6 +28,16 @@ constexpr int sliceMillis = 200;
 // The newest messages may still change and start to match.
 constexpr MessageId recheckedIds = 1000;
 
+// A warning can end with the name of a file.
+QString withoutWarnings(QString note, const MessageSummary &message)
+{
+    for (const ConnectorSummary &connector : message.connectors) {
+        for (const QString &warning : connector.warnings)
+            note.replace(warning, masked(warning));
+    }
+    return note;
+}
+
 } // namespace
 
 MessageTableModel::MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns,
@@ -704,8 +714,10 @@ QString MessageTableModel::noteText(const MessageSummary &message) const
         parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
     if (const MessageId later = m_reprocessedAs.value(message.messageId); rowOf(later) >= 0)
         parts += tr("Reprocessed as %1").arg(grouped(later));
-    if (m_texts == Texts::Shown || message.note.isEmpty())
+    if (m_texts == Texts::Shown)
         parts += messageNote(message);
+    else if (message.note.isEmpty())
+        parts += withoutWarnings(messageNote(message), message);
     else
         parts += message.messageId == m_maskedMessage ? m_mask.hidden(message.note)
                                                       : maskedError(message.note);
@@ -729,7 +741,9 @@ QVariant MessageTableModel::connectorText(const MessageSummary &message,
         const Timestamp begin = connector.sendDate ? connector.sendDate : message.receivedDate;
         return end >= begin && end ? durationText(end - begin) : u"–"_s;
     }
-    case Column::Note: return connectorNote(connector);
+    case Column::Note:
+        return m_texts == Texts::Shown ? connectorNote(connector)
+                                       : withoutWarnings(connectorNote(connector), message);
     case Column::MetaData:
     case Column::Size: break;
     }

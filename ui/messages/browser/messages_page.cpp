@@ -72,7 +72,6 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_browser);
     setFocusProxy(m_browser);
-    connect(m_browser->panes(), &MessagePanes::maskChanged, this, &Page::maskingChanged);
     connect(m_browser, &MessageBrowser::shownChanged, this, [this] {
         m_wanted = 0;
         Q_EMIT moved();
@@ -88,8 +87,7 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
     connect(m_browser, &MessageBrowser::comparisonRequested, this,
             [this](MessageId first, MessageId second) {
                 const ChannelId &id = m_browser->channelId();
-                Q_EMIT navigationRequested(targetForComparison(
-                    {id, first}, {id, second}, isMasking() ? Masking::On : Masking::Off));
+                Q_EMIT navigationRequested(targetForComparison({id, first}, {id, second}));
             });
     connect(m_browser->panes(), &MessagePanes::statusTextChanged, this, &Page::statusTextChanged);
     addActions(m_browser->actions());
@@ -169,11 +167,6 @@ QString MessagesPage::iconName() const
 QString MessagesPage::statusText() const
 {
     return m_browser->panes()->statusText();
-}
-
-bool MessagesPage::isMasking() const
-{
-    return m_browser->panes()->tools()->isOn(PaneTools::Toggle::Mask);
 }
 
 void MessagesPage::listChanged()

@@ -53,7 +53,6 @@ public:
     QString title() const override;
     QString iconName() const override;
     QString statusText() const override;
-    bool isMasking() const override;
 
 Q_SIGNALS:
     /// Emitted before the page opens an editor whose preview should run on `message`.

@@ -4,8 +4,6 @@
 #include "engine/base/literals.h"
 #include "ui/messages/viewer/sent_properties.h"
 
-#include <QRegularExpression>
-
 #include <set>
 
 namespace millrace::ui {
@@ -18,14 +16,11 @@ QByteArray comparedBytes(const Content &content, ContentType type)
     return sent && !sent->payloadName.isEmpty() ? sent->payload : content.data;
 }
 
+// A difference lacks the context that tells a harmless value from others.
 void hideValues(authoring::ContentDifference &difference, const PatientMask &mask)
 {
-    static const QRegularExpression hl7Name(uR"(^(\w{3})(?:\[\d+\])?-(\d+))"_s);
-    const QRegularExpressionMatch name = hl7Name.match(difference.field);
-    const bool isPatient = name.hasMatch()
-        && isPatientField(name.captured(1), name.captured(2).toInt());
-    for (QString *value : {&difference.before, &difference.after})
-        *value = isPatient ? masked(*value) : mask.hidden(*value);
+    difference = {mask.withoutKnown(difference.field), masked(difference.before),
+                  masked(difference.after)};
 }
 
 StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, StageKey stage)

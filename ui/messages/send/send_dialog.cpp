@@ -12,6 +12,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -105,10 +106,12 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     buttons->addWidget(m_send);
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(makeEditorHeader());
-    auto *body = new QHBoxLayout;
+    auto *message = new QWidget(this);
+    auto *body = new QHBoxLayout(message);
+    body->setContentsMargins(0, 0, 0, 0);
     body->addWidget(m_editor, 1);
     body->addWidget(m_options);
-    layout->addLayout(body, 1);
+    layout->addWidget(coveredWhileMasked(message), 1);
     layout->addLayout(options);
     layout->addWidget(m_outcome);
     layout->addWidget(m_response);
@@ -117,6 +120,7 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
 
     auto *key = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Return), this);
     connect(key, &QShortcut::activated, m_send, &QPushButton::click);
+    onMaskChanged(this, [this] { clearOutcome(); });
     connect(m_send, &QPushButton::clicked, this, &SendDialog::send);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_editor->document(), &QTextDocument::contentsChange, this,
@@ -188,7 +192,7 @@ void SendDialog::fillSamples(QMenu *menu)
     const PreviewSample previewed = channel && m_previews
         ? m_previews->session(m_channelId).sample()
         : PreviewSample();
-    if (previewed.kind != PreviewSample::Kind::Template && !m_previews->isMasked()) {
+    if (previewed.kind != PreviewSample::Kind::Template && !isMaskOn()) {
         const PreviewInput input = *previewInput(*channel, previewed, sourceMetaDataId);
         samples.insert(
             samples.begin(),
@@ -370,7 +374,7 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
     QString text = tr("No response.");
     if (outcome.response) {
         text = tr("Response: %1.").arg(messageStatusLabel(outcome.response->status));
-        if (!outcome.response->statusMessage.isEmpty())
+        if (!outcome.response->statusMessage.isEmpty() && !isMaskOn())
             text += QLatin1Char(' ') + outcome.response->statusMessage;
     }
     const auto showMessage = [this, id, messageId] {
@@ -378,11 +382,11 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
         Q_EMIT messageRequested(id, messageId);
     };
     m_outcome->show(failed ? MessageBar::Kind::Error : MessageBar::Kind::Good, lead,
-                    error.isEmpty() ? text : error + u'\n' + text,
+                    error.isEmpty() || isMaskOn() ? text : error + u'\n' + text,
                     {{tr("Show message"), showMessage}});
     const QByteArray response = outcome.response ? outcome.response->message : QByteArray();
     m_response->setPlainText(QString::fromUtf8(response));
-    m_response->setVisible(!response.isEmpty());
+    m_response->setVisible(!response.isEmpty() && !isMaskOn());
 }
 
 } // namespace millrace::ui

@@ -209,6 +209,7 @@ void ContentPane::clearDetails()
     m_showsXml->setVisible(false);
     m_settings->hide();
     m_responseError->hide();
+    m_responseError->clear();
     m_storageLink->hide();
     showRuleLinks({});
 }
@@ -251,8 +252,7 @@ void ContentPane::setNotice(const QString &text)
     clearDetails();
     m_bar->dismiss();
     m_header->setType({});
-    m_notice->setText(text);
-    setPage(m_noticePage);
+    showNoticePage(text);
 }
 
 QString ContentPane::notice() const
@@ -267,7 +267,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
     m_messageType = stage.dataType;
     m_isSerialized = stage.isSerialized;
     if (!stage.content) {
-        setNotice(hidden(stage.reason)); // may quote an error
+        setNotice(stage.maskedReason(m_mask.get()));
         m_storageLink->setVisible(stage.isNotStored);
         showRuleLinks(stage.filteredBy);
         return;
@@ -367,6 +367,8 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
         view = m_isText ? View::Text : View::Hex;
     if (bytes.isEmpty())
         showEmpty();
+    else if (m_mask && !m_isText)
+        showNoticePage(tr("This content can't be masked. Turn off Mask to view it."));
     else
         setView(view);
 }
@@ -376,10 +378,15 @@ void ContentPane::showEmpty()
 {
     switch (m_stage.type) {
     case ContentType::Response:
-    case ContentType::ProcessedResponse: m_notice->setText(tr("The response is empty.")); break;
-    case ContentType::Sent: m_notice->setText(tr("The sent content is empty.")); break;
-    default: m_notice->setText(tr("The content is empty.")); break;
+    case ContentType::ProcessedResponse: return showNoticePage(tr("The response is empty."));
+    case ContentType::Sent: return showNoticePage(tr("The sent content is empty."));
+    default: return showNoticePage(tr("The content is empty."));
     }
+}
+
+void ContentPane::showNoticePage(const QString &text)
+{
+    m_notice->setText(text);
     setPage(m_noticePage);
 }
 

@@ -123,6 +123,7 @@ private:
     QString hidden(const QString &text) const;
     void showBytes(const QByteArray &bytes, const QString &dataType);
     void showEmpty();
+    void showNoticePage(const QString &text);
     void showText();
     void updateTruncationNotice();
     void findHits();

@@ -3,7 +3,6 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/credential_mask.h"
-#include "engine/model/live_object.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/value_text.h"
 #include "ui/messages/viewer/content_text.h"
@@ -121,17 +120,13 @@ void MapsPage::fill()
         group->setForeground(2, tokens[Token::Text2]);
         group->setFirstColumnSpanned(!map->isEmpty());
         for (auto entry = map->cbegin(); entry != map->cend(); ++entry) {
-            const QString key = m_mask ? m_mask->hidden(entry.key()) : entry.key();
+            const QString key = m_mask ? m_mask->withoutKnown(entry.key()) : entry.key();
             auto *item = new QTreeWidgetItem(group, {key, valueTypeLabel(entry.value())});
             item->setToolTip(0, key);
             item->setForeground(1, tokens[Token::Text2]);
-            QString text = valueText(entry.value());
-            // Dates and bytes are displayed in forms in which the mask would recognize nothing.
-            const Value &data = LiveObject::dataOf(entry.value());
-            if (m_mask)
-                text = data.get<DateValue>() || data.get<QByteArray>() ? masked(text)
-                                                                       : m_mask->hidden(text);
-            setFullValue(item, 2, text);
+            // A value may be a mere part of a patient's field, or come from elsewhere.
+            const QString text = valueText(entry.value());
+            setFullValue(item, 2, m_mask && !entry.value().get<bool>() ? masked(text) : text);
         }
         group->setExpanded(true);
     }

@@ -13,6 +13,7 @@
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
@@ -193,6 +194,7 @@ void MessagePanes::revealErrors()
 void MessagePanes::connectTools()
 {
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
+    onMaskChanged(this, [this] { updateMask(); });
     connect(m_path, &MessagePath::connectorChosen, this, &MessagePanes::showConnector);
     connect(m_details, &MessageDetails::maximizeRequested, this, [this] {
         focusDetails();
@@ -212,7 +214,7 @@ void MessagePanes::connectTools()
             [this](int start) { pane(m_active)->text()->showRange(start, start); });
 }
 
-void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
+void MessagePanes::toolToggled(PaneTools::Toggle toggle)
 {
     switch (toggle) {
     case PaneTools::Toggle::Selection: updateLinks(); return;
@@ -225,8 +227,6 @@ void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
         updateLinks();
         updateDifferences();
         updateTree();
-        return;
-    case PaneTools::Toggle::Mask: updateMask(); Q_EMIT maskChanged(isOn);
     }
 }
 
@@ -314,7 +314,7 @@ void MessagePanes::updateMask()
 {
     m_mask.reset();
     const int generation = ++m_maskGeneration;
-    m_awaitsMask = m_message && m_tools->isOn(PaneTools::Toggle::Mask);
+    m_awaitsMask = m_message && isMaskOn();
     if (!m_awaitsMask) {
         showMessage();
         return;

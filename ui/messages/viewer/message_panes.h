@@ -99,7 +99,6 @@ Q_SIGNALS:
     void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
     /// An attachment of message() is needed. Reply with details()->attachments()->showContent().
     void attachmentRequested(millrace::MessageId message, const QString &id);
-    void maskChanged(bool isOn);
     /// Emitted when the patient of the displayed message has become known to patientMask().
     void maskBuilt();
     /// The user wants to open the message storage settings of the channel of message().
@@ -120,7 +119,7 @@ private:
     void updateMaximized();
     void updateSearch();
     void connectTools();
-    void toolToggled(PaneTools::Toggle toggle, bool isOn);
+    void toolToggled(PaneTools::Toggle toggle);
     void addPane(ContentType type);
     void fillPane(ContentPane *pane);
     void setActive(int number);

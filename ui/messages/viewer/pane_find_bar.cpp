@@ -5,6 +5,7 @@
 #include "ui/messages/viewer/pane_tools.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/filter_edit.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
@@ -49,6 +50,7 @@ PaneFindBar::PaneFindBar(QWidget *parent)
     QAction *close = createCommand("", tr("Close"), u"close"_s, {}, tr("Stop finding"), this);
     connect(close, &QAction::triggered, this, &PaneFindBar::closeBar);
     layout->addWidget(createIconButton(close));
+    hideWhileMasked(m_input, [] { return true; });
     showHits(-1, 0, false);
 }
 

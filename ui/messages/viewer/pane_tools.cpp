@@ -65,9 +65,6 @@ PaneTools::PaneTools(QWidget *parent)
     view->setMenu(m_viewMenu);
     m_tools->addWidget(view);
     m_tools->addStretch();
-    addTool(
-        createIconButton(add(Toggle::Mask, "messages.mask", tr("Mask"),
-                             tr("Hide patient identifiers, including in copied text"), u"mask"_s)));
     for (const Toggle toggle :
          {Toggle::Selection, Toggle::Differences, Toggle::Indent, Toggle::Wrap})
         setOn(toggle, true);

@@ -26,8 +26,8 @@ class PaneTools : public QWidget
 
 public:
     /// The display options. Selection highlights the field at the caret in all panes.
-    enum class Toggle { Selection, Differences, LineEnds, Indent, Wrap, Mask };
-    static constexpr int toggleCount = int(Toggle::Mask) + 1;
+    enum class Toggle { Selection, Differences, LineEnds, Indent, Wrap };
+    static constexpr int toggleCount = int(Toggle::Wrap) + 1;
 
     explicit PaneTools(QWidget *parent = nullptr);
 

@@ -45,12 +45,127 @@ std::vector<qsizetype> wrapPositions(const DisplayText &text)
     return positions;
 }
 
-} // namespace
-
 bool isPatientField(const QString &segment, int field)
 {
     return authoring::patientData(segment, field).has_value();
 }
+
+// For each character of a content, whether it may be shown.
+using Harmless = std::vector<bool>;
+
+void allow(Harmless &harmless, qsizetype start, qsizetype end)
+{
+    std::fill(harmless.begin() + start, harmless.begin() + end, true);
+}
+
+// Allows tags without the values of their attributes.
+void allowXmlMarkup(const QString &text, Harmless &harmless)
+{
+    for (qsizetype at = text.indexOf(u'<'); at >= 0; at = text.indexOf(u'<', at)) {
+        const QStringView rest = QStringView(text).sliced(at);
+        const QStringView close = rest.startsWith(u"<!--") ? u"-->"
+            : rest.startsWith(u"<![CDATA[")                ? u"]]>"
+                                                           : u">";
+        const qsizetype end = text.indexOf(close, at);
+        if (end < 0)
+            return;
+        QChar quote;
+        for (; close.size() == 1 && at < text.size() && (at <= end || !quote.isNull()); ++at) {
+            const QChar c = text[at];
+            harmless[size_t(at)] = quote.isNull() || c == quote;
+            if (quote.isNull() && (c == u'"' || c == u'\''))
+                quote = c;
+            else if (c == quote)
+                quote = QChar();
+        }
+        at = std::max(at, end);
+    }
+}
+
+// Allows punctuation, the names of members, and true, false and null.
+void allowJsonMarkup(const QString &text, Harmless &harmless)
+{
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        for (const QStringView word : {QStringView(u"true"), {u"false"}, {u"null"}}) {
+            if (QStringView(text).sliced(at).startsWith(word))
+                allow(harmless, at, at + word.size());
+        }
+        if (QStringView(u"{}[],:\"").contains(text[at]))
+            allow(harmless, at, at + 1);
+        if (text[at] != u'"')
+            continue;
+        const qsizetype start = at++;
+        for (; at < text.size() && text[at] != u'"'; ++at)
+            at += text[at] == u'\\' ? 1 : 0;
+        if (at >= text.size())
+            return;
+        qsizetype next = at + 1;
+        while (next < text.size() && text[next].isSpace())
+            ++next;
+        allow(harmless, next < text.size() && text[next] == u':' ? start : at, at + 1);
+    }
+}
+
+// Free text and the parameters of a query can name anybody.
+bool isFreeText(const FieldPath &path, QStringView valueType)
+{
+    static const QStringList coded{u"NM"_s,  u"SN"_s,  u"NA"_s, u"CE"_s,
+                                   u"CWE"_s, u"CNE"_s, u"ID"_s, u"IS"_s};
+    const QString &segment = path.segment;
+    return (segment == u"OBX" && path.field == 5 && !coded.contains(valueType))
+        || ((segment == u"NTE" || segment == u"DSP" || segment == u"QPD") && path.field >= 3)
+        || (segment == u"QRD" && path.field == 8) || segment == u"RDT" || segment == u"ADD";
+}
+
+void allowHl7Fields(const QString &text, const std::vector<FieldRange> &fields, Harmless &harmless)
+{
+    const Hl7Names names = Hl7Names::ofMessage(text);
+    QHash<std::pair<QString, int>, bool> isPlain;
+    QStringView valueType;
+    const FieldPath *last = nullptr;
+    for (const FieldRange &range : fields) {
+        const FieldPath &path = range.path;
+        if (!last || last->segment != path.segment || last->occurrence != path.occurrence) {
+            valueType = {};
+            const qsizetype from = std::max(0, range.start - 4);
+            const qsizetype name = QStringView(text).mid(from, 4).indexOf(path.segment);
+            if (name >= 0
+                && (path.segment.startsWith(u'Z') || !names.segment(path.segment).isEmpty()))
+                allow(harmless, from + name, from + name + path.segment.size());
+        }
+        last = &path;
+        if (path.field == 2)
+            valueType = QStringView(text).sliced(range.start, range.end - range.start);
+        auto known = isPlain.find({path.segment, path.field});
+        if (known == isPlain.end())
+            known = isPlain.insert({path.segment, path.field},
+                                   !names.element(path.segment, path.field).isEmpty()
+                                       && !isPatientField(path.segment, path.field));
+        std::fill(harmless.begin() + range.start, harmless.begin() + range.end,
+                  *known && !isFreeText(path, valueType));
+    }
+}
+
+// `fields` has positions in `text`, which may be UTF-8 that was read as Latin-1.
+void hideAllButHarmless(QString &text, TextKind kind, const std::vector<FieldRange> &fields,
+                        QChar replacement)
+{
+    Harmless harmless(size_t(text.size()));
+    if (kind == TextKind::Xml)
+        allowXmlMarkup(text, harmless);
+    else if (kind == TextKind::Json)
+        allowJsonMarkup(text, harmless);
+    for (qsizetype at = 0; kind == TextKind::Hl7 && at < text.size(); ++at) // The delimiters.
+        harmless[size_t(at)] = text.at(at).unicode() < 0x80 && !text.at(at).isLetterOrNumber();
+    if (!fields.empty())
+        allowHl7Fields(text, fields, harmless);
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        if (!harmless[size_t(at)] && !QStringView(u" \t\r\n").contains(text.at(at)))
+            text[at] = replacement;
+    }
+}
+
+} // namespace
 
 QString masked(const QString &text)
 {
@@ -131,14 +246,7 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
 void PatientMask::hide(DisplayText &text, TextKind kind) const
 {
     const FieldMap fields(text, kind);
-    for (const FieldRange &range : fields.ranges()) {
-        if (!isPatientField(range.path.segment, range.path.field))
-            continue;
-        for (int at = range.start; at < range.end; ++at) {
-            if (!text.text[at].isSpace())
-                text.text[at] = maskCharacter;
-        }
-    }
+    hideAllButHarmless(text.text, kind, fields.ranges(), maskCharacter);
     // A value may cross a wrap, so search the text without those line breaks.
     std::vector<qsizetype> ends = wrapPositions(text);
     ends.push_back(text.text.size());
@@ -148,7 +256,7 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
         joined += QStringView(text.text).sliced(start, end - start);
         start = end + 1;
     }
-    joined = hidden(joined);
+    joined = withoutKnown(joined);
     start = 0;
     const QChar *next = joined.constData();
     for (const qsizetype end : ends) {
@@ -162,15 +270,23 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
 
 QString PatientMask::hidden(const QString &text) const
 {
+    return m_values.isEmpty() ? maskedError(text) : withoutKnown(text);
+}
+
+QString PatientMask::withoutKnown(const QString &text) const
+{
     QString result = text;
     for (const QString &value : m_values)
         result.replace(value, masked(value));
     return result;
 }
 
-QByteArray PatientMask::hidden(const QByteArray &utf8) const
+QByteArray PatientMask::hidden(const QByteArray &content) const
 {
-    QByteArray result = utf8;
+    const TextKind kind = authoring::textKindOf(content, {});
+    QString bytes = QString::fromLatin1(content.constData(), content.size());
+    hideAllButHarmless(bytes, kind, authoring::hl7Fields(content, kind), u'*');
+    QByteArray result = bytes.toLatin1();
     for (const QByteArray &value : m_utf8)
         result.replace(value, QByteArray(value.size(), '*'));
     return result;

@@ -10,16 +10,13 @@
 
 namespace millrace::ui {
 
-/// Returns whether an HL7 v2 field identifies a patient or a related person.
-bool isPatientField(const QString &segment, int field);
-
-/// Hides patient identifiers on screen: the HL7 v2 fields that hold them, and the same values
-/// wherever else they occur, also in another case or common date format. Characters are replaced
-/// one for one, so offsets stay valid.
+/// Hides patient data on screen. It shows only what it knows to be harmless: the markup of XML and
+/// JSON, and the standard HL7 v2 fields that hold neither an identifier nor free text. Even there,
+/// it hides the values that identify the patient, also in another case or common date format.
+/// Characters are replaced one for one, so offsets stay valid.
 ///
-/// This is not de-identification. It knows only values of three or more characters from the first 1
-/// MiB of each HL7 v2 content (ER7 or XML), and reports no error if it finds none. Immutable, and
-/// usable from any thread.
+/// This is not de-identification. It learns only values of three or more characters from the first
+/// 1 MiB of each HL7 v2 content (ER7 or XML). Immutable, and usable from any thread.
 class PatientMask
 {
 public:
@@ -27,12 +24,15 @@ public:
     /// Collects the patient field values from the contents of `message`.
     explicit PatientMask(const Message &message);
 
-    /// Masks the patient fields and known values in `text`, and discards its folded Base64.
+    /// Masks a content, and discards its folded Base64.
     void hide(DisplayText &text, TextKind kind) const;
-    /// Returns `text` with the known values replaced by bullets.
+    /// Masks a content like hide(), with an asterisk for each byte.
+    QByteArray hidden(const QByteArray &content) const;
+    /// Masks a sentence that may quote the message, such as an error. If no patient is known, all
+    /// of it is hidden, as by maskedError().
     QString hidden(const QString &text) const;
-    /// Returns `utf8` with each byte of the known values replaced by an asterisk.
-    QByteArray hidden(const QByteArray &utf8) const;
+    /// Replaces only the known values by bullets. This is for names, such as the keys of a map.
+    QString withoutKnown(const QString &text) const;
 
 private:
     void learn(const QByteArray &content, const QString &dataType);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/status_chip.h"
 
 #include <QCoreApplication>
@@ -151,6 +152,11 @@ std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message,
 
 } // namespace
 
+QString StageContent::maskedReason(const PatientMask *mask) const
+{
+    return mask ? reason.chopped(quotedError.size()) + mask->hidden(quotedError) : reason;
+}
+
 StageKey storedAs(StageKey stage)
 {
     const bool isEncoded = stage.type == ContentType::Raw && stage.connector != sourceMetaDataId;
@@ -259,6 +265,10 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             "Removed after processing because “remove content on completion” is enabled.");
     else
         stage.reason = notMadeReason(message, *connector, config, key.type);
+    for (const QString &error : {connector->processingError, connector->responseError}) {
+        if (const QString line = firstLine(error); !line.isEmpty() && stage.reason.endsWith(line))
+            stage.quotedError = line;
+    }
     return stage;
 }
 

@@ -13,6 +13,8 @@
 
 namespace millrace::ui {
 
+class PatientMask;
+
 /// Identifies a stage: one content type at one connector.
 struct StageKey
 {
@@ -32,6 +34,10 @@ struct StageContent
     std::optional<DataTypeConfig> dataType = {}; ///< The data type configured for the stage.
     bool isSerialized = false; ///< Whether this is the form that scripts see.
     std::vector<SourceLocation> filteredBy = {}; ///< The rules that `reason` names.
+    QString quotedError = {}; ///< The end of `reason` that quotes an error, if any.
+
+    /// Returns `reason` without patient data. `mask` may be null.
+    QString maskedReason(const PatientMask *mask) const;
 };
 
 /// Returns the content at `key`. If it is missing, the result's `reason` is inferred from the
