@@ -54,7 +54,11 @@ std::optional<ContentType> contentTypeFromName(const QString &name)
         {u"sent"_s, ContentType::Sent},
         {u"response"_s, ContentType::Response},
         {u"responseTransformed"_s, ContentType::ResponseTransformed},
-        {u"processedResponse"_s, ContentType::ProcessedResponse}};
+        {u"processedResponse"_s, ContentType::ProcessedResponse},
+        {u"sourceMap"_s, ContentType::SourceMap},
+        {u"channelMap"_s, ContentType::ChannelMap},
+        {u"connectorMap"_s, ContentType::ConnectorMap},
+        {u"responseMap"_s, ContentType::ResponseMap}};
     const auto found = names.find(name);
     return found == names.end() ? std::nullopt : std::optional(found->second);
 }
@@ -172,7 +176,8 @@ Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine
     }
     const auto type = contentTypeFromName(line.value(u"--content"_s));
     if (!type)
-        return badValue(u"--content"_s, u"raw, encoded, sent … as `messages` prints them"_s,
+        return badValue(u"--content"_s,
+                        u"raw, encoded, sent, channelMap … as `messages` prints them"_s,
                         line.value(u"--content"_s));
     ASSIGN_OR_RETURN(const auto connectors, connectorNumbers(line, u"--connector"_s));
     if (connectors.size() > 1)

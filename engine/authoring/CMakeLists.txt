@@ -30,6 +30,7 @@ millrace_add_module(millrace_authoring
         outline.cpp
         patient_fields.cpp
         scripts.cpp
+        sent_content.cpp
         syntax_spans.cpp
         windows_paths.cpp
 )

@@ -5,6 +5,7 @@ millrace_add_module(millrace_messages
     DEPENDS
         millrace_runtime
     PRIVATE_DEPENDS
+        millrace_authoring
         PkgConfig::libarchive
         PkgConfig::libcrypto
     SOURCES

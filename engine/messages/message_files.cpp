@@ -10,11 +10,14 @@
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/reserved_files.h"
 
+#include "engine/authoring/sent_content.h"
 #include "engine/base/log.h"
 #include "engine/model/message_document.h"
 
 #include <QDir>
 #include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -24,7 +27,7 @@ namespace millrace {
 
 namespace {
 
-// Returns nothing if the content is not stored.
+// Returns what the Message Browser shows, or nothing if the content is not stored.
 std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType type)
 {
     const auto bytes = [](const std::optional<Content> &content) {
@@ -34,7 +37,10 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
         return response ? std::optional(response->message) : std::nullopt;
     };
     const auto map = [](const ValueMap &values) {
-        return values.isEmpty() ? std::nullopt : std::optional(mapToStored(values));
+        QJsonObject object;
+        for (auto entry = values.begin(); entry != values.end(); ++entry)
+            object.insert(entry.key(), valueToPlainJson(entry.value()));
+        return values.isEmpty() ? std::nullopt : std::optional(QJsonDocument(object).toJson());
     };
     const auto text = [](const QString &error) {
         return error.isEmpty() ? std::nullopt : std::optional(error.toUtf8());
@@ -44,7 +50,8 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     case ContentType::ProcessedRaw: return bytes(row.processedRaw);
     case ContentType::Transformed: return bytes(row.transformed);
     case ContentType::Encoded: return bytes(row.encoded);
-    case ContentType::Sent: return bytes(row.sent);
+    case ContentType::Sent:
+        return row.sent ? std::optional(authoring::sentPayload(row.sent->data)) : std::nullopt;
     case ContentType::Response: return message(row.response);
     case ContentType::ResponseTransformed: return bytes(row.responseTransformed);
     case ContentType::ProcessedResponse: return message(row.processedResponse);

@@ -282,7 +282,7 @@ void addMessageJobCommands(CommandList &list)
              "Export messages to a file, or content to a folder", {" PATH", 1, 1})
         .selection()
         .flag("--include-credentials", "Do not mask headers such as Authorization")
-        .option("--content", "TYPE", "Export only this content, such as raw or encoded")
+        .option("--content", "TYPE", "Export only this content, such as raw, sent or channelMap")
         .option("--name", "PATTERN", "With --content: the file name pattern")
         .option("--archive", "FORMAT", "Write an archive: zip, tar.gz or tar.bz2")
         .option("--password-file", "FILE", "With --archive zip: encrypt with this password");

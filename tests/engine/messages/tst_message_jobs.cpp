@@ -72,6 +72,7 @@ private Q_SLOTS:
     void importReportsErrors();
     void importedMetaDataMatchesColumns();
     void exportsOneContent();
+    void exportsWhatThePaneShows();
     void clearsStatistics();
 
 private:
@@ -562,6 +563,21 @@ void TestMessageJobs::exportsOneContent()
     QFile file(QDir(folder).filePath(u"raw_raw_1-1.txt"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("ONE"));
+}
+
+void TestMessageJobs::exportsWhatThePaneShows()
+{
+    send("one");
+    const auto exported = [this](ContentType type, MetaDataId connector) {
+        ExportRequest request{matching({}), m_folder->filePath(QString::number(int(type)))};
+        request.content = ExportRequest::SingleContent{type, connector};
+        m_engine->messages().exportMessages(request).waitForFinished();
+        QFile file(request.path + u"/1.txt"_s);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    QCOMPARE(exported(ContentType::Sent, 1), QByteArray("ONE"));
+    const QJsonObject map = QJsonDocument::fromJson(exported(ContentType::ChannelMap, 0)).object();
+    QCOMPARE(map.value(u"keys"_s).toString(), u"null/null/null"_s);
 }
 
 void TestMessageJobs::clearsStatistics()

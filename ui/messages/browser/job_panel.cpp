@@ -304,7 +304,11 @@ void JobPanel::addExport()
     for (const ConnectorConfig &destination : m_channel.destinations)
         connectors.push_back(destination.metaDataId);
     for (const MetaDataId connector : connectors) {
-        for (const ContentType type : stagesOf(connector))
+        std::vector<ContentType> types = stagesOf(connector);
+        types.insert(types.end(),
+                     {ContentType::SourceMap, ContentType::ChannelMap, ContentType::ConnectorMap,
+                      ContentType::ResponseMap});
+        for (const ContentType type : types)
             m_content->addItem(stageTitle(m_channel, {connector, type}),
                                QVariant::fromValue(QPair<int, int>(connector, int(type))));
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/stage_comparison.h"
 
+#include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
-#include "ui/messages/viewer/sent_properties.h"
 
 #include <set>
 
@@ -12,8 +12,7 @@ namespace {
 
 QByteArray comparedBytes(const Content &content, ContentType type)
 {
-    const auto sent = type == ContentType::Sent ? readSentProperties(content.data) : std::nullopt;
-    return sent && !sent->payloadName.isEmpty() ? sent->payload : content.data;
+    return type == ContentType::Sent ? authoring::sentPayload(content.data) : content.data;
 }
 
 // A difference lacks the context that tells a harmless value from others.

@@ -2,6 +2,7 @@
 #include "ui/messages/viewer/sent_properties.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/authoring/sent_content.h"
 
 #include <QCoreApplication>
 
@@ -37,8 +38,7 @@ std::optional<SentProperties> readSentProperties(const QByteArray &xml,
     const Result<PropertyTree> root = authoring::readElement(xml);
     if (!root)
         return std::nullopt;
-    const QByteArray attribute = root->attribute("class");
-    const QByteArray className = attribute.isEmpty() ? root->name : attribute;
+    const QByteArray className = authoring::sentPropertiesClass(*root);
     const auto type = std::ranges::find(types, className, &ConnectorTypeInfo::propertiesClass);
     const bool isKnown = type != types.end();
     if (!isKnown && !className.endsWith("Properties"))
@@ -46,9 +46,7 @@ std::optional<SentProperties> readSentProperties(const QByteArray &xml,
 
     SentProperties sent;
     sent.className = withoutPackage(className);
-    const PropertyTree *payload = isKnown && !type->payloadKey.isEmpty()
-        ? root->find(type->payloadKey)
-        : nullptr;
+    const PropertyTree *payload = authoring::sentPayloadElement(*root, types);
     if (payload) {
         sent.payloadName = QString::fromUtf8(type->payloadKey);
         sent.payload = payload->text;

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/sent_content.h"
+
+#include "engine/authoring/documents.h"
+
+#include <algorithm>
+
+namespace millrace::authoring {
+
+QByteArray sentPropertiesClass(const PropertyTree &sent)
+{
+    const QByteArray attribute = sent.attribute("class");
+    return attribute.isEmpty() ? sent.name : attribute;
+}
+
+const PropertyTree *sentPayloadElement(const PropertyTree &sent,
+                                       const std::vector<ConnectorTypeInfo> &types)
+{
+    const auto type = std::ranges::find(types, sentPropertiesClass(sent),
+                                        &ConnectorTypeInfo::propertiesClass);
+    return type == types.end() || type->payloadKey.isEmpty() ? nullptr
+                                                             : sent.find(type->payloadKey);
+}
+
+QByteArray sentPayload(const QByteArray &content)
+{
+    const Result<PropertyTree> sent = readElement(content);
+    const PropertyTree *payload = sent ? sentPayloadElement(*sent, connectorTypes()) : nullptr;
+    return payload ? payload->text : content;
+}
+
+} // namespace millrace::authoring

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Reads Sent content, which is stored as the destination's properties after template substitution.
+/// The functions are thread-safe.
+
+#include "engine/authoring/connector_types.h"
+
+namespace millrace::authoring {
+
+/// Returns the class that the root element of Sent content names.
+QByteArray sentPropertiesClass(const PropertyTree &sent);
+
+/// Returns the element of `sent` that holds what was sent, or null if none of `types` declares one.
+const PropertyTree *sentPayloadElement(const PropertyTree &sent,
+                                       const std::vector<ConnectorTypeInfo> &types);
+
+/// Returns what was sent, or `content` itself if it is not the properties of a known connector.
+QByteArray sentPayload(const QByteArray &content);
+
+} // namespace millrace::authoring
