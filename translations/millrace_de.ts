@@ -337,6 +337,32 @@
     </message>
 </context>
 <context>
+    <name>MaskCommand</name>
+    <message>
+        <source>Mas&amp;k patient data</source>
+        <translation>Patientendaten mas&amp;kieren</translation>
+    </message>
+    <message>
+        <source>Hide patient data on all pages and in copied text</source>
+        <translation>Patientendaten auf allen Seiten und in kopiertem Text verbergen</translation>
+    </message>
+    <message>
+        <source>Mask on</source>
+        <translation>Maskierung an</translation>
+    </message>
+    <message>
+        <source>Mask off</source>
+        <translation>Maskierung aus</translation>
+    </message>
+</context>
+<context>
+    <name>MaskSwitch</name>
+    <message>
+        <source>Hidden while Mask is on.</source>
+        <translation>Verborgen, solange die Maskierung an ist.</translation>
+    </message>
+</context>
+<context>
     <name>MessageDetails</name>
     <message>
         <source>Copy value</source>
@@ -703,29 +729,6 @@
     <message>
         <source>Warning: %1</source>
         <translation>Warnung: %1</translation>
-    </message>
-</context>
-<context>
-    <name>PaneLayout</name>
-    <message>
-        <source>Source stages</source>
-        <translation>Stufen der Quelle</translation>
-    </message>
-    <message>
-        <source>Destination stages</source>
-        <translation>Stufen des Ziels</translation>
-    </message>
-    <message>
-        <source>Before and after</source>
-        <translation>Vorher und nachher</translation>
-    </message>
-    <message>
-        <source>Everything</source>
-        <translation>Alles</translation>
-    </message>
-    <message>
-        <source>Custom</source>
-        <translation>Eigene</translation>
     </message>
 </context>
 <context>
@@ -4240,6 +4243,10 @@
         <source>Filtered by %1.</source>
         <translation>Gefiltert durch %1.</translation>
     </message>
+    <message>
+        <source>The channel has no destinations.</source>
+        <translation>Der Kanal hat keine Ziele.</translation>
+    </message>
 </context>
 <context>
     <name>Status</name>
@@ -5014,17 +5021,6 @@
     <message>
         <source>Filter</source>
         <translation>Filter</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::AdminPage</name>
-    <message>
-        <source>Mask</source>
-        <translation>Maskieren</translation>
-    </message>
-    <message>
-        <source>Hide patient data in messages and documents</source>
-        <translation>Patientendaten in Nachrichten und Dokumenten verbergen</translation>
     </message>
 </context>
 <context>
@@ -8030,14 +8026,6 @@
         <translation>mit</translation>
     </message>
     <message>
-        <source>Mask</source>
-        <translation>Maskieren</translation>
-    </message>
-    <message>
-        <source>Hide patient identifiers, including in copied text</source>
-        <translation>Verbergen, wer der Patient ist, auch in Kopien</translation>
-    </message>
-    <message>
         <source>Stages</source>
         <translation>Stufen</translation>
     </message>
@@ -8392,10 +8380,6 @@
         <translation>Inhalt speichern unter…</translation>
     </message>
     <message>
-        <source>Close pane</source>
-        <translation>Bereich schließen</translation>
-    </message>
-    <message>
         <source>Show all panes</source>
         <translation>Alle Bereiche anzeigen</translation>
     </message>
@@ -8499,6 +8483,10 @@
     <message>
         <source>Open rule %1</source>
         <translation>Regel %1 öffnen</translation>
+    </message>
+    <message>
+        <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
+        <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -8977,21 +8965,6 @@
     <message>
         <source>No access found</source>
         <translation>Kein Zugriff gefunden</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::DestinationButton</name>
-    <message>
-        <source>The destination whose stages are shown</source>
-        <translation>Das Ziel, dessen Stufen folgen</translation>
-    </message>
-    <message>
-        <source>Destination %1, %2</source>
-        <translation>Ziel %1, %2</translation>
-    </message>
-    <message>
-        <source>Destination %1</source>
-        <translation>Ziel %1</translation>
     </message>
 </context>
 <context>
@@ -12423,6 +12396,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Warnings</source>
         <translation>Warnungen</translation>
     </message>
+    <message>
+        <source>Show all panes</source>
+        <translation>Alle Bereiche anzeigen</translation>
+    </message>
+    <message>
+        <source>Maximize pane</source>
+        <translation>Bereich maximieren</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessagePanes</name>
@@ -12471,8 +12452,23 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nur den aktiven Bereich anzeigen</translation>
     </message>
     <message>
-        <source>Stages</source>
-        <translation>Stufen</translation>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Maximize the errors, maps and attachments</source>
+        <translation>Fehler, Maps und Anhänge maximieren</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::MessagePath</name>
+    <message>
+        <source>Path of the message</source>
+        <translation>Weg der Nachricht</translation>
+    </message>
+    <message>
+        <source>Show the whole path</source>
+        <translation>Den ganzen Weg anzeigen</translation>
     </message>
 </context>
 <context>
@@ -13029,22 +13025,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>XML und JSON einrücken; der gespeicherte Inhalt bleibt, wie er ist</translation>
     </message>
     <message>
-        <source>Mask</source>
-        <translation>Maskieren</translation>
-    </message>
-    <message>
-        <source>Hide patient identifiers, including in copied text</source>
-        <translation>Verbergen, wer der Patient ist, auch in Kopien</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Details</translation>
-    </message>
-    <message>
-        <source>Show tree, maps, errors, attachments and IDs beside the panes</source>
-        <translation>Baum, Maps, Fehler, Anhänge und Ids neben den Bereichen anzeigen</translation>
-    </message>
-    <message>
         <source>Wrap lines</source>
         <translation>Zeilen umbrechen</translation>
     </message>
@@ -13061,8 +13041,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ansicht</translation>
     </message>
     <message>
-        <source>Choose the stages and how they are shown</source>
-        <translation>Die Stufen und ihre Darstellung wählen</translation>
+        <source>Choose how the stages and the table are shown</source>
+        <translation>Wählen, wie Stufen und Tabelle angezeigt werden</translation>
     </message>
 </context>
 <context>
@@ -15039,10 +15019,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show values beside the lines</source>
         <translation>Werte neben den Zeilen anzeigen</translation>
-    </message>
-    <message>
-        <source>Mask patient data in the preview</source>
-        <translation>Patientendaten in der Vorschau maskieren</translation>
     </message>
     <message>
         <source>Show the preview</source>
@@ -17404,14 +17380,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Test sender and listener</source>
         <translation>Testsender und Listener</translation>
-    </message>
-    <message>
-        <source>Mask</source>
-        <translation>Maskieren</translation>
-    </message>
-    <message>
-        <source>Hide patient data in the messages and replies</source>
-        <translation>Patientendaten in Nachrichten und Antworten verbergen</translation>
     </message>
 </context>
 <context>

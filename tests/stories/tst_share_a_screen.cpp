@@ -39,7 +39,7 @@ using namespace millrace::ui::test;
 const QByteArray name = "Quixwell";
 const QByteArray admission = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\rPID|1||4711||" + name
     + "^Robin\rOBX|1|TX|c||Seen by " + name + '\r';
-const QByteArray resource = R"({"resourceType":"Patient","gender":")" + name + R"("})";
+const QByteArray resource = "{\"resourceType\":\"Patient\",\"gender\":\"" + name + "\"}";
 
 QString modelText(const QAbstractItemModel &model, const QModelIndex &parent = {})
 {
@@ -138,7 +138,8 @@ class TestShareAScreen : public QObject
         for (const QByteArray &content :
              {admission, QByteArray(admission).replace("4711", "0").replace(name, name + 's'),
               resource})
-            QVERIFY(await(services.messages.send(m_window->id(), {content})));
+            QVERIFY(await(
+                services.messages.send(m_window->id(), {content, ContentForm::Text, {}, {}})));
         QVERIFY(await(services.broker.goOnline(0)));
         AmqpMessage queued;
         queued.bodyKind = AmqpMessage::BodyKind::Text;
@@ -176,7 +177,6 @@ class TestShareAScreen : public QObject
         browser->setFilterText(QString::fromLatin1(name));
         QVERIFY(waitForIdle() && m_window->run(u"messages.export"_s));
         look(u"search"_s);
-        QVERIFY(m_window->press(Qt::Key_Escape));
         browser->setFilterText(QString::fromLatin1(name + "-not-found"));
         look(u"nothing-found"_s);
         browser->setFilterText({});

@@ -577,7 +577,7 @@ void TestMessageJobs::exportsWhatThePaneShows()
     };
     QCOMPARE(exported(ContentType::Sent, 1), QByteArray("ONE"));
     const QJsonObject map = QJsonDocument::fromJson(exported(ContentType::ChannelMap, 0)).object();
-    QCOMPARE(map.value(u"keys"_s).toString(), u"null/null/null"_s);
+    QCOMPARE(map.value(u"keys"_s).toString(), u"null/null/here"_s);
 }
 
 void TestMessageJobs::clearsStatistics()

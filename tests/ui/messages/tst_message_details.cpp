@@ -321,6 +321,7 @@ void tst_MessageDetails::attachments()
     AttachmentsPage *page = details->attachments();
     QSignalSpy wanted(m_panes.get(), &MessagePanes::attachmentRequested);
     const auto choose = [&](int row) {
+        page->list()->scrollToItem(page->list()->topLevelItem(row));
         QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {},
                           page->list()->visualItemRect(page->list()->topLevelItem(row)).center());
     };

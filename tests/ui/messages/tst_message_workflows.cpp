@@ -165,7 +165,8 @@ void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()
         contents += sample.content;
     contents += contents.last() + "\rNTE|1||" + QByteArray("long ").repeated(2000);
     for (int number = 0; number < 95; ++number) {
-        RawMessage message{contents[number % contents.size()]};
+        RawMessage message;
+        message.content = contents[number % contents.size()];
         if (number % 7 == 0)
             message.attachments = {{Attachment::newId(), u"text/plain"_s, "note"}};
         QVERIFY(await(engine.messages().send(exampleChannelId(), message)));

@@ -197,6 +197,8 @@ void tst_PatientMask::hidesWhatItCannotMask_data()
     row("cut JSON", R"({"name":"Ann)", R"({"name":"***)");
     row("XML", "<p id='4>7'>Ann<!-- <b>Lee --><![CDATA[<Lee>]]></p>",
         "<p id='***'>******* ****** ********************</p>");
+    row("serialized text", "<HL7Message><Anne></Anne><Ann Lee>",
+        "<HL7Message>***************** ****");
     row("cut XML", "<p>Ann <Lee", "<p>*** ****");
     const QByteArray header = "MSH|^~\\&|LAB\r";
     row("short name", header + "PID|1||||Li", header + "PID|1||||**");

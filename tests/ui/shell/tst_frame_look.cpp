@@ -380,8 +380,7 @@ void tst_FrameLook::maskCoversTheToolPanes()
     QTRY_VERIFY_WITH_TIMEOUT(shows("logTable", u"1970-03"_s) && shows("mapsTable", u"<bed>"_s),
                              pollTimeoutMs);
 
-    Page *browser = m_window->pages()->current();
-    browser->findChild < PaneTools setMasking(Masking::On);
+    setMasking(Masking::On);
     QVERIFY(!shows("logTable", u"1970-03"_s) && !shows("mapsTable", u"<bed>"_s));
     QVERIFY(shows("logTable", u"Channel deployed"_s) && shows("mapsTable", u"lab.test"_s));
     setMasking(Masking::Off);

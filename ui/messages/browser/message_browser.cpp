@@ -215,6 +215,8 @@ void MessageBrowser::connectActions()
     onMaskChanged(this, [this, maskTexts] {
         maskTexts();
         updateEmptyState();
+        if (isMaskOn() && !m_actions->panel()->isHidden())
+            m_actions->panel()->dismiss(); // It quotes the filter.
     });
     connect(m_panes, &MessagePanes::storageRequested, this,
             [this] { Q_EMIT storageRequested(m_panes->channel().id); });
@@ -480,8 +482,7 @@ void MessageBrowser::runFilter()
     m_failedBar->dismiss();
     m_selectFirst = true;
     m_wanted = 0; // A message that is still loading may not match the new filter.
-    if (const MessageId shown = std::exchange(m_shown, 0))
-        m_shownBefore = shown;
+    m_shownBefore = std::exchange(m_shown, 0);
     m_shownFailed = false;
     m_panes->clear({});
     m_ranLine = m_filterLine->text().trimmed();

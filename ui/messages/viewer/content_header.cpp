@@ -162,7 +162,11 @@ void ContentHeader::setStage(StageKey stage)
 
 void ContentHeader::showTitle()
 {
-    m_title->setText(title());
+    // In a narrow place, the path above names the connector, and the description needs the room.
+    const bool isShort = m_keepsToPlace && width() < scaled(420, this);
+    const QString number = m_stage.connector == sourceMetaDataId ? QString()
+                                                                 : u"D%1 "_s.arg(m_stage.connector);
+    m_title->setText(isShort ? number + contentLabel(m_stage.type) : title());
     if (!m_ownTitle.isEmpty()) {
         m_title->setToolTip({});
         m_title->setAccessibleName(m_ownTitle);
@@ -220,6 +224,7 @@ void ContentHeader::showOptionalParts()
 
 void ContentHeader::resizeEvent(QResizeEvent *)
 {
+    showTitle();
     showOptionalParts();
 }
 

@@ -59,8 +59,8 @@ protected:
         painter.setRenderHint(QPainter::Antialiasing);
         const Tokens &tokens = Tokens::of(palette());
         const int radius = height() / 2;
-        painter.setPen(underMouse() ? QPen(tokens[Token::Control]) : QPen(Qt::NoPen));
-        painter.setBrush(tokens[m_isShown ? Token::Selection : Token::Faint]);
+        painter.setPen(tokens[underMouse() ? Token::Control : Token::Line]);
+        painter.setBrush(tokens[m_isShown ? Token::Selection : Token::Base]);
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
         if (m_step.status) {
             const int top = (height() - statusChipSize(font()).height()) / 2;

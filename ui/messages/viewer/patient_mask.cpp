@@ -8,6 +8,7 @@
 #include "ui/messages/viewer/sent_properties.h"
 
 #include <QDate>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -58,19 +59,22 @@ void allow(Harmless &harmless, qsizetype start, qsizetype end)
     std::fill(harmless.begin() + start, harmless.begin() + end, true);
 }
 
-// Allows tags without the values of their attributes.
+// Allows well-formed tags, without the values of their attributes.
 void allowXmlMarkup(const QString &text, Harmless &harmless)
 {
-    for (qsizetype at = text.indexOf(u'<'); at >= 0; at = text.indexOf(u'<', at)) {
-        const QStringView rest = QStringView(text).sliced(at);
-        const QStringView close = rest.startsWith(u"<!--") ? u"-->"
-            : rest.startsWith(u"<![CDATA[")                ? u"]]>"
-                                                           : u">";
-        const qsizetype end = text.indexOf(close, at);
-        if (end < 0)
-            return;
+    static const QRegularExpression markup(
+        uR"(<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|)"
+        uR"(<[/?]?([\w.:-]++)(?:\s++[\w.:-]++\s*=\s*(?:"[^"]*+"|'[^']*+'))*+\s*[/?]?>)"_s,
+        QRegularExpression::DotMatchesEverythingOption);
+    // The serializer of HL7 v2 makes an element of any line, whatever it says.
+    const bool isHl7 = QStringView(text).left(200).contains(u"<HL7Message");
+    for (const QRegularExpressionMatch &match : markup.globalMatch(text)) {
+        const QStringView name = match.capturedView(1);
+        const bool isHl7Name = name == u"HL7Message" || name.indexOf(u'.') == 3 || name.size() == 3;
+        if (name.isEmpty() || (isHl7 && !isHl7Name))
+            continue;
         QChar quote;
-        for (; close.size() == 1 && at < text.size() && (at <= end || !quote.isNull()); ++at) {
+        for (qsizetype at = match.capturedStart(); at < match.capturedEnd(); ++at) {
             const QChar c = text[at];
             harmless[size_t(at)] = quote.isNull() || c == quote;
             if (quote.isNull() && (c == u'"' || c == u'\''))
@@ -78,7 +82,6 @@ void allowXmlMarkup(const QString &text, Harmless &harmless)
             else if (c == quote)
                 quote = QChar();
         }
-        at = std::max(at, end);
     }
 }
 
