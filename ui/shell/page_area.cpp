@@ -42,6 +42,8 @@ PageArea::PageArea(const std::vector<PageType> &types, const PageContext &contex
 
 PageArea::~PageArea()
 {
+    for (Page *page : findChildren<Page *>()) // Includes closed ones that await their deletion.
+        page->removeEventFilter(this);
     m_panes->disconnect(this);
     for (Page *page : pages()) {
         page->disconnect(this);

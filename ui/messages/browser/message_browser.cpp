@@ -215,7 +215,7 @@ void MessageBrowser::connectActions()
     onMaskChanged(this, [this, maskTexts] {
         maskTexts();
         updateEmptyState();
-        if (isMaskOn() && !m_actions->panel()->isHidden())
+        if (isMaskOn())
             m_actions->panel()->dismiss(); // It quotes the filter.
     });
     connect(m_panes, &MessagePanes::storageRequested, this,
