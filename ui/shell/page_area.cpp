@@ -42,9 +42,6 @@ PageArea::PageArea(const std::vector<PageType> &types, const PageContext &contex
 
 PageArea::~PageArea()
 {
-    for (Page *page : findChildren<Page *>()) // Includes closed ones that await their deletion.
-        page->removeEventFilter(this);
-    m_panes->disconnect(this);
     for (Page *page : pages()) {
         page->disconnect(this);
         page->removeEventFilter(this); // Its actions are removed after the panes are gone.
@@ -302,6 +299,7 @@ void PageArea::discardEdits(Page *page)
 void PageArea::closeNow(Page *page)
 {
     page->disconnect(this);
+    page->removeEventFilter(this);
     m_closing.removeAll(page);
     m_panes->remove(page);
     page->setParent(m_panes); // It must not outlive the shared objects if the window closes first.
