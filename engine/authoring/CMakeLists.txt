@@ -18,11 +18,13 @@ millrace_add_module(millrace_authoring
         connector_forms.cpp
         connector_types.cpp
         data_types.cpp
+        dicom_view.cpp
         document_changes.cpp
         document_fields.cpp
         documents.cpp
         fhir_output.cpp
         field_comparison.cpp
+        http_head.cpp
         import_conflicts.cpp
         indentation.cpp
         json_paths.cpp

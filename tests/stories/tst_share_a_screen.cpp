@@ -159,7 +159,7 @@ class TestShareAScreen : public QObject
             const QString stop = u"message-%1"_s.arg(id);
             lookAtTabs(stop, "detailTabs");
             using enum ContentPane::View;
-            for (const ContentPane::View view : {Hex, Tree, Text}) {
+            for (const ContentPane::View view : {Hex, Tree, Table, Text}) {
                 for (int number = 1; number <= panes->paneCount(); ++number)
                     panes->pane(number)->setView(view);
                 look(stop);

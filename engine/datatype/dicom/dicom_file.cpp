@@ -418,6 +418,14 @@ Result<QByteArray> writeDicomCommand(const std::vector<DicomElement> &command)
     return written(*set, EXS_LittleEndianImplicit);
 }
 
+QString dicomKeyword(quint32 tag)
+{
+    if (!prepareDcmtk())
+        return {};
+    const auto name = QString::fromLatin1(DcmTag(dicomGroup(tag), quint16(tag)).getTagName());
+    return name == QLatin1String(DcmTag_ERROR_TagName) ? QString() : name;
+}
+
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag)
 {
     if (!prepareDcmtk())

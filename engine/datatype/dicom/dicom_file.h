@@ -30,5 +30,7 @@ Result<QByteArray> writeDicomCommand(const std::vector<DicomElement> &command);
 
 /// Returns the standard VR of `tag`, or nullopt if the tag is not in the dictionary.
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag);
+/// Returns the keyword of `tag`, such as "PatientName", or an empty string if it has none.
+QString dicomKeyword(quint32 tag);
 
 } // namespace millrace

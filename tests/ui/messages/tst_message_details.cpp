@@ -9,6 +9,7 @@
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/picture_view.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/widgets/link_button.h"
 
@@ -354,7 +355,7 @@ void tst_MessageDetails::attachments()
     QCOMPARE(page->notice(), u"Reading…"_s);
     page->showContent(12040, u"a2"_s, Attachment{u"a2"_s, u"image/png"_s, png});
     QCOMPARE(page->notice(), QString());
-    QCOMPARE(page->picture()->pixmap().size(), QSize(20, 10));
+    QCOMPARE(page->picture()->label()->pixmap().size(), QSize(20, 10));
     ui::test::keepScreen(*m_panes, u"panes-attachments"_s);
     // Nothing in a picture can be masked.
     page->setMask(std::make_shared<const PatientMask>(withFiles));

@@ -40,6 +40,9 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         patient_mask.cpp
         pdf_file.cpp
         pdf_view.cpp
+        picture_view.cpp
+        readable_tables.cpp
+        readable_view.cpp
         save_content.cpp
         sent_properties.cpp
         stack_frames.cpp

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/attachments_page.h"
 
+#include "engine/authoring/dicom_view.h"
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/content_text.h"
+#include "ui/messages/viewer/pane_tools.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/pdf_view.h"
+#include "ui/messages/viewer/picture_view.h"
 #include "ui/messages/viewer/save_content.h"
+#include "ui/messages/viewer/stage_content.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/engine_path.h"
@@ -14,14 +18,16 @@
 #include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
+#include <QAction>
+#include <QDialog>
+#include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
 #include <QMimeDatabase>
 #include <QPushButton>
-#include <QScrollArea>
-#include <QSplitter>
 #include <QStackedWidget>
+#include <QToolButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
@@ -33,20 +39,26 @@ namespace {
 
 constexpr qsizetype maxTextSize = 1 << 20; // bytes shown as text
 constexpr qint64 maxStreamedPreviewBytes = 16 << 20;
+const QString dicomMimeType = u"application/dicom"_s;
 
 } // namespace
 
 AttachmentsPage::AttachmentsPage(QWidget *parent)
     : QWidget(parent), m_list(new QTreeWidget), m_view(new QStackedWidget), m_notice(new QLabel),
-      m_text(new ContentText), m_pictureArea(new QScrollArea), m_picture(new QLabel),
-      m_pdf(new PdfView), m_save(new QPushButton(icon(u"export"_s), tr("Save as…"))),
-      m_bar(new MessageBar), m_splitter(new QSplitter(Qt::Vertical))
+      m_text(new ContentText), m_picture(new PictureView), m_pdf(new PdfView),
+      m_save(createIconButton(
+          createCommand("", tr("Save as…"), u"export"_s, {}, tr("Save as…"), this))),
+      m_enlarge(createIconButton(createCommand("", tr("Full size"), u"external"_s, {},
+                                               tr("Show the attachment at full size"), this))),
+      m_bar(new MessageBar), m_preview(new QWidget)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     m_list->setObjectName(u"attachments"_s);
     m_list->setAccessibleName(tr("Attachments"));
     m_list->setHeaderLabels({tr("Type"), tr("Size"), tr("ID")});
+    m_list->setHeaderHidden(true);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setFrameShape(QFrame::NoFrame);
@@ -55,42 +67,34 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
     m_list->header()->resizeSection(1, scaled(70, this));
     m_notice->setWordWrap(true);
     m_notice->setTextFormat(Qt::PlainText);
-    m_notice->setMargin(scaled(12, this));
+    m_notice->setMargin(scaled(8, this));
     m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_notice->setForegroundRole(QPalette::PlaceholderText);
     m_text->setAccessibleName(tr("Attachment content"));
-    m_picture->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_picture->setAccessibleName(tr("Image"));
-    m_pictureArea->setWidget(m_picture);
-    // Keeps its buttons from widening the window.
-    m_pdf->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
-    m_pictureArea->setFrameShape(QFrame::NoFrame);
-    m_pictureArea->setBackgroundRole(QPalette::Base);
-    for (QWidget *page : std::initializer_list<QWidget *>{m_notice, m_text, m_pictureArea, m_pdf})
+    m_view->setMinimumSize(1, 1);
+    for (QWidget *page : std::initializer_list<QWidget *>{m_notice, m_text, m_picture, m_pdf})
         m_view->addWidget(page);
     m_save->setObjectName(u"saveAttachment"_s);
-    m_save->setEnabled(false);
+    m_enlarge->setObjectName(u"enlargeAttachment"_s);
 
-    auto *lower = new QWidget;
-    auto *lowerLayout = new QVBoxLayout(lower);
-    lowerLayout->setContentsMargins(0, 0, 0, 0);
-    lowerLayout->setSpacing(0);
+    auto *previewLayout = new QVBoxLayout(m_preview);
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
-    row->addWidget(m_save);
-    row->addStretch();
-    lowerLayout->addLayout(row);
-    lowerLayout->addWidget(m_bar);
-    lowerLayout->addWidget(m_view, 1);
-    m_splitter->addWidget(m_list);
-    m_splitter->addWidget(lower);
-    m_splitter->setSizes({120, 300});
-    m_splitter->setChildrenCollapsible(false);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_splitter);
+    for (QLayout *each : std::initializer_list<QLayout *>{previewLayout, row, layout}) {
+        each->setContentsMargins(0, 0, 0, 0);
+        each->setSpacing(0);
+    }
+    previewLayout->addWidget(m_bar);
+    previewLayout->addWidget(m_view, 1);
+    row->addWidget(m_list, 1);
+    row->addWidget(m_save, 0, Qt::AlignTop);
+    row->addWidget(m_enlarge, 0, Qt::AlignTop);
+    layout->addLayout(row);
+    layout->addWidget(m_preview, 1);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &AttachmentsPage::choose);
-    connect(m_save, &QPushButton::clicked, this, [this] { save(); });
+    connect(m_list, &QTreeWidget::itemDoubleClicked, this, &AttachmentsPage::showFullSize);
+    connect(m_save, &QToolButton::triggered, this, [this] { save(); });
+    connect(m_enlarge, &QToolButton::triggered, this, &AttachmentsPage::showFullSize);
     connect(m_text, &ContentText::foldChosen, this, [this](int fold) {
         offerEmbedded(m_text->content().folds[size_t(fold)].hidden, *m_bar, [this] {
             m_unfolds = true;
@@ -101,7 +105,8 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
 }
 
 void AttachmentsPage::setAttachments(MessageId message,
-                                     const std::vector<AttachmentInfo> &attachments)
+                                     const std::vector<AttachmentInfo> &attachments,
+                                     const std::optional<Content> &raw)
 {
     const auto isSame = [](const AttachmentInfo &a, const AttachmentInfo &b) {
         return a.id == b.id && a.size == b.size;
@@ -119,14 +124,30 @@ void AttachmentsPage::setAttachments(MessageId message,
     m_save->setEnabled(false);
     m_pdf->setContent({});
     m_list->clear();
+    m_dicomHeader = raw && raw->dataType == authoring::dicomTypeName ? raw->data : QByteArray();
+    m_pixelIds.clear();
+    qint64 pixelBytes = 0;
     for (const AttachmentInfo &attachment : attachments) {
+        if (!m_dicomHeader.isEmpty() && holdsPixelData(attachment)) {
+            m_pixelIds += attachment.id;
+            pixelBytes += attachment.size;
+            continue;
+        }
         auto *item = new QTreeWidgetItem(
             m_list, {attachment.type, byteSize(attachment.size), attachment.id});
         item->setToolTip(0, attachment.type);
         item->setToolTip(2, attachment.id);
     }
-    m_list->setVisible(!attachments.empty());
-    m_save->setVisible(!attachments.empty());
+    m_pixelIds.sort(); // Fragments begin with their padded number.
+    if (!m_pixelIds.isEmpty())
+        m_list->insertTopLevelItem(
+            0, new QTreeWidgetItem({tr("DICOM image"), byteSize(pixelBytes), m_pixelIds.first()}));
+    m_list->setFixedHeight(std::max(0, m_list->sizeHintForRow(0))
+                           * std::min(3, m_list->topLevelItemCount()));
+    for (QWidget *part : std::initializer_list<QWidget *>{m_list, m_save, m_enlarge})
+        part->setVisible(!attachments.empty());
+    if (m_fullSize)
+        m_fullSize->close();
     showNotice(attachments.empty() ? message ? tr("The message has no attachments.") : QString()
                                    : tr("Select an attachment."));
 }
@@ -142,6 +163,7 @@ void AttachmentsPage::choose()
     if (!item)
         return;
     m_wanted = item->text(2);
+    m_pixels.clear();
     showNotice(tr("Reading…"));
     Q_EMIT contentRequested(m_message, m_wanted);
 }
@@ -155,6 +177,8 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
         showNotice(tr("Could not read the attachment: %1").arg(attachment.error().message));
         return;
     }
+    if (m_pixelIds.contains(id))
+        return addPixels(attachment->content);
     m_shown = *attachment;
     m_unfolds = false;
     m_save->setEnabled(true);
@@ -173,6 +197,77 @@ void AttachmentsPage::showContent(MessageId message, const QString &id,
         });
 }
 
+// Requests the next piece of pixel data, or else builds the file.
+void AttachmentsPage::addPixels(const QByteArray &piece)
+{
+    m_pixels.push_back(piece);
+    m_wanted = m_pixelIds.value(qsizetype(m_pixels.size()));
+    if (!m_wanted.isEmpty())
+        return Q_EMIT contentRequested(m_message, m_wanted);
+    whenReady(this,
+              QtConcurrent::run([header = m_dicomHeader, pieces = std::exchange(m_pixels, {})] {
+                  return authoring::completeDicomFile(authoring::dicomFileOf(header), pieces);
+              }),
+              [this, generation = ++m_generation](const Result<QByteArray> &file) {
+                  if (generation != m_generation)
+                      return;
+                  if (!file)
+                      return showNotice(
+                          tr("Could not read the attachment: %1").arg(file.error().message));
+                  m_shown = Attachment{QString::number(m_message), dicomMimeType, *file};
+                  m_save->setEnabled(true);
+                  showChosen();
+              });
+}
+
+void AttachmentsPage::showDicom()
+{
+    showNotice(tr("Reading…"));
+    runInlineOrAsync(
+        this, m_shown->content.size(),
+        [content = m_shown->content] {
+            const QByteArray file = authoring::dicomFileOf(content);
+            const Result<authoring::DicomListing> listing = authoring::listDicom(file);
+            return std::pair(file, listing ? listing->frames : 0);
+        },
+        [this, generation = ++m_generation](const std::pair<QByteArray, int> &read) {
+            if (generation != m_generation)
+                return;
+            m_picture->setDicom(read.first, std::max(1, read.second)); // It explains a failure.
+            m_view->setCurrentWidget(m_picture);
+        });
+}
+
+void AttachmentsPage::showImage()
+{
+    m_list->setCurrentItem(m_list->topLevelItem(0));
+    showFullSize();
+}
+
+void AttachmentsPage::showFullSize()
+{
+    if (m_fullSize)
+        return m_fullSize->raise();
+    if (!m_list->currentItem())
+        m_list->setCurrentItem(m_list->topLevelItem(0));
+    m_fullSize = new QDialog(this);
+    m_fullSize->setObjectName(u"fullSizeAttachment"_s);
+    m_fullSize->setWindowTitle(tr("Attachment of message %1").arg(grouped(m_message)));
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    QPushButton *saveButton = buttons->addButton(tr("Save as…"), QDialogButtonBox::ActionRole);
+    connect(saveButton, &QPushButton::clicked, this, [this] { save(); });
+    connect(buttons, &QDialogButtonBox::rejected, m_fullSize, &QDialog::reject);
+    connect(m_fullSize, &QDialog::finished, this, [this] {
+        static_cast<QBoxLayout *>(layout())->addWidget(m_preview, 1);
+        std::exchange(m_fullSize, nullptr)->deleteLater();
+    });
+    auto *dialogLayout = new QVBoxLayout(m_fullSize);
+    dialogLayout->addWidget(m_preview, 1);
+    dialogLayout->addWidget(buttons);
+    m_fullSize->resize(window()->size() * 0.95);
+    m_fullSize->show();
+}
+
 void AttachmentsPage::showChosen()
 {
     const QByteArray &bytes = m_shown->content;
@@ -187,19 +282,18 @@ void AttachmentsPage::showChosen()
         return; // Otherwise it is being read.
     }
     const bool isPdf = PdfFile::isPdf(bytes);
-    const bool isPicture = !isPdf && m_pixmap.loadFromData(bytes);
-    if (m_mask && (isPdf || isPicture)) {
+    const bool isDicom = m_shown->type == dicomMimeType || authoring::hasDicomPreamble(bytes);
+    const QImage image = isPdf || isDicom ? QImage() : QImage::fromData(bytes);
+    if (m_mask && (isPdf || isDicom || !image.isNull())) {
         showNotice(tr("This content can't be masked. Turn off Mask to view it."));
     } else if (isPdf) {
         m_pdf->setContent(bytes);
         m_view->setCurrentWidget(m_pdf);
-    } else if (isPicture) {
-        m_view->setCurrentWidget(m_pictureArea);
-        m_picture->setAccessibleDescription(tr("%1, %2 by %3 pixels")
-                                                .arg(m_shown->type)
-                                                .arg(m_pixmap.width())
-                                                .arg(m_pixmap.height()));
-        fitPicture();
+    } else if (isDicom) {
+        showDicom();
+    } else if (!image.isNull()) {
+        m_picture->setImage(image);
+        m_view->setCurrentWidget(m_picture);
     } else if (isReadableText(startOfText(bytes, maxTextSize))) {
         showText();
     } else {
@@ -251,26 +345,6 @@ void AttachmentsPage::showNotice(const QString &text)
 QString AttachmentsPage::notice() const
 {
     return m_view->currentWidget() == m_notice ? m_notice->text() : QString();
-}
-
-// A picture is made smaller to fit, never larger.
-void AttachmentsPage::fitPicture()
-{
-    if (m_pixmap.isNull() || m_view->currentWidget() != m_pictureArea)
-        return;
-    const QSize available = m_pictureArea->viewport()->size();
-    const bool isLarger = m_pixmap.width() > available.width()
-        || m_pixmap.height() > available.height();
-    m_picture->setPixmap(
-        isLarger ? m_pixmap.scaled(available, Qt::KeepAspectRatio, Qt::SmoothTransformation)
-                 : m_pixmap);
-    m_picture->resize(m_picture->pixmap().size());
-}
-
-void AttachmentsPage::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    fitPicture();
 }
 
 void AttachmentsPage::save(const QString &fileName)

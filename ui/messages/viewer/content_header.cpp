@@ -116,9 +116,12 @@ ContentHeader::ContentHeader(QWidget *parent)
     m_type->setObjectName(u"contentType"_s);
     m_type->setFont(secondaryFont(font()));
     for (const auto &[iconName, name] :
-         {std::pair(u"lines"_s, tr("Text")), {u"tree"_s, tr("Tree")}, {u"hex"_s, tr("Hex")}})
+         {std::pair(u"lines"_s, tr("Text")),
+          {u"tree"_s, tr("Tree")},
+          {u"hex"_s, tr("Hex")},
+          {u"columns"_s, tr("Table: observations, HTTP headers, FHIR check or DICOM")}})
         m_views->segment(m_views->addSegment({}, iconName, name))
-            ->setFixedSize(scaled(24, this), scaled(19, this));
+            ->setFixedSize(scaled(21, this), scaled(19, this));
     m_maximize->setObjectName(u"maximizePane"_s);
     m_maximize->setFixedSize(scaled(22, this), scaled(22, this));
     m_maximize->setFocusPolicy(Qt::NoFocus); // The command has a shortcut.
@@ -197,10 +200,22 @@ void ContentHeader::setDetail(const QString &text, std::optional<MessageStatus> 
     showDescription();
 }
 
+void ContentHeader::setVerdict(const QString &text, Token color)
+{
+    m_verdict = text;
+    QPalette ink; // Only this role is set: all others follow the application.
+    if (color != Token::Text2)
+        ink.setColor(QPalette::PlaceholderText, Tokens::of(palette())[color]);
+    m_type->setPalette(ink);
+    showDescription();
+}
+
 void ContentHeader::showDescription()
 {
-    m_type->setText(m_detail.isEmpty() ? m_typeText : m_detail);
-    QStringList parts{m_detail, m_typeText, m_typeToolTip}; // The label may be elided.
+    QStringList shown{m_verdict, m_detail};
+    shown.removeAll(QString());
+    m_type->setText(shown.isEmpty() ? m_typeText : shown.join(u" · "_s));
+    QStringList parts{m_verdict, m_detail, m_typeText, m_typeToolTip}; // The label may be elided.
     parts.removeAll(QString());
     m_type->setToolTip(parts.join(u" · "_s));
 }

@@ -3,6 +3,7 @@
 
 #include "engine/model/channel_config.h"
 #include "ui/messages/viewer/stage_content.h"
+#include "ui/theme/tokens.h"
 
 #include <QWidget>
 
@@ -37,6 +38,8 @@ public:
     QString title() const;
     /// Sets the data type label.
     void setType(const QString &text, const QString &toolTip = {});
+    /// Shows the result of a check before the detail. Text2 is the usual color.
+    void setVerdict(const QString &text, Token color);
     /// Shows an address or a status message instead of the data type, after the chip of `status`.
     void setDetail(const QString &text, std::optional<MessageStatus> status = {});
     /// Shows a button that emits maximizeRequested(), with the icon for the current state.
@@ -74,6 +77,7 @@ private:
     QString m_typeText;
     QString m_typeToolTip;
     QString m_detail;
+    QString m_verdict;
     QLabel *m_badge;
     QToolButton *m_title;
     ChipLabel *m_status;

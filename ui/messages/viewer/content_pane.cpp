@@ -10,6 +10,7 @@
 #include "ui/messages/viewer/hex_view.h"
 #include "ui/messages/viewer/pane_panels.h"
 #include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/readable_view.h"
 #include "ui/messages/viewer/save_content.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
@@ -128,7 +129,9 @@ void ContentPane::buildBody()
     m_tree->setItemDelegate(new SmallRowDelegate(m_tree));
     m_tree->header()->resizeSection(0, scaled(200, this));
     m_hex = new HexView;
-    for (QWidget *page : std::initializer_list<QWidget *>{m_noticePage, m_text, m_tree, m_hex})
+    m_tables = new ReadableView;
+    for (QWidget *page :
+         std::initializer_list<QWidget *>{m_noticePage, m_text, m_tree, m_hex, m_tables})
         m_pages->addWidget(page);
 
     connect(m_storageLink, &QAbstractButton::clicked, this, &ContentPane::storageRequested);
@@ -198,13 +201,14 @@ void ContentPane::setStage(StageKey stage)
 void ContentPane::setPage(QWidget *page)
 {
     m_pages->setCurrentWidget(page);
-    m_header->views()->setVisible(page != m_noticePage);
+    m_header->views()->setVisible(page != m_noticePage || canShow(View::Table));
     m_header->setSavable(!m_bytes.isEmpty());
 }
 
 void ContentPane::clearDetails()
 {
     m_header->setDetail({});
+    m_httpHead.reset();
     m_showsSettings->setVisible(false);
     m_showsXml->setVisible(false);
     m_settings->hide();
@@ -249,6 +253,8 @@ void ContentPane::setNotice(const QString &text)
     findHits();
     m_hex->setData({});
     m_treeModel->setNodes(ContentNodes(1));
+    clearTables();
+    m_isDicom = false;
     clearDetails();
     m_bar->dismiss();
     m_header->setType({});
@@ -301,6 +307,8 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
 void ContentPane::showContent(const StageContent &stage, std::optional<SentProperties> sent)
 {
     clearDetails();
+    m_httpHead = stage.httpHead;
+    m_hasPixelAttachments = stage.hasPixelAttachments;
     if (stage.response)
         showResponse(*stage.response);
     const QByteArray &data = stage.content->data;
@@ -314,7 +322,10 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
 
 void ContentPane::showResponse(const Response &response)
 {
-    m_header->setDetail(hidden(response.statusMessage), response.status);
+    // A reason phrase is the peer's own text.
+    const QString line = m_httpHead ? m_httpHead->startLine.section(u' ', 0, m_mask ? 0 : -1)
+                                    : hidden(response.statusMessage);
+    m_header->setDetail(line, response.status);
     const QString error = hidden(response.error).left(4000);
     m_responseError->setText(error.left(300).simplified());
     m_responseError->setToolTip(Qt::convertFromPlainText(error, Qt::WhiteSpaceNormal));
@@ -344,6 +355,9 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     m_dataType = dataType;
     m_treeIsFilled = m_hexIsFilled = false;
     m_hex->setData({});
+    clearTables();
+    m_isDicom = (dataType == authoring::dicomTypeName && !m_isSerialized && !bytes.isEmpty())
+        || authoring::hasDicomPreamble(bytes);
     m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
     m_format = m_isText ? authoring::textKindOf(bytes, dataType) : TextKind::Plain;
     // The channel's data type may have changed since the message was stored.
@@ -354,23 +368,102 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     const QString shown = m_format.kind == TextKind::Hl7 && dataType.isEmpty() ? u"HL7V2"_s
                                                                                : dataType;
     m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"), byteCount(bytes.size()));
-    m_header->views()->segment(0)->setEnabled(m_isText);
-    m_header->views()->segment(1)->setEnabled(m_isText && m_format.kind != TextKind::Plain);
     if (m_isText) {
         showText();
     } else {
+        ++m_textGeneration; // An earlier text may still be on its way.
+        m_isReading = false;
         m_text->setEmpty();
         findHits();
     }
-    View view = View(m_header->views()->current());
-    if (!m_isText || (view == View::Tree && m_format.kind == TextKind::Plain))
-        view = m_isText ? View::Text : View::Hex;
-    if (bytes.isEmpty())
-        showEmpty();
-    else if (m_mask && !m_isText)
-        showNoticePage(tr("This content can't be masked. Turn off Mask to view it."));
-    else
-        setView(view);
+    updateView();
+}
+
+bool ContentPane::canShow(View view) const
+{
+    switch (view) {
+    case View::Text: return m_isText;
+    case View::Tree: return m_isText && m_format.kind != TextKind::Plain;
+    case View::Hex: return !m_bytes.isEmpty();
+    case View::Table: break;
+    }
+    return m_isDicom || m_hasObservations || m_httpHead || m_fhir;
+}
+
+ContentPane::View ContentPane::usualView() const
+{
+    if (m_isDicom || (m_httpHead && m_bytes.isEmpty()))
+        return View::Table;
+    return m_isText ? View::Text : View::Hex;
+}
+
+void ContentPane::updateView()
+{
+    SegmentedSwitch *views = m_header->views();
+    for (const View each : {View::Text, View::Tree, View::Hex, View::Table})
+        views->segment(int(each))->setEnabled(canShow(each));
+    const View view = m_chosenView && canShow(*m_chosenView) ? *m_chosenView : usualView();
+    {
+        const QSignalBlocker blocker(views);
+        views->setCurrent(int(view));
+    }
+    if (view != View::Table && m_bytes.isEmpty())
+        return showEmpty();
+    if (view != View::Table && m_mask && !m_isText)
+        return showNoticePage(tr("This content can't be masked. Turn off Mask to view it."));
+    setPage(QWidgetList{m_text, m_tree, m_hex, m_tables}.at(int(view)));
+    if (view == View::Hex && !m_hexIsFilled)
+        fillHex();
+    else if (view == View::Table && !m_tablesAreFilled)
+        fillTables();
+    else if (view == View::Tree && !m_treeIsFilled)
+        fillTree();
+    else if (view == View::Tree)
+        showInTree(m_text->textCursor().position());
+}
+
+void ContentPane::clearTables()
+{
+    ++m_tablesGeneration;
+    m_tablesAreFilled = m_hasObservations = false;
+    m_fhir.reset();
+    m_header->setVerdict({}, Token::Text2);
+    m_tables->setParts({});
+    m_bar->dismiss();
+}
+
+void ContentPane::fillTables()
+{
+    m_tablesAreFilled = true;
+    if (m_isDicom && m_hasPixelAttachments) {
+        m_bar->setDismissable(true);
+        m_bar->show(MessageBar::Kind::Info, {}, tr("The image is an attachment."),
+                    {{tr("Show"), [this] { Q_EMIT imageRequested(); }}});
+    }
+    const auto work = [bytes = m_isDicom ? m_bytes : QByteArray(), head = m_httpHead,
+                       check = m_fhir,
+                       fields = m_hasObservations ? m_text->sharedFields() : nullptr,
+                       text = m_text->content(), kind = m_format.kind, mask = m_mask] {
+        ReadableView::Parts parts;
+        if (!bytes.isEmpty()) {
+            parts.dicomFile = authoring::dicomFileOf(bytes);
+            const Result<authoring::DicomListing> listing = authoring::listDicom(parts.dicomFile);
+            parts.tables.push_back(dicomTable(listing, mask.get()));
+            parts.frames = listing && !mask ? listing->frames : 0; // Pixels can spell a name.
+        }
+        if (fields)
+            parts.tables.push_back(observationTable(text, kind, *fields));
+        if (check)
+            parts.tables.push_back(fhirTable(*check, mask.get()));
+        if (head)
+            parts.tables.push_back(httpTable(*head, mask.get()));
+        return parts;
+    };
+    runInlineOrAsync(this, m_bytes.size(), work,
+                     [this, generation = ++m_tablesGeneration](const ReadableView::Parts &parts) {
+                         if (generation == m_tablesGeneration)
+                             m_tables->setParts(parts);
+                     });
 }
 
 // Empty content needs its own notice, or the previous message's would remain.
@@ -400,21 +493,31 @@ void ContentPane::showText()
     m_hitsInRemainder = 0;
     ++m_hitsGeneration; // A running search refers to the previous text.
     updateTruncationNotice();
-    const bool isLater = m_shown > maxInlineBytes;
+    const QByteArray json = m_format.kind == TextKind::Json ? m_bytes : QByteArray();
+    const bool isLater = std::max(m_shown, json.size()) > maxInlineBytes;
     m_isReading = isLater;
     if (isLater && !m_showAll) // Do not show the previous message under this title.
         m_text->setEmpty();
     runInlineOrAsync(
-        this, m_shown,
-        [shown, format = m_format, indent = m_indent, mask = m_mask] {
-            return PreparedText::of(shownText(shown, format.kind, indent, mask.get()), format);
+        this, std::max(m_shown, json.size()),
+        [shown, json, format = m_format, indent = m_indent, mask = m_mask] {
+            return std::pair(
+                PreparedText::of(shownText(shown, format.kind, indent, mask.get()), format),
+                FhirCheck::of(json));
         },
-        [this, isLater, generation = ++m_textGeneration](const PreparedText &text) {
+        [this, isLater, generation = ++m_textGeneration](
+            const std::pair<PreparedText, std::optional<FhirCheck>> &prepared) {
             if (generation != m_textGeneration)
                 return;
             m_isReading = false;
-            m_text->setContent(text);
-            fillTree();
+            m_text->setContent(prepared.first);
+            m_hasObservations = hasObservations(m_text->fields());
+            m_fhir = prepared.second;
+            if (m_fhir)
+                m_header->setVerdict(m_fhir->summary(),
+                                     m_fhir->problems.empty() ? Token::Text2 : Token::Error);
+            m_treeIsFilled = m_tablesAreFilled = false;
+            updateView();
             findHits();
             if (isLater)
                 Q_EMIT contentArrived();
@@ -483,7 +586,7 @@ void ContentPane::findHits()
 
 void ContentPane::showHit(size_t number)
 {
-    if (view() == View::Hex)
+    if (view() == View::Hex || view() == View::Table)
         setView(View::Text);
     const TextRange hit = m_text->hits()[number];
     m_text->showRange(hit.start, hit.end);
@@ -554,19 +657,10 @@ void ContentPane::showInTree(int position)
 
 void ContentPane::setView(View view)
 {
-    if (m_header->views()->current() != int(view))
-        m_header->views()->setCurrent(int(view)); // Calls setView() again.
-    if (m_bytes.isEmpty())
-        return; // The notice stays visible.
-    setPage(view == View::Text       ? static_cast<QWidget *>(m_text)
-                : view == View::Tree ? static_cast<QWidget *>(m_tree)
-                                     : m_hex);
-    if (view == View::Hex && !m_hexIsFilled)
-        fillHex();
-    else if (view == View::Tree && !m_treeIsFilled)
-        fillTree();
-    else if (view == View::Tree)
-        showInTree(m_text->textCursor().position());
+    const bool hasContent = !m_bytes.isEmpty() || m_httpHead;
+    m_chosenView = hasContent && view == usualView() ? std::nullopt : std::optional(view);
+    if (hasContent) // Otherwise the notice stays visible.
+        updateView();
 }
 
 ContentPane::View ContentPane::view() const
@@ -615,12 +709,15 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
 
 void ContentPane::saveAs(const QString &fileName)
 {
+    const bool isDicomFile = m_isDicom && view() == View::Table;
+    if (isDicomFile && m_hasPixelAttachments) // Only there is the file complete.
+        return Q_EMIT imageRequested();
     const QString path = fileName.isEmpty()
         ? QFileDialog::getSaveFileName(this, tr("Save content as"))
         : fileName;
     if (path.isEmpty())
         return;
-    saveContent(m_bytes, path, *m_bar);
+    saveContent(isDicomFile ? authoring::dicomFileOf(m_bytes) : m_bytes, path, *m_bar);
 }
 
 void ContentPane::paintEvent(QPaintEvent *)

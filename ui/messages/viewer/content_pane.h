@@ -3,6 +3,7 @@
 
 #include "ui/messages/viewer/content_search.h"
 #include "ui/messages/viewer/content_text.h"
+#include "ui/messages/viewer/readable_tables.h"
 #include "ui/messages/viewer/sent_properties.h"
 #include "ui/messages/viewer/stage_content.h"
 
@@ -23,11 +24,12 @@ class LinkButton;
 class MessageBar;
 class ContentHeader;
 class PatientMask;
+class ReadableView;
 class SentSettings;
 struct Conversions;
 
-/// One pane of the Message Browser. Shows one stage of a message as text, a tree or hex, with the
-/// destination address or response status in its header.
+/// One pane of the Message Browser. Shows one stage of a message as text, a tree, hex or tables,
+/// with the destination address or response status in its header.
 ///
 /// Any bytes can be shown: malformed content stays viewable and binary content appears as hex.
 /// Large content is prepared in the background and cut at 1 MiB until the user asks for the rest.
@@ -39,7 +41,7 @@ class ContentPane : public QFrame
 
 public:
     /// How the content is presented.
-    enum class View { Text, Tree, Hex };
+    enum class View { Text, Tree, Hex, Table };
     /// Whether this is the pane that commands apply to.
     enum class Active { No, Yes };
     /// Whether the pane is the only one of its group that is visible.
@@ -69,6 +71,7 @@ public:
 
     void setIndent(Indent indent);
     void setLineEnds(ContentText::LineEnds lineEnds);
+    /// Chooses the view for this and later contents, where they can be shown in it.
     void setView(View view);
     View view() const;
 
@@ -91,7 +94,8 @@ public:
     /// else the stage's content.
     const QByteArray &bytes() const { return m_bytes; }
     void focusContent();
-    /// Saves the content to `fileName`, or asks for a file name if that is empty.
+    /// Saves the content to `fileName`, or asks for a file name if that is empty. The table of a
+    /// DICOM message saves the binary file, or emits imageRequested() if that lacks its pixels.
     void saveAs(const QString &fileName = {});
 
 Q_SIGNALS:
@@ -108,6 +112,8 @@ Q_SIGNALS:
     /// Content that was prepared in the background is now shown.
     void contentArrived();
     void hitsChanged();
+    /// The user wants to see the DICOM image that is stored in attachments.
+    void imageRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -117,6 +123,11 @@ private:
     void buildBody();
     void showContent(const StageContent &stage, std::optional<SentProperties> sent);
     void showResponse(const Response &response);
+    bool canShow(View view) const;
+    View usualView() const;
+    void updateView();
+    void clearTables();
+    void fillTables();
     void showSent(SentProperties sent);
     void clearDetails();
     void showRuleLinks(const std::vector<SourceLocation> &rules);
@@ -153,11 +164,19 @@ private:
     bool m_isReading = false;
     bool m_treeIsFilled = false;
     bool m_hexIsFilled = false;
+    bool m_tablesAreFilled = false;
+    bool m_isDicom = false;
+    bool m_hasPixelAttachments = false;
+    bool m_hasObservations = false;
+    std::optional<authoring::HttpHead> m_httpHead;
+    std::optional<FhirCheck> m_fhir;
+    std::optional<View> m_chosenView; ///< Unset while the user wants usualView().
     // These identify stale background results for the stage, bytes, text and hits.
     int m_contentGeneration = 0;
     int m_generation = 0;
     int m_textGeneration = 0;
     int m_hitsGeneration = 0;
+    int m_tablesGeneration = 0;
     FoldedContent m_folded; ///< The whole content.
     qsizetype m_shown = 0; ///< The number of bytes of m_folded on display.
     std::shared_ptr<const ContentSearch> m_search;
@@ -179,6 +198,7 @@ private:
     QTreeView *m_tree = nullptr;
     ContentTreeModel *m_treeModel = nullptr;
     HexView *m_hex = nullptr;
+    ReadableView *m_tables = nullptr;
 };
 
 } // namespace millrace::ui

@@ -27,6 +27,7 @@
 #include <QTextBlock>
 #include <QTextBrowser>
 #include <QToolButton>
+#include <QTreeWidget>
 #include <QUrl>
 #include <QVBoxLayout>
 
@@ -191,11 +192,14 @@ void MessageDetails::setMessage(const Message *message, std::shared_ptr<const Pa
     fillErrors();
     fillInfo();
     const auto attachments = m_message ? m_message->attachments : std::vector<AttachmentInfo>();
-    m_attachments->setAttachments(m_message ? m_message->messageId : 0, attachments);
+    const ConnectorMessage *source = m_message ? findConnector(*m_message, sourceMetaDataId)
+                                               : nullptr;
+    m_attachments->setAttachments(m_message ? m_message->messageId : 0, attachments,
+                                  source ? source->raw : std::nullopt);
     m_attachments->setMask(m_mask);
+    const int rows = m_attachments->list()->topLevelItemCount();
     m_tabs->setTabText(int(Page::Attachments),
-                       attachments.empty() ? tr("Attachments")
-                                           : tr("Attachments %1").arg(attachments.size()));
+                       rows == 0 ? tr("Attachments") : tr("Attachments %1").arg(rows));
 }
 
 void MessageDetails::setConnector(MetaDataId connector)

@@ -381,6 +381,10 @@ void MessagePanes::addPane(ContentType type)
         if (pane == this->pane(m_active))
             updateTree();
     });
+    connect(pane, &ContentPane::imageRequested, this, [this] {
+        m_details->setPage(MessageDetails::Page::Attachments);
+        m_details->attachments()->showImage();
+    });
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
     connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
     connect(pane, &ContentPane::caretMoved, this, [this, pane] { caretMoved(pane); });

@@ -21,7 +21,7 @@ QString simplifiedLine(const QString &text)
 
 } // namespace
 
-QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *parent)
+QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *parent, int valueColumn)
 {
     auto *tree = new QTreeWidget(parent);
     tree->setColumnCount(columns);
@@ -34,9 +34,10 @@ QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *pare
     auto *copy = new QAction(QCoreApplication::translate("MessageDetails", "Copy value"), tree);
     copy->setShortcut(QKeySequence::Copy);
     copy->setShortcutContext(Qt::WidgetShortcut);
-    QObject::connect(copy, &QAction::triggered, tree, [tree] {
+    QObject::connect(copy, &QAction::triggered, tree, [tree, valueColumn] {
         if (const QTreeWidgetItem *item = tree->currentItem())
-            QApplication::clipboard()->setText(fullValue(item, tree->columnCount() - 1));
+            QApplication::clipboard()->setText(
+                fullValue(item, valueColumn < 0 ? tree->columnCount() - 1 : valueColumn));
     });
     tree->addAction(copy);
     return tree;

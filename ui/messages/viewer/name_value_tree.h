@@ -9,8 +9,9 @@
 
 namespace millrace::ui {
 
-/// Creates an empty table owned by `parent`.
-QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *parent);
+/// Creates an empty table owned by `parent`. Copy value takes `valueColumn`, or else the last one.
+QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *parent,
+                                 int valueColumn = -1);
 /// Stores `value` in a cell, which shows one line of it and more in its tooltip.
 void setFullValue(QTreeWidgetItem *item, int column, const QString &value);
 /// Returns the complete value stored by setFullValue().

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/stage_content.h"
 
+#include "engine/authoring/dicom_view.h"
+#include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"
@@ -121,6 +123,18 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
                              : StageContentTr::tr("Not available yet.");
 }
 
+// A destination names HL7 v2 as its response's type by default, whatever the peer answers.
+QString actualResponseType(const StageContent &stage)
+{
+    const Content &content = *stage.content;
+    if (stage.httpHead && !stage.httpHead->dataType().isEmpty())
+        return stage.httpHead->dataType();
+    const TextKind kind = authoring::textKindOf(content.data, u"JSON"_s);
+    if (content.dataType != u"HL7V2" || kind == TextKind::Hl7)
+        return content.dataType;
+    return kind == TextKind::Json ? u"JSON"_s : kind == TextKind::Xml ? u"XML"_s : QString();
+}
+
 bool isSerialized(ContentType type)
 {
     return type == ContentType::Transformed || type == ContentType::ResponseTransformed;
@@ -196,6 +210,11 @@ QString stageTitle(const ChannelConfig &channel, StageKey key)
     return connector.trimmed() + u" · "_s + contentLabel(key.type);
 }
 
+bool holdsPixelData(const AttachmentInfo &attachment)
+{
+    return attachment.type == authoring::dicomTypeName && !attachment.isStreamed;
+}
+
 const ConnectorMessage *findConnector(const Message &message, MetaDataId id)
 {
     for (const ConnectorMessage &connector : message.connectorMessages) {
@@ -236,6 +255,10 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
     else
         stage.content = contentOf(*connector, key.type);
     if (stage.content) {
+        stage.httpHead = authoring::httpHeadOf(*connector, key.type);
+        if (stage.response)
+            stage.content->dataType = actualResponseType(stage);
+        stage.hasPixelAttachments = std::ranges::any_of(message.attachments, holdsPixelData);
         stage.isSerialized = isSerialized(key.type);
         if (config)
             stage.dataType = dataTypeOf(*connector, *config, key.type);

@@ -5,6 +5,7 @@
 /// Looks up a message's content at a processing stage, or explains why there is none. The functions
 /// are thread-safe.
 
+#include "engine/authoring/http_head.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
@@ -35,6 +36,8 @@ struct StageContent
     bool isSerialized = false; ///< Whether this is the form that scripts see.
     std::vector<SourceLocation> filteredBy = {}; ///< The rules that `reason` names.
     QString quotedError = {}; ///< The end of `reason` that quotes an error, if any.
+    std::optional<authoring::HttpHead> httpHead = {};
+    bool hasPixelAttachments = false; ///< Whether DICOM pixel data was taken out of the message.
 
     /// Returns `reason` without patient data. `mask` may be null.
     QString maskedReason(const PatientMask *mask) const;
@@ -54,6 +57,8 @@ std::vector<ContentType> stagesOf(MetaDataId connector);
 int paneOf(ContentType type);
 /// Returns a title such as "Source · Raw" or "D2 Lab · Sent".
 QString stageTitle(const ChannelConfig &channel, StageKey key);
+/// Returns whether the DICOM attachment handler took `attachment` out of its message.
+bool holdsPixelData(const AttachmentInfo &attachment);
 /// Returns a pointer into `message`, or null if that connector did not receive it.
 const ConnectorMessage *findConnector(const Message &message, MetaDataId id);
 
