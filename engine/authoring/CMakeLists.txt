@@ -24,6 +24,7 @@ millrace_add_module(millrace_authoring
         documents.cpp
         fhir_output.cpp
         field_comparison.cpp
+        handovers.cpp
         http_head.cpp
         import_conflicts.cpp
         indentation.cpp

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The user follows messages on the Broker and AS4 pages, as the user guide describes.
+#include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/admin/row_table.h"
+#include "ui/document/channel_edits.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/viewer/message_path.h"
 #include "ui/monitor/queues_panel.h"
 #include "ui/widgets/message_bar.h"
 
@@ -40,6 +47,23 @@ bool showsContent(const ExampleWindow &window, const QString &text)
     return std::ranges::any_of(window->findChildren<ContentPane *>(), [&](const ContentPane *pane) {
         return pane->isVisible() && pane->text()->toPlainText().contains(text);
     });
+}
+
+QString pathOf(const ExampleWindow &window)
+{
+    QStringList steps;
+    for (const PathStep &step : window.find<MessagePath>("messagePath")->steps())
+        steps += step.label + u" · "_s + step.state;
+    return steps.join(u'|');
+}
+
+bool clickStep(ExampleWindow &window, const QString &label)
+{
+    for (QWidget *step : window->findChildren<QWidget *>(u"pathStep"_s)) {
+        if (step->isVisible() && step->accessibleName().startsWith(label))
+            return window.click(step);
+    }
+    return false;
 }
 
 class TestWatchMessaging : public QObject
@@ -120,6 +144,42 @@ private Q_SLOTS:
         keepScreen(*window, u"as4-transfer"_s);
         QVERIFY(window.run(u"as4.showReceipt"_s));
         QVERIFY(showsContent(window, u"Receipt"_s));
+
+        const auto transfers = *await(window.engine().services().as4.transfers({}));
+        const as4::Transfer sent = *std::ranges::find(transfers, as4::Direction::Outbound,
+                                                      &as4::Transfer::direction);
+        window->navigateTo(targetForMessage(sent.channelId, sent.channelMessageId));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            pathOf(window).contains(u"AS4: %1 · Acknowledged"_s.arg(sent.profile)), pollTimeoutMs);
+        keepScreen(*window, u"path-as4"_s);
+        QVERIFY(clickStep(window, u"AS4: "_s));
+        QTRY_COMPARE_WITH_TIMEOUT(window.find<RowTable>("as4Transfers")->selectedKey(),
+                                  QString::number(sent.id), pollTimeoutMs);
+    }
+
+    void followsADocumentToTheBroker()
+    {
+        ExampleWindow window;
+        const EngineServices &services = window.engine().services();
+        QVERIFY(await(services.broker.goOffline()));
+        QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text})));
+        PropertyTree document = services.channels.channelConfig(window.id())->document;
+        const MetaDataId added = addDestination(document, u"Publish"_s,
+                                                *findConnectorType(authoring::connectorTypes(),
+                                                                   u"Document Publisher"_s,
+                                                                   ConnectorMode::Destination));
+        connectorElement(document, added)->set("properties/documentType", "order");
+        QVERIFY(await(services.channels.saveChannel(*authoring::readChannel(document))));
+        QVERIFY(await(services.deployment.apply(ChannelAction::Deploy, window.id())));
+        QVERIFY(await(services.messages.send(window.id(), {adt(1), ContentForm::Text, {}, {}})));
+        QVERIFY(window.open(u"messages"_s));
+        QVERIFY2(pathOf(window).endsWith(u"Publish · Sent|Broker: order · In the outbound store"_s),
+                 qPrintable(pathOf(window)));
+        QVERIFY(await(services.broker.goOnline(0)));
+        QTRY_VERIFY_WITH_TIMEOUT(pathOf(window).endsWith(u"Accepted by the broker"_s),
+                                 pollTimeoutMs);
+        QVERIFY(clickStep(window, u"Broker"_s));
+        QCOMPARE(window.page()->location().page, u"broker"_s);
     }
 };
 

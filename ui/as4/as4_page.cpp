@@ -28,12 +28,19 @@ As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
                           bar().show(MessageBar::Kind::Error, configuration.error().message);
                   });
     });
-    auto *transfers = new TransfersTab(context, this);
-    connect(transfers, &TransfersTab::navigationRequested, this, &Page::navigationRequested);
-    addTab(u"transfers"_s, tr("Transfers"), transfers);
+    m_transfers = new TransfersTab(context, this);
+    connect(m_transfers, &TransfersTab::navigationRequested, this, &Page::navigationRequested);
+    addTab(u"transfers"_s, tr("Transfers"), m_transfers);
     addTab(u"policies"_s, tr("Conformance policies"), new PoliciesTab(context, this));
     addTab(u"profiles"_s, tr("Exchange profiles"), new ProfilesTab(context, this));
     follow(feed);
+}
+
+void As4Page::goTo(const NavigationTarget &location)
+{
+    AdminPage::goTo(location);
+    if (const as4::TransferId transfer = location.subpath.value(1).toLongLong(); transfer > 0)
+        m_transfers->select(transfer);
 }
 
 QString As4Page::title() const

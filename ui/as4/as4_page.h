@@ -11,9 +11,10 @@ class ConfigurationService;
 namespace millrace::ui {
 
 class ChannelList;
+class TransfersTab;
 
 /// The page "as4", which shows AS4 transfers and edits the configuration. Its subpath is the tab:
-/// transfers, policies or profiles. UI thread only.
+/// transfers, policies or profiles. The ID of a transfer to select may follow. UI thread only.
 class As4Page : public AdminPage
 {
     Q_OBJECT
@@ -26,6 +27,10 @@ public:
     QString title() const override;
     QString iconName() const override;
     QString helpKeyword() const override;
+    void goTo(const NavigationTarget &location) override;
+
+private:
+    TransfersTab *m_transfers = nullptr;
 };
 
 } // namespace millrace::ui

@@ -133,6 +133,15 @@ void TransfersTab::applyQuery()
     m_context.feed.setQuery(query);
 }
 
+void TransfersTab::select(as4::TransferId id)
+{
+    for (QComboBox *filter : {m_direction, m_state, m_profile})
+        filter->setCurrentIndex(0);
+    m_toSelect = id;
+    m_pageStarts = {id + 1};
+    applyQuery();
+}
+
 // A removed profile stays in the list, because its transfers do too.
 void TransfersTab::updateProfileFilter()
 {
@@ -170,6 +179,10 @@ void TransfersTab::refresh()
         m_table->setPlaceholder(tr("There are no transfers. They appear when a channel sends or "
                                    "receives an AS4 message."));
     m_table->setRows(std::move(rows));
+    if (!feed.transfers().empty() && feed.transfers().front().id == m_toSelect) {
+        m_toSelect = 0;
+        m_table->selectRow(0);
+    }
     m_table->viewport()->update(); // The delegates show more than the rows hold.
     m_newer->setVisible(!m_pageStarts.isEmpty());
     m_older->setVisible(feed.hasOlder());

@@ -23,6 +23,8 @@ public:
     TransfersTab(const As4Context &context, QWidget *parent);
 
     void refresh() override;
+    /// Clears the filters, and lists the transfers from `id` back with that one selected.
+    void select(as4::TransferId id);
     /// Returns the least size, because the window would scroll the page to fit any larger one
     /// below a question.
     QSize sizeHint() const override { return minimumSizeHint(); }
@@ -55,6 +57,7 @@ private:
     LinkButton *m_newer = nullptr;
     LinkButton *m_older = nullptr;
     TransferView *m_view = nullptr;
+    as4::TransferId m_toSelect = 0; ///< Selected when its row arrives.
     QList<as4::TransferId> m_pageStarts; ///< TransferQuery::before of each page after the first.
 };
 

@@ -51,6 +51,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         page_rail.cpp
         page_recovery.cpp
         pages.cpp
+        path_feed.cpp
         phrase_match.cpp
         stall_watchdog.cpp
         status_line.cpp

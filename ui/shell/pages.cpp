@@ -39,6 +39,7 @@
 #include "ui/shell/keys_page.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_editors.h"
+#include "ui/shell/path_feed.h"
 #include "ui/shell/test_commands.h"
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
@@ -157,6 +158,10 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                      &ChannelCommands::resendRequested);
     page->browser()->messageActions()->setDeployGuard(context.deployGuard);
     connectSaveAsTest(context, page);
+    MessagePanes *panes = page->browser()->panes();
+    new PathFeed(context.services, *panes);
+    QObject::connect(panes->path(), &MessagePath::navigationRequested, page,
+                     &Page::navigationRequested);
     QObject::connect(page, &MessagesPage::sampleChosen, page,
                      [&previews = context.previews](const QString &channel, MessageId message) {
                          previews.setCurrentChannel(channel);

@@ -195,6 +195,7 @@ Response As4Sender::send(const OutgoingMessage &message, std::stop_token)
     const Result<as4::TransferId> transfer = m_access.submit(submission);
     if (!transfer)
         return fail(transfer.error());
+    message.message->connectorMap.insert(u"as4Transfer"_s, *transfer);
     Response response;
     response.statusMessage = u"Submitted as AS4 message %1 (transfer %2)"_s.arg(
         submission.messageId, QString::number(*transfer));

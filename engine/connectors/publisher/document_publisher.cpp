@@ -76,6 +76,10 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
         return fail(mayPass ? MessageStatus::Queued : MessageStatus::Error,
                     receipt.error().message);
     }
+    ValueMap &map = message.message->connectorMap;
+    map.insert(u"documentId"_s, receipt->id);
+    if (receipt->route == publisher::Receipt::Route::OutboundStore)
+        map.insert(u"outboundStoreNumber"_s, receipt->number);
     Response response;
     response.statusMessage = receipt->route == publisher::Receipt::Route::Broker
         ? u"The broker accepted document %1"_s.arg(receipt->id)

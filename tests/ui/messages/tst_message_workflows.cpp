@@ -17,6 +17,7 @@
 #include "ui/messages/viewer/hex_view.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/viewer/message_path.h"
 #include "ui/monitor/tail_panel.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
@@ -53,6 +54,7 @@ private Q_SLOTS:
     void showsRowsAndStages();
     void movingThroughMessagesMovesNoPane();
     void newSearchClearsThePanes();
+    void pathLeadsThroughChannels();
     void maximizesViewerAndTable();
     void choosesColumns();
     void searchesByField();
@@ -212,6 +214,24 @@ void tst_MessageWorkflows::newSearchClearsThePanes()
     QVERIFY(!m_window->registry()->find(u"messages.trace"_s)->isEnabled());
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->panes()->message()->messageId, MessageId(5));
+}
+
+void tst_MessageWorkflows::pathLeadsThroughChannels()
+{
+    const auto page = [this] { return m_window->pages()->current(); };
+    const auto path = [page] {
+        QString text;
+        for (const PathStep &step : page()->findChild<MessagePath *>()->steps())
+            text += (step.followsPrevious ? u'>' : u',') + step.label + u' '
+                + QChar(char(*step.status));
+        return text;
+    };
+    QCOMPARE(path(),
+             u">ADT example: Source T>D1 Lab S>Example lab S,D2 Archive S,D3 Ward list F"_s);
+    page()->findChildren<QAbstractButton *>(u"pathStep"_s).at(2)->click();
+    QVERIFY(waitForIdle());
+    QCOMPARE(page()->location(), targetForMessage(exampleLabId(), 5));
+    QVERIFY2(path().startsWith(u">ADT example S>Example lab: Source T>"_s), qPrintable(path()));
 }
 
 void tst_MessageWorkflows::maximizesViewerAndTable()

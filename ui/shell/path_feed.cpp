@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/path_feed.h"
+
+#include "engine/api/as4_service.h"
+#include "engine/api/monitor_service.h"
+#include "engine/api/publisher_service.h"
+#include "engine/base/when_ready.h"
+#include "ui/as4/as4_text.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/theme/status_chip.h"
+#include "ui/widgets/text.h"
+
+#include <QCoreApplication>
+
+namespace millrace::ui {
+
+namespace {
+
+using authoring::Handover;
+
+struct PathFeedTr
+{
+    Q_DECLARE_TR_FUNCTIONS(PathFeed)
+};
+
+// Returns the status that needs the most attention.
+MessageStatus overallStatus(const MessageSummary &message)
+{
+    using enum MessageStatus;
+    for (const MessageStatus status : {Error, Queued, Pending, Received, Sent, Filtered}) {
+        if (std::ranges::count(message.connectors, status, &ConnectorSummary::status) > 0)
+            return status;
+    }
+    return Transformed;
+}
+
+PathStep channelStep(const TracedMessage &message)
+{
+    const MessageStatus status = overallStatus(message.summary);
+    return {message.channelName, status,
+            PathFeedTr::tr("Message %1: %2")
+                .arg(grouped(message.summary.messageId), messageStatusLabel(status)),
+            targetForMessage(message.channelId, message.summary.messageId)};
+}
+
+// Appends the message at `index` and all that it has led to.
+void addRouted(const MessageTrace &trace, int index, bool isFirst, std::vector<PathStep> &steps)
+{
+    steps.push_back(channelStep(trace.messages[size_t(index)]));
+    steps.back().followsPrevious = isFirst;
+    int found = 0;
+    for (int at = index + 1; at < std::ssize(trace.messages); ++at) {
+        if (trace.messages[size_t(at)].sender == index)
+            addRouted(trace, at, found++ == 0, steps);
+    }
+}
+
+MessageStatus transferStatus(as4::TransferState state)
+{
+    using enum as4::TransferState;
+    switch (state) {
+    case Acknowledged:
+    case Sent:
+    case Delivered: return MessageStatus::Sent;
+    case Failed:
+    case Expired: return MessageStatus::Error;
+    case Duplicate: return MessageStatus::Filtered;
+    default: return MessageStatus::Queued;
+    }
+}
+
+PathStep brokerStep(const Handover &handover, std::optional<MessageStatus> status,
+                    const QString &state, const QString &tab = u"destinations"_s)
+{
+    return {
+        PathFeedTr::tr("Broker: %1").arg(handover.name), status, state, {u"broker"_s, {}, {tab}}};
+}
+
+PathStep acceptedStep(const Handover &handover)
+{
+    return brokerStep(handover, MessageStatus::Sent, PathFeedTr::tr("Accepted by the broker"));
+}
+
+} // namespace
+
+PathFeed::PathFeed(const EngineServices &services, MessagePanes &panes)
+    : QObject(&panes), m_services(services), m_panes(panes)
+{
+    connect(&panes, &MessagePanes::messageChanged, this, &PathFeed::read);
+    m_poll.setInterval(std::chrono::seconds(2));
+    connect(&m_poll, &QTimer::timeout, this, [this] {
+        if (m_panes.isVisible() && !m_isReading)
+            read();
+    });
+}
+
+template<typename T, typename Then>
+void PathFeed::whenRead(const QFuture<T> &future, Then then)
+{
+    whenReady(this, future, std::move(then), [this] { finish(); });
+}
+
+void PathFeed::read()
+{
+    m_poll.stop();
+    m_isOutdated = m_isReading;
+    const Message *message = m_panes.message();
+    if (m_isReading || !message)
+        return;
+    m_isReading = true;
+    m_message = {message->channelId, message->messageId};
+    m_handovers = authoring::handoversOf(*message, m_panes.channel());
+    m_links = {};
+    whenRead(m_services.monitor.trace(message->channelId, message->messageId),
+             [this](const Result<MessageTrace> &trace) {
+                 if (trace)
+                     takeTrace(*trace);
+                 readNextHandover();
+             });
+}
+
+void PathFeed::takeTrace(const MessageTrace &trace)
+{
+    const std::vector<TracedMessage> &messages = trace.messages;
+    for (int at = messages[size_t(trace.requested)].sender; at >= 0;
+         at = messages[size_t(at)].sender)
+        m_links.before.insert(m_links.before.begin(), channelStep(messages[size_t(at)]));
+    for (int at = trace.requested + 1; at < std::ssize(messages); ++at) {
+        if (messages[size_t(at)].sender != trace.requested)
+            continue;
+        std::vector<PathStep> &steps =
+            m_links.after[messages[size_t(at)].summary.origin->metaDataId];
+        addRouted(trace, at, steps.empty(), steps);
+    }
+    // The trace explains why a message is missing.
+    const NavigationTarget explanation{
+        u"trace"_s, m_message.first, {QString::number(m_message.second)}};
+    for (const TraceGap &gap : trace.gaps) {
+        using enum TraceGap::Kind;
+        const PathStep step{gap.otherChannel, {}, PathFeedTr::tr("Not stored"), explanation};
+        if (gap.otherChannel.isEmpty())
+            continue;
+        if (gap.kind == SenderNotStored || gap.kind == SenderRemoved)
+            m_links.before.insert(m_links.before.begin(), step);
+        else if (gap.message == trace.requested)
+            m_links.after[gap.metaDataId].push_back(step);
+    }
+}
+
+void PathFeed::readNextHandover()
+{
+    if (m_handovers.empty() || m_isOutdated)
+        return finish();
+    const Handover handover = m_handovers.back();
+    m_handovers.pop_back();
+    if (handover.kind == Handover::Kind::As4Transfer)
+        return readTransfer(handover);
+    if (handover.connector == sourceMetaDataId)
+        return add(handover,
+                   brokerStep(handover, MessageStatus::Sent, PathFeedTr::tr("Delivered")));
+    if (handover.number == 0)
+        return add(handover, acceptedStep(handover));
+    whenRead(m_services.publisher.status(),
+             [this, handover](const Result<std::vector<publisher::ConnectionStatus>> &stores) {
+                 if (!stores)
+                     return add(handover, brokerStep(handover, {}, stores.error().message));
+                 QStringList connections;
+                 for (const publisher::ConnectionStatus &store : *stores)
+                     connections += store.name;
+                 findStored(handover, connections);
+             });
+}
+
+void PathFeed::readTransfer(const Handover &handover)
+{
+    whenRead(m_services.as4.transfer(handover.number),
+             [this, handover](const Result<as4::TransferDetail> &detail) {
+                 PathStep step{u"AS4"_s,
+                               {},
+                               PathFeedTr::tr("Not stored"),
+                               {u"as4"_s, {}, {u"transfers"_s, QString::number(handover.number)}}};
+                 if (detail) {
+                     step.label += u": "_s + detail->transfer.profile;
+                     step.status = transferStatus(detail->transfer.state);
+                     step.state = As4Text::transferStates().at(int(detail->transfer.state));
+                 }
+                 add(handover, step);
+             });
+}
+
+// A document that is neither in a store nor in the audit log has reached the broker.
+void PathFeed::findStored(const Handover &handover, QStringList connections)
+{
+    if (connections.isEmpty())
+        return findAudited(handover, {.status = publisher::AuditStatus::Deleted});
+    const QString connection = connections.takeLast();
+    whenRead(m_services.publisher.storedDocuments(connection, handover.number - 1, 1),
+             [=, this](const Result<std::vector<publisher::StoredDocument>> &stored) {
+                 if (!stored)
+                     add(handover, brokerStep(handover, {}, stored.error().message));
+                 else if (stored->empty() || stored->front().id != handover.documentId)
+                     findStored(handover, connections);
+                 else
+                     add(handover,
+                         brokerStep(handover, MessageStatus::Queued,
+                                    PathFeedTr::tr("In the outbound store"), u"outbound"_s));
+             });
+}
+
+void PathFeed::findAudited(const Handover &handover, const publisher::AuditQuery &query)
+{
+    using enum publisher::AuditStatus;
+    whenRead(m_services.publisher.auditLog(query),
+             [=, this](const Result<std::vector<publisher::AuditEntry>> &entries) {
+                 if (!entries)
+                     return add(handover, brokerStep(handover, {}, entries.error().message));
+                 const auto entry = std::ranges::find(*entries, handover.documentId,
+                                                      &publisher::AuditEntry::documentId);
+                 if (entry != entries->end()) {
+                     // A resubmitted document has a new number, by which it cannot be found.
+                     const bool hasFailed = query.status == Deleted || entry->canResubmit;
+                     const QString state = query.status == Deleted ? PathFeedTr::tr("Deleted")
+                         : entry->canResubmit                      ? PathFeedTr::tr("Parked")
+                                                                   : PathFeedTr::tr("Resubmitted");
+                     add(handover,
+                         brokerStep(handover,
+                                    hasFailed ? std::optional(MessageStatus::Error) : std::nullopt,
+                                    state, u"audit"_s));
+                 } else if (std::ssize(*entries) == query.limit && !m_isOutdated) {
+                     findAudited(handover, {.status = query.status, .before = entries->back().id});
+                 } else if (query.status == Deleted) {
+                     findAudited(handover, {.status = TooManyTries});
+                 } else {
+                     add(handover, acceptedStep(handover));
+                 }
+             });
+}
+
+void PathFeed::add(const Handover &handover, const PathStep &step)
+{
+    (handover.connector == sourceMetaDataId ? m_links.before : m_links.after[handover.connector])
+        .push_back(step);
+    readNextHandover();
+}
+
+void PathFeed::finish()
+{
+    m_isReading = false;
+    if (m_isOutdated)
+        return read();
+    m_panes.path()->setLinks(m_links);
+    for (const PathStep &step : m_panes.path()->steps()) {
+        using enum MessageStatus;
+        if (!step.connector
+            && (step.status == Queued || step.status == Pending || step.status == Received))
+            m_poll.start();
+    }
+}
+
+} // namespace millrace::ui
