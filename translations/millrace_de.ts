@@ -732,6 +732,45 @@
     </message>
 </context>
 <context>
+    <name>PathFeed</name>
+    <message>
+        <source>Message %1: %2</source>
+        <translation>Nachricht %1: %2</translation>
+    </message>
+    <message>
+        <source>Broker: %1</source>
+        <translation>Broker: %1</translation>
+    </message>
+    <message>
+        <source>Accepted by the broker</source>
+        <translation>Vom Broker angenommen</translation>
+    </message>
+    <message>
+        <source>Not stored</source>
+        <translation>Nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>In the outbound store</source>
+        <translation>Im Ausgangsspeicher</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Parked</source>
+        <translation>Geparkt</translation>
+    </message>
+    <message>
+        <source>Resubmitted</source>
+        <translation>Erneut eingereicht</translation>
+    </message>
+</context>
+<context>
     <name>PathMappings</name>
     <message>
         <source>The folder %1 can&apos;t be created.</source>
@@ -4099,6 +4138,77 @@
     </message>
 </context>
 <context>
+    <name>ReadableTables</name>
+    <message>
+        <source>Valid FHIR %1</source>
+        <translation>Gültiges FHIR: %1</translation>
+    </message>
+    <message>
+        <source>1 problem in FHIR %1</source>
+        <translation>1 Problem in FHIR %1</translation>
+    </message>
+    <message>
+        <source>%1 problems in FHIR %2</source>
+        <translation>%1 Probleme in FHIR %2</translation>
+    </message>
+    <message>
+        <source>Observation</source>
+        <translation>Beobachtung</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Units</source>
+        <translation>Einheit</translation>
+    </message>
+    <message>
+        <source>Flag</source>
+        <translation>Bewertung</translation>
+    </message>
+    <message>
+        <source>Range</source>
+        <translation>Bereich</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Code</translation>
+    </message>
+    <message>
+        <source>HTTP header</source>
+        <translation>HTTP-Header</translation>
+    </message>
+    <message>
+        <source>FHIR check</source>
+        <translation>FHIR-Prüfung</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Valid</source>
+        <translation>Gültig</translation>
+    </message>
+    <message>
+        <source>Element</source>
+        <translation>Element</translation>
+    </message>
+    <message>
+        <source>Tag</source>
+        <translation>Tag</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+</context>
+<context>
     <name>SaveContent</name>
     <message>
         <source>Saved %1 to %2</source>
@@ -5752,10 +5862,6 @@
         <translation>Inhalt des Anhangs</translation>
     </message>
     <message>
-        <source>Image</source>
-        <translation>Bild</translation>
-    </message>
-    <message>
         <source>The message has no attachments.</source>
         <translation>Die Nachricht hat keine Anhänge.</translation>
     </message>
@@ -5772,10 +5878,6 @@
         <translation>Lesen nicht möglich: %1</translation>
     </message>
     <message>
-        <source>%1, %2 by %3 pixels</source>
-        <translation>%1, %2 mal %3 Pixel</translation>
-    </message>
-    <message>
         <source>%1, %2: no preview available. Save it to open it elsewhere.</source>
         <translation>%1, %2: weder Text noch Bild. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
@@ -5790,6 +5892,22 @@
     <message>
         <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
         <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
+    </message>
+    <message>
+        <source>Full size</source>
+        <translation>Volle Größe</translation>
+    </message>
+    <message>
+        <source>Show the attachment at full size</source>
+        <translation>Den Anhang in voller Größe anzeigen</translation>
+    </message>
+    <message>
+        <source>DICOM image</source>
+        <translation>DICOM-Bild</translation>
+    </message>
+    <message>
+        <source>Attachment of message %1</source>
+        <translation>Anhang der Nachricht %1</translation>
     </message>
 </context>
 <context>
@@ -8387,6 +8505,10 @@
         <source>Maximize pane</source>
         <translation>Bereich maximieren</translation>
     </message>
+    <message>
+        <source>Table: observations, HTTP headers, FHIR check or DICOM</source>
+        <translation>Tabelle: Beobachtungen, HTTP-Header, FHIR-Prüfung oder DICOM</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentList</name>
@@ -8487,6 +8609,14 @@
     <message>
         <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
         <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
+    </message>
+    <message>
+        <source>The image is an attachment.</source>
+        <translation>Das Bild ist ein Anhang.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
     </message>
 </context>
 <context>
@@ -13086,6 +13216,33 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::PictureView</name>
+    <message>
+        <source>The pixel data is damaged</source>
+        <translation>Die Pixeldaten sind beschädigt</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Bild</translation>
+    </message>
+    <message>
+        <source>Frame</source>
+        <translation>Einzelbild</translation>
+    </message>
+    <message>
+        <source>Frame %1 of %2</source>
+        <translation>Bild %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1. Save the file to open it elsewhere.</source>
+        <translation>%1. Speichern Sie die Datei, um sie anderswo zu öffnen.</translation>
+    </message>
+    <message>
+        <source>%1 by %2 pixels. Click to switch between fitted and actual size.</source>
+        <translation>%1 mal %2 Pixel. Ein Klick wechselt zwischen eingepasster und tatsächlicher Größe.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::PoliciesTab</name>
     <message>
         <source>Conformance policies</source>
@@ -14236,6 +14393,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Value</source>
         <translation>Wert</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReadableView</name>
+    <message>
+        <source>The first %1 of %2 rows are listed.</source>
+        <translation>Die ersten %1 von %2 Zeilen sind aufgeführt.</translation>
     </message>
 </context>
 <context>

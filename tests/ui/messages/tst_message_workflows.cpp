@@ -223,7 +223,7 @@ void tst_MessageWorkflows::pathLeadsThroughChannels()
         QString text;
         for (const PathStep &step : page()->findChild<MessagePath *>()->steps())
             text += (step.followsPrevious ? u'>' : u',') + step.label + u' '
-                + QChar(char(*step.status));
+                + QLatin1Char(char(*step.status));
         return text;
     };
     QCOMPARE(path(),

@@ -10,6 +10,7 @@
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/picture_view.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QBuffer>
 #include <QDialog>
@@ -218,7 +219,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         keepScreen(*m_panes, u"panes-dicom"_s);
         QCOMPARE(page->list()->topLevelItemCount(), 1);
-        m_panes->pane(1)->findChildren<LinkButton *>().last()->click();
+        m_panes->pane(1)->findChild<MessageBar *>()->findChild<LinkButton *>()->click();
         QVERIFY(waitForIdle());
         QVERIFY(page->picture()->isVisible() && page->picture()->window() != m_panes.get());
         const auto lightness = [page] {
@@ -252,11 +253,13 @@ private Q_SLOTS:
         page->showContent(12040, u"a"_s, Attachment{u"a"_s, u"image/png"_s, png.data()});
         QVERIFY(waitForIdle());
         QLabel *picture = page->picture()->label();
+        keepScreen(*m_panes, u"panes-picture"_s);
         const int small = picture->width();
         QVERIFY(small < 500);
         QTest::mouseClick(page->findChild<QWidget *>(u"enlargeAttachment"_s), Qt::LeftButton);
         QVERIFY(waitForIdle());
         QVERIFY(picture->width() > 1000 && picture->width() < 2000);
+        keepScreen(*picture->window(), u"panes-full-size"_s);
         QTest::mouseClick(picture, Qt::LeftButton);
         QCOMPARE(picture->size(), image.size());
         m_panes->setMessage(message()); // It must not show another message than the selected one.
