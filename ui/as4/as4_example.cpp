@@ -28,7 +28,7 @@ constexpr char listenerPortPath[] = "listenerConnectorProperties/port";
 
 QByteArray exampleFile(const QString &name, int port, const QString &folder)
 {
-    return fillTemplate({{}, u":/examples/as4_%1.xml"_s.arg(name), {}}, {{}, port, folder});
+    return fillTemplate({{}, u":/templates/as4_%1.xml"_s.arg(name), {}}, {{}, port, folder});
 }
 
 as4::Policy examplePolicy()
