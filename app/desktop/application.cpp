@@ -171,13 +171,21 @@ Result<void> Application::attach(rpc::Dialer dialer, const QString &host,
     m_remote = std::move(remote);
     m_attached = ui::AttachedEngine{host};
     m_localFolder = claimLocalFolder(localFolder);
-    const auto showProblem = [this](const QString &problem) {
+    const auto showProblem = [this](const std::function<void()> &retry, const QString &problem) {
         m_connectionProblem = problem;
-        m_window->setConnectionProblem(problem);
+        m_retryLogin = retry;
+        m_window->setConnectionProblem(problem, retry);
     };
-    connect(m_remote.get(), &rpc::RemoteEngine::disconnected, this, showProblem);
+    const auto retry = [this, showProblem] {
+        m_remote->retry();
+        showProblem({}, m_connectionProblem);
+    };
+    connect(m_remote.get(), &rpc::RemoteEngine::disconnected, this,
+            [showProblem](const QString &problem) { showProblem({}, problem); });
+    connect(m_remote.get(), &rpc::RemoteEngine::loginRefused, this,
+            [showProblem, retry](const QString &problem) { showProblem(retry, problem); });
     connect(m_remote.get(), &rpc::RemoteEngine::connected, this,
-            std::bind_front(showProblem, QString()));
+            [showProblem] { showProblem({}, {}); });
     showWindow();
     return {};
 }
@@ -216,7 +224,7 @@ void Application::showWindow()
     m_window.reset();
     m_window = std::make_unique<ui::MainWindow>(
         m_engine ? m_engine->services() : m_remote->services(), m_attached, m_localFolder);
-    m_window->setConnectionProblem(m_connectionProblem);
+    m_window->setConnectionProblem(m_connectionProblem, m_retryLogin);
     connect(
         m_window.get(), &ui::MainWindow::attachRequested, this,
         [this](const ui::RemoteAddress &address) {

@@ -56,6 +56,7 @@ private:
     std::unique_ptr<rpc::RemoteEngine> m_remote;
     std::optional<ui::AttachedEngine> m_attached; ///< Describes m_remote.
     QString m_connectionProblem;
+    std::function<void()> m_retryLogin; ///< Set while that problem is a refused login.
     QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
     std::optional<QLockFile> m_localFolderLock;
     std::unique_ptr<ui::MainWindow> m_window;

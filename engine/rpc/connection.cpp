@@ -24,6 +24,14 @@ constexpr std::chrono::seconds silenceBeforeClosing{45};
 // A future does not report its cancellation to a thread without an event loop.
 constexpr int cancellationPollMs = 50;
 
+// ssh exits with 255 for an outage too. It does not translate these messages.
+bool isRefusedLogin(const QString &sshErrors)
+{
+    return sshErrors.contains(u"Permission denied (")
+        || sshErrors.contains(u"Too many authentication failures")
+        || sshErrors.contains(u"Host key verification failed");
+}
+
 } // namespace
 
 Connection::Connection() : m_wakeUp(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)), m_lastId(subscribeId)
@@ -48,6 +56,13 @@ void Connection::start(Dialer dialer, Events events, std::chrono::milliseconds r
 void Connection::stop()
 {
     m_thread = {};
+}
+
+void Connection::retry()
+{
+    const std::lock_guard lock(m_mutex);
+    m_mayRetry = true;
+    m_retryRequested.notify_all();
 }
 
 void Connection::wake() const
@@ -90,14 +105,24 @@ void Connection::run(const std::stop_token &stop, std::chrono::milliseconds retr
         Error error = transport ? runSession((*transport)->descriptor(), stop) : transport.error();
         if (m_isOpen)
             factor = 1;
-        if (const QString reason = transport ? (*transport)->finish() : QString();
-            !reason.isEmpty())
+        const QString reason = transport ? (*transport)->finish() : QString();
+        if (!reason.isEmpty())
             error.message += u": "_s + reason;
+        const bool isRefused = !m_isOpen && isRefusedLogin(reason);
         endSession();
         if (stop.stop_requested())
             return;
-        m_events.closed(error);
-        sleepUnlessStopped(factor * retryInterval, stop);
+        if (!isRefused) {
+            m_events.closed(error, Retry::Automatic);
+            sleepUnlessStopped(factor * retryInterval, stop);
+            continue;
+        }
+        std::unique_lock lock(m_mutex);
+        m_mayRetry = false;
+        lock.unlock();
+        m_events.closed(error, Retry::OnRequest);
+        lock.lock();
+        m_retryRequested.wait(lock, stop, [this] { return m_mayRetry; });
     }
 }
 

@@ -7,6 +7,7 @@
 #include <QJsonArray>
 
 #include <chrono>
+#include <condition_variable>
 #include <deque>
 #include <map>
 #include <mutex>
@@ -22,6 +23,9 @@ namespace millrace::rpc {
 class Connection
 {
 public:
+    /// When the next attempt is made. Servers lock out a client that keeps failing to log in.
+    enum class Retry { Automatic, OnRequest };
+
     /// These run on the connection's thread.
     struct Events
     {
@@ -30,7 +34,7 @@ public:
         /// Calls can be made.
         std::function<void()> opened;
         /// A session has ended, or could not be opened.
-        std::function<void(const Error &)> closed;
+        std::function<void(const Error &, Retry)> closed;
         /// An error ends the session.
         std::function<Result<void>(StateUpdate)> updated;
     };
@@ -51,6 +55,8 @@ public:
     /// times that while attempts fail.
     void start(Dialer dialer, Events events, std::chrono::milliseconds retryInterval,
                Subscription subscription);
+    /// Makes the attempt that Retry::OnRequest waits for.
+    void retry();
     /// Ends the session and joins the thread. Unanswered and later calls fail.
     void stop();
 
@@ -77,6 +83,8 @@ private:
 
     std::mutex m_mutex; ///< Guards the members below. Only the thread writes m_isOpen.
     bool m_isOpen = false;
+    bool m_mayRetry = true;
+    std::condition_variable_any m_retryRequested;
     qint64 m_lastId;
     std::deque<QByteArray> m_output;
     std::map<qint64, Receiver> m_receivers;

@@ -121,10 +121,15 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
             emitAnnouncements();
         });
     };
-    events.closed = [this, post](const Error &error) {
+    events.closed = [this, post](const Error &error, Connection::Retry retry) {
         if (!d->attached.future().isFinished())
             d->attached(error);
-        post([this, error] { Q_EMIT disconnected(error.message); });
+        post([this, error, retry] {
+            if (retry == Connection::Retry::Automatic)
+                Q_EMIT disconnected(error.message);
+            else
+                Q_EMIT loginRefused(error.message);
+        });
     };
     events.updated = [this, post](StateUpdate update) -> Result<void> {
         if (update.number == 1 || !d->services) {
@@ -162,6 +167,11 @@ void RemoteEngine::flushNotifications()
 {
     refresh();
     emitAnnouncements();
+}
+
+void RemoteEngine::retry()
+{
+    d->connection->retry();
 }
 
 void RemoteEngine::emitAnnouncements()

@@ -35,10 +35,14 @@ public:
     void refresh() const;
     /// Calls refresh(), and emits the signals that the engine has emitted so far.
     void flushNotifications();
+    /// Resumes connecting after loginRefused().
+    void retry();
 
 Q_SIGNALS:
     /// Emitted when the connection is lost, and after each further attempt that fails.
     void disconnected(const QString &reason);
+    /// Emitted instead of disconnected() if ssh could not log in. Nothing is tried until retry().
+    void loginRefused(const QString &reason);
     /// Emitted when a session has been opened, including the first.
     void connected();
 

@@ -171,6 +171,7 @@ def check_commands_through_ssh(binary, folder, name):
         json.loads(command_output(binary, "data", "settings", *ssh, env=env))["smtpHost"]
         == "remote"
     )
+    assert name in command_output(binary, "~/data", "status", *ssh, env=env | {"HOME": str(folder)})
     command_output(binary, "data", "backup", "relative", *ssh, env=env, code=2)
     command_output(binary, "none", "settings", *ssh, env=env, code=5)
 

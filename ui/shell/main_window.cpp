@@ -767,7 +767,7 @@ void MainWindow::chooseRemoteEngine()
     dialog->open();
 }
 
-void MainWindow::setConnectionProblem(const QString &problem)
+void MainWindow::setConnectionProblem(const QString &problem, const std::function<void()> &retry)
 {
     findChild<EngineStatus *>()->setEnabled(problem.isEmpty());
     if (problem.isEmpty()) {
@@ -775,12 +775,16 @@ void MainWindow::setConnectionProblem(const QString &problem)
         return;
     }
     writeRecoveryCopies(); // Saving is not possible for now.
-    if (!m_connection->isVisible() || !m_connection->text().endsWith(problem)) {
-        m_connection->show(
-            MessageBar::Kind::Error, tr("The engine can't be reached."),
-            tr("Trying again. What you see may be out of date; unsaved edits are kept.") + u'\n'
-                + problem);
-    }
+    const QString state = retry
+        ? tr("The login was refused. What you see may be out of date; unsaved edits are kept.")
+        : tr("Trying again. What you see may be out of date; unsaved edits are kept.");
+    const QString text = state + u'\n' + problem;
+    if (m_connection->isVisible() && m_connection->text().endsWith(text))
+        return;
+    std::vector<MessageBar::Link> links;
+    if (retry)
+        links.push_back({tr("Retry"), retry});
+    m_connection->show(MessageBar::Kind::Error, tr("The engine can't be reached."), text, links);
 }
 
 // Describes what stops with the engine. Returns an empty string if no channel is running.

@@ -69,8 +69,9 @@ public:
     void openFiles(const QStringList &fileNames);
     /// Copies all unsaved edits now, so that the next start offers to recover them.
     void writeRecoveryCopies();
-    /// Shows why the attached engine can't be reached. An empty text says that it can.
-    void setConnectionProblem(const QString &problem);
+    /// Shows why the attached engine can't be reached. An empty text says that it can. With
+    /// `retry`, says that nothing is tried until the user asks for it.
+    void setConnectionProblem(const QString &problem, const std::function<void()> &retry = {});
 
 Q_SIGNALS:
     /// Asks the application to switch to the engine on another machine.

@@ -186,6 +186,26 @@ private Q_SLOTS:
         QVERIFY(remote.services().configuration.resources().empty());
     }
 
+    void waitsAfterARefusedLogin()
+    {
+        Fixture f;
+        std::atomic<int> attempts = 0;
+        const Dialer dialer = [&] {
+            if (++attempts > 1)
+                return Transport::toSocket(f.path);
+            return Transport::toProgram(
+                {u"sh"_s, u"-c"_s, u"echo 'me@lab: Permission denied (publickey).' >&2"_s});
+        };
+        RemoteEngine remote(dialer, 0ms);
+        QSignalSpy refused(&remote, &RemoteEngine::loginRefused);
+        QSignalSpy connected(&remote, &RemoteEngine::connected);
+        QVERIFY(refused.wait(pollTimeoutMs));
+        f.attach(); // This takes longer than another attempt would.
+        QCOMPARE(attempts.load(), 1);
+        remote.retry();
+        QVERIFY(connected.wait(pollTimeoutMs));
+    }
+
     void reconnectsAndAnnouncesWhatItMissed()
     {
         Fixture f;
