@@ -41,6 +41,7 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         cli/commands/pruner.cpp
         cli/commands/publish.cpp
         cli/commands/relay.cpp
+        cli/commands/script_check.cpp
         cli/commands/serve.cpp
         cli/commands/storage.cpp
         cli/commands/table_layouts.cpp

@@ -7212,6 +7212,22 @@
         <source>The imported destinations would send the queued messages of %1.</source>
         <translation>Die importierten Ziele würden die wartenden Nachrichten von %1 senden.</translation>
     </message>
+    <message>
+        <source>%1: %2 undelivered</source>
+        <translation>%1: %2 nicht zugestellt</translation>
+    </message>
+    <message>
+        <source>The undelivered messages could not be counted. %1</source>
+        <translation>Die nicht zugestellten Nachrichten konnten nicht gezählt werden. %1</translation>
+    </message>
+    <message>
+        <source>Discard the undelivered messages of %1?</source>
+        <translation>Die nicht zugestellten Nachrichten von %1 verwerfen?</translation>
+    </message>
+    <message>
+        <source>Discard them and delete</source>
+        <translation>Verwerfen und löschen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -9096,6 +9112,30 @@
         <source>No access found</source>
         <translation>Kein Zugriff gefunden</translation>
     </message>
+    <message>
+        <source>Review before deploying</source>
+        <translation>Vor dem Bereitstellen prüfen</translation>
+    </message>
+    <message>
+        <source>Deploying makes these changes:</source>
+        <translation>Das Bereitstellen bewirkt diese Änderungen:</translation>
+    </message>
+    <message>
+        <source>Deploy anyway</source>
+        <translation>Trotzdem bereitstellen</translation>
+    </message>
+    <message>
+        <source>No settings or scripts differ.</source>
+        <translation>Keine Unterschiede in Einstellungen oder Skripten.</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>There may be more changes. See Tools &gt; Revisions.</source>
+        <translation>Es kann weitere Änderungen geben. Siehe Extras &gt; Revisionen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DestinationTable</name>
@@ -9800,6 +9840,25 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::FileDifferences</name>
+    <message>
+        <source>Files for git</source>
+        <translation>Dateien für Git</translation>
+    </message>
+    <message>
+        <source>Continue anyway</source>
+        <translation>Trotzdem fortfahren</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>The workspace and its files differ. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Tools &gt; Files for git.</source>
+        <translation>Der Arbeitsbereich und seine Dateien unterscheiden sich. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Extras &gt; Dateien für Git.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::FilesPage</name>
     <message>
         <source>Global scripts</source>
@@ -9964,6 +10023,62 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Files for git</source>
         <translation>Dateien für Git</translation>
+    </message>
+    <message>
+        <source>Document types</source>
+        <translation>Dokumenttypen</translation>
+    </message>
+    <message>
+        <source>AS4 policies and profiles</source>
+        <translation>AS4-Richtlinien und -Profile</translation>
+    </message>
+    <message>
+        <source>Set aside</source>
+        <translation>Zurückgestellt</translation>
+    </message>
+    <message>
+        <source>This channel is disabled and keeps its messages. When its files return, deploy it to deliver what is queued.</source>
+        <translation>Dieser Kanal ist deaktiviert und behält seine Nachrichten. Sind seine Dateien wieder da, leert das Bereitstellen seine Warteschlangen.</translation>
+    </message>
+    <message>
+        <source>Trust this folder…</source>
+        <translation>Diesem Ordner vertrauen…</translation>
+    </message>
+    <message>
+        <source>Undeploy and keep</source>
+        <translation>Zurückziehen und behalten</translation>
+    </message>
+    <message>
+        <source>Keep the channel and its messages until its files return</source>
+        <translation>Den Kanal und seine Nachrichten behalten, bis seine Dateien wieder da sind</translation>
+    </message>
+    <message>
+        <source>Stop trusting</source>
+        <translation>Nicht mehr vertrauen</translation>
+    </message>
+    <message>
+        <source>The trust in the folder was not changed.</source>
+        <translation>Das Vertrauen in den Ordner wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Trust everyone who can change this folder?</source>
+        <translation>Allen vertrauen, die diesen Ordner ändern können?</translation>
+    </message>
+    <message>
+        <source>Channels and code in its files then count as your own edits: previews and tests run them without asking. Running channels still change only when you deploy.</source>
+        <translation>Kanäle und Code in seinen Dateien gelten dann als eigene Änderungen: Vorschau und Tests führen sie ohne Rückfrage aus. Laufende Kanäle ändern sich weiterhin erst beim Bereitstellen.</translation>
+    </message>
+    <message>
+        <source>Trust</source>
+        <translation>Vertrauen</translation>
+    </message>
+    <message>
+        <source>Discard the undelivered messages of %1?</source>
+        <translation>Die nicht zugestellten Nachrichten von %1 verwerfen?</translation>
+    </message>
+    <message>
+        <source>Discard them and delete</source>
+        <translation>Verwerfen und löschen</translation>
     </message>
 </context>
 <context>
@@ -11803,6 +11918,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Global maps</source>
         <translation>Globale Maps</translation>
+    </message>
+    <message>
+        <source>The login was refused. What you see may be out of date; unsaved edits are kept.</source>
+        <translation>Die Anmeldung wurde abgelehnt. Die Anzeige kann veraltet sein; ungespeicherte Änderungen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
     </message>
 </context>
 <context>

@@ -84,6 +84,12 @@ struct OptionBuilder
             .exclusive("--channel", "--channel-file");
     }
 
+    OptionBuilder ignoreFiles() const
+    {
+        return flag("--ignore-files",
+                    "Use the workspace's version without reading the linked folder");
+    }
+
     OptionBuilder destinations() const
     {
         return option("--destination", "N", "Only this destination (repeatable)");

@@ -3,7 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/channel_state.h"
-#include "engine/model/import_review.h"
+#include "engine/model/deployment_review.h"
 
 #include <QFuture>
 
@@ -20,10 +20,9 @@ class DeploymentService
 public:
     virtual ~DeploymentService() = default;
 
-    /// Returns what each of these channels uses, if it was imported and has not been deployed
-    /// since. Show this to the user first, because deploying a channel marks it as trusted.
-    virtual QFuture<Result<std::vector<ChannelReview>>> reviewImports(
-        const std::vector<ChannelId> &ids) = 0;
+    /// Reads the linked folder, and returns what the user should know before deploying these
+    /// channels. Show it first, because deploying uses the workspace's version and trusts it.
+    virtual QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) = 0;
 
     /// Applies `action` to one channel, ignoring dependencies. Start also deploys an undeployed
     /// channel and resumes a paused one. Halt interrupts processing without waiting for its turn.
@@ -48,8 +47,8 @@ public:
     virtual QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) = 0;
 
     /// Deploys each group as a set, one after another. Then, if the workspace settings ask for it,
-    /// restores the other enabled channels that were deployed when the engine last ran, each in its
-    /// last state. Messages routed to a later channel wait for it.
+    /// restores the other enabled channels that were deployed when the engine last ran, each with
+    /// the version, code and state that it had. Messages routed to a later channel wait for it.
     virtual QFuture<std::vector<ChannelFailure>> deployAtStartup(
         const std::vector<std::vector<ChannelId>> &groups) = 0;
     /// Deploys all enabled channels.

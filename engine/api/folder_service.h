@@ -27,14 +27,25 @@ public:
     virtual QFuture<Result<void>> unlink() = 0;
     /// Synchronizes without waiting for the next poll. Problems are reported in status().
     virtual QFuture<Result<void>> synchronize() = 0;
+    /// Synchronizes, and returns a sentence, which names the files, for each way in which these
+    /// channels or what they use still differ. No IDs means all channels that are not set aside.
+    virtual QFuture<Result<QStringList>> differences(const std::vector<ChannelId> &ids) = 0;
+    /// Sets whether the linked folder is trusted, until another is linked, and synchronizes. Fails
+    /// with NotFound if there is none.
+    virtual QFuture<Result<void>> setTrust(FolderTrust trust) = 0;
     /// Ends the issue of `item` by replacing the other side with `side`. Taking the deletion of a
-    /// channel deletes its messages too. Fails with NotFound if there is no such issue, with Busy
-    /// if `version` is neither empty nor current, or with Invalid if that side cannot be used.
-    virtual QFuture<Result<void>> resolve(const QString &item, const QByteArray &version,
-                                          FolderSide side) = 0;
-    /// Stores everything in `folder` without review, and neither links nor changes it. This is
+    /// channel deletes its messages too; if that is refused because of `undelivered`, it fails with
+    /// Conflict and names them. Fails with NotFound if there is no such issue, with Busy if
+    /// `version` is neither empty nor current, or with Invalid if that side cannot be used.
+    virtual QFuture<Result<void>> resolve(
+        const QString &item, const QByteArray &version, FolderSide side,
+        UndeliveredMessages undelivered = UndeliveredMessages::Protect) = 0;
+    /// Undeploys and disables a channel whose files are gone, and keeps it with its messages until
+    /// they return. Fails with NotFound like resolve(), or with Invalid for any other issue.
+    virtual QFuture<Result<void>> setAside(const QString &item) = 0;
+    /// Stores what tests need of `folder` without review, and neither links nor changes it. This is
     /// meant for a temporary workspace. Fails with Invalid at the first item that cannot be used.
-    virtual QFuture<Result<void>> load(const QString &folder) = 0;
+    virtual QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) = 0;
 
 Q_SIGNALS:
     void statusChanged();

@@ -4,6 +4,7 @@
 #include "engine/authoring/document_fields.h"
 #include "engine/authoring/line_diff.h"
 #include "engine/base/literals.h"
+#include "engine/channel_xml/combined_edits.h"
 #include "engine/model/property_spec.h"
 
 #include <QCoreApplication>
@@ -88,6 +89,22 @@ std::vector<SettingDifference> compareDocuments(const PropertyTree &before,
             addDifference(&field, nullptr, changes);
     }
     return changes;
+}
+
+std::optional<PropertyTree> combineWithStored(const PropertyTree &base, const PropertyTree &edited,
+                                              const PropertyTree &stored)
+{
+    const auto likeStored = [&stored](PropertyTree document) {
+        if (const PropertyTree *revision = stored.child("revision")) {
+            std::erase_if(document.children,
+                          [](const PropertyTree &child) { return child.name == "revision"; });
+            const auto at = std::min(revision - stored.children.data(),
+                                     std::ssize(document.children));
+            document.children.insert(document.children.begin() + at, *revision);
+        }
+        return document;
+    };
+    return combineEdits(likeStored(base), likeStored(edited), stored);
 }
 
 } // namespace millrace::authoring

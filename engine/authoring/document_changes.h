@@ -5,6 +5,8 @@
 
 #include <QStringList>
 
+#include <optional>
+
 namespace millrace::authoring {
 
 /// A setting or script that differs between two versions of a document.
@@ -20,5 +22,11 @@ struct SettingDifference
 /// that does not exist, and a missing setting equals its default. Thread-safe; cannot fail.
 std::vector<SettingDifference> compareDocuments(const PropertyTree &before,
                                                 const PropertyTree &after);
+
+/// Returns `base` with both the unsaved edits of `edited` and the changes of `stored`, whose
+/// revision it takes. Returns nothing unless one of them has changed only scripts that the other
+/// has left alone. Thread-safe.
+std::optional<PropertyTree> combineWithStored(const PropertyTree &base, const PropertyTree &edited,
+                                              const PropertyTree &stored);
 
 } // namespace millrace::authoring

@@ -8,6 +8,7 @@ millrace_add_module(millrace_channel_xml
     SOURCES
         channel_reader.cpp
         channel_writer.cpp
+        combined_edits.cpp
         document_parts.cpp
         message_xml.cpp
         migration/format_change.cpp

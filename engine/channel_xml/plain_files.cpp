@@ -5,10 +5,13 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/model/script_elements.h"
 
+#include <QCryptographicHash>
 #include <QRegularExpression>
 
 #include <map>
+#include <set>
 
 namespace millrace {
 
@@ -34,33 +37,99 @@ QByteArray wrappedBase64(const QByteArray &content, const QByteArray &breaks)
 
 bool isBase64Template(const PropertyTree &element)
 {
-    return element.name.endsWith("boundTemplate") && element.attribute("encoding") == "base64";
+    return (element.name.endsWith("boundTemplate") || element.name == "schema")
+        && element.attribute("encoding") == "base64";
 }
 
 class DocumentSplitter
 {
 public:
-    /// `stem` is the name for a script that has no better one than "script" or "code".
-    void visit(PropertyTree &parent, const QString &folder, const QString &stem)
+    DocumentSplitter(const QString &mainFile, const FileSet &previous) : m_previous(previous)
     {
-        for (auto &attribute : parent.attributes) {
-            if (attribute.first.startsWith(ownAttributePrefix))
-                attribute.first += '_';
+        Result<PropertyTree> earlier = readXml(previous.value(mainFile));
+        if (!earlier)
+            return;
+        visit(*earlier, {}, u"script"_s,
+              [this](const PropertyTree &, PropertyTree &element, const Name &name) {
+                  const QString path = QString::fromUtf8(element.attribute(fileAttribute));
+                  if (m_previous.contains(path))
+                      m_previousPaths[name.stem + name.suffix] << path;
+              });
+    }
+
+    /// Moves the scripts and templates of `document` into files, which it returns.
+    FileSet split(PropertyTree &document)
+    {
+        escapeAttributes(document);
+        visit(document, {}, u"script"_s,
+              [this](const PropertyTree &parent, PropertyTree &element, const Name &name) {
+                  if (isBase64Template(element))
+                      addTemplate(element, name);
+                  else if (isScriptElement(parent, element)
+                           && !(element.name == "batchScript" && element.text.isEmpty()))
+                      add({&element, element.text, name});
+              });
+        // Of several scripts with one name, those that are unchanged are recognized first.
+        reusePaths([this](const Part &part, const QString &path) {
+            return m_previous.value(path) == part.content;
+        });
+        reusePaths([](const Part &, const QString &) { return true; });
+        for (Part &part : m_parts) {
+            if (part.element)
+                extract(part, newPath(part));
         }
+        return m_files;
+    }
+
+private:
+    // The file name that an element gets unless it is taken.
+    struct Name
+    {
+        QString stem;
+        QString suffix;
+    };
+    struct Part
+    {
+        PropertyTree *element = nullptr; // Null once it has been extracted.
+        QByteArray content;
+        Name name;
+        QByteArray breaks = {};
+    };
+    using Visitor =
+        std::function<void(const PropertyTree &parent, PropertyTree &element, const Name &name)>;
+
+    // Visits the elements that have no children. `stem` is the name for a script that has no better
+    // one than "script" or "code".
+    static void visit(PropertyTree &parent, const QString &folder, const QString &stem,
+                      const Visitor &visitor)
+    {
         for (PropertyTree &child : parent.children) {
-            visit(child, folder + folderOf(child), stemOf(parent, child, stem));
-            if (isBase64Template(child)) {
-                extractTemplate(child, folder);
-            } else if (isScriptElement(parent, child)
-                       && !(child.name == "batchScript" && child.text.isEmpty())) {
-                extract(child, child.text, folder + stemOf(parent, child, stem), u".js"_s);
+            const QString own = stemOf(parent, child, stem);
+            if (!child.children.empty()) {
+                visit(child, folder + folderOf(child), own, visitor);
+            } else if (!isBase64Template(child)) {
+                visitor(parent, child, {folder + own, u".js"_s});
+            } else if (child.name == "schema") {
+                visitor(parent, child,
+                        {folder + own, parent.value("format") == "json" ? u".json"_s : u".xsd"_s});
+            } else {
+                visitor(parent, child,
+                        {folder + (child.name.startsWith("in") ? u"inbound"_s : u"outbound"_s),
+                         u"-template.txt"_s});
             }
         }
     }
 
-    FileSet files;
+    static void escapeAttributes(PropertyTree &element)
+    {
+        for (auto &attribute : element.attributes) {
+            if (attribute.first.startsWith(ownAttributePrefix))
+                attribute.first += '_';
+        }
+        for (PropertyTree &child : element.children)
+            escapeAttributes(child);
+    }
 
-private:
     static QString folderOf(const PropertyTree &element)
     {
         static const std::map<QByteArray, QString> folders{
@@ -92,40 +161,124 @@ private:
             {"select", u"select"_s},
             {"update", u"update"_s},
             {"query", u"query"_s}};
-        if (isStepList(parent) || element.name == "codeTemplate")
+        if (isStepList(parent) || element.name == "codeTemplate" || element.name == "documentType")
             return safeFileName(element.string("name"), u"unnamed"_s);
         const auto found = stems.find(element.name);
         return found == stems.end() ? inherited : found->second;
     }
 
     // A template stays in the XML if its Base64 could not be reproduced.
-    void extractTemplate(PropertyTree &element, const QString &folder)
+    void addTemplate(PropertyTree &element, const Name &name)
     {
         const QByteArray content = QByteArray::fromBase64(element.text);
-        const QString stem = element.name.startsWith("in") ? u"inbound"_s : u"outbound"_s;
         for (const QByteArray &breaks : QByteArrayList{"", "between", "after"}) {
-            if (content.isEmpty() || wrappedBase64(content, breaks) != element.text)
-                continue;
-            if (extract(element, content, folder + stem, u"-template.txt"_s) && !breaks.isEmpty())
-                element.attributes.emplace_back(breaksAttribute, breaks);
-            return;
+            if (!content.isEmpty() && wrappedBase64(content, breaks) == element.text)
+                return add({&element, content, name, breaks});
         }
     }
 
     // Text that looks like a merge conflict stays in the XML, where it is escaped.
-    bool extract(PropertyTree &element, const QByteArray &content, const QString &stem,
-                 const QString &suffix)
+    void add(const Part &part)
     {
-        if (!checkForConflictMarkers({}, content))
-            return false;
-        const QString path = unusedFileName(
-            stem, suffix, [this](const QString &each) { return files.contains(each); });
-        files.insert(path, content);
+        if (checkForConflictMarkers({}, part.content))
+            m_parts.push_back(part);
+    }
+
+    void reusePaths(const std::function<bool(const Part &, const QString &path)> &matches)
+    {
+        for (Part &part : m_parts) {
+            for (const QString &path : m_previousPaths.value(part.name.stem + part.name.suffix)) {
+                if (part.element && !m_files.contains(path) && matches(part, path))
+                    extract(part, path);
+            }
+        }
+    }
+
+    QString newPath(const Part &part) const
+    {
+        const auto isTaken = [this](const QString &path) { return m_files.contains(path); };
+        QString stem = part.name.stem;
+        // The next free number would be the same on every branch that adds such a script.
+        if (!m_previous.isEmpty() && isTaken(stem + part.name.suffix)) {
+            const QByteArray digest = QCryptographicHash::hash(part.content,
+                                                               QCryptographicHash::Sha256);
+            stem += u'-' + QString::fromLatin1(digest.toHex().first(6));
+        }
+        return unusedFileName(stem, part.name.suffix, isTaken);
+    }
+
+    void extract(Part &part, const QString &path)
+    {
+        PropertyTree &element = *std::exchange(part.element, nullptr);
+        m_files.insert(path, part.content);
         element.text.clear();
         element.attributes.emplace_back(fileAttribute, path.toUtf8());
-        return true;
+        if (!part.breaks.isEmpty())
+            element.attributes.emplace_back(breaksAttribute, part.breaks);
     }
+
+    const FileSet m_previous;
+    QMap<QString, QStringList> m_previousPaths; // By the Name of their elements, in order.
+    std::vector<Part> m_parts;
+    FileSet m_files;
 };
+
+constexpr char stepNumber[] = "sequenceNumber";
+
+void forEachStepList(PropertyTree &parent, const std::function<void(PropertyTree &)> &change)
+{
+    static const QByteArrayList owners{"filter", "transformer", "responseTransformer"};
+    for (PropertyTree &child : parent.children) {
+        if (child.name == "elements" && owners.contains(parent.name))
+            change(child);
+        else
+            forEachStepList(child, change);
+    }
+}
+
+PropertyTree *iteratedSteps(PropertyTree &step)
+{
+    return step.name.contains("Iterator") ? step.find("properties/children") : nullptr;
+}
+
+void sortSteps(PropertyTree &list)
+{
+    std::vector<PropertyTree> sorted;
+    for (const size_t at : scriptElementOrder(list))
+        sorted.push_back(std::move(list.children[at]));
+    list.children = std::move(sorted);
+}
+
+void removeStepNumbers(PropertyTree &list)
+{
+    sortSteps(list);
+    for (PropertyTree &step : list.children) {
+        takeChild(step, stepNumber);
+        if (PropertyTree *inner = iteratedSteps(step))
+            removeStepNumbers(*inner);
+    }
+}
+
+void addStepNumbers(PropertyTree &list, const QByteArray &prefix)
+{
+    std::set<QString> numbers;
+    for (const PropertyTree &step : list.children) {
+        if (step.child(stepNumber))
+            numbers.insert(step.trimmed(stepNumber));
+    }
+    if (numbers.size() == list.children.size()) // A merge leaves two steps with one number.
+        sortSteps(list);
+    int position = 0;
+    for (PropertyTree &step : list.children) {
+        const QByteArray number = prefix + QByteArray::number(position++);
+        takeChild(step, stepNumber);
+        const auto name = std::ranges::find(step.children, "name", &PropertyTree::name);
+        step.children.insert(name == step.children.end() ? step.children.begin() : name + 1,
+                             element(stepNumber, number));
+        if (PropertyTree *inner = iteratedSteps(step))
+            addStepNumbers(*inner, number + '-');
+    }
+}
 
 Result<QByteArray> readWithoutConflict(const QString &path, const FileSource &read)
 {
@@ -140,7 +293,7 @@ Result<QByteArray> referencedText(const PropertyTree &element, const QString &ma
                                   const FileSource &read)
 {
     static const QRegularExpression allowed(
-        uR"(\A(?!tests/)(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt)\z)"_s);
+        uR"(\A(?!tests/)(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt|xsd|json)\z)"_s);
     const QString path = QString::fromUtf8(element.attribute(fileAttribute));
     if (!path.contains(allowed)) {
         return invalid(
@@ -205,12 +358,23 @@ QString unusedFileName(const QString &stem, const QString &suffix,
     return name;
 }
 
-FileSet splitDocument(PropertyTree document, const QString &mainFile)
+FileSet splitDocument(PropertyTree document, const QString &mainFile, const FileSet &previous)
 {
-    DocumentSplitter splitter;
-    splitter.visit(document, {}, u"script"_s);
-    splitter.files.insert(mainFile, writeProperties(document));
-    return splitter.files;
+    FileSet files = DocumentSplitter(mainFile, previous).split(document);
+    files.insert(mainFile, writeProperties(document));
+    return files;
+}
+
+PropertyTree withoutStepNumbers(PropertyTree channel)
+{
+    forEachStepList(channel, removeStepNumbers);
+    return channel;
+}
+
+PropertyTree withStepNumbers(PropertyTree channel)
+{
+    forEachStepList(channel, [](PropertyTree &list) { addStepNumbers(list, {}); });
+    return channel;
 }
 
 Result<PropertyTree> joinDocument(const QString &mainFile, const FileSource &read)

@@ -25,8 +25,16 @@ QString safeFileName(const QString &name, const QString &fallback);
 QString unusedFileName(const QString &stem, const QString &suffix,
                        const std::function<bool(const QString &)> &isTaken);
 
-/// Returns the files of `document`. The XML is in `mainFile` and refers to the others.
-FileSet splitDocument(PropertyTree document, const QString &mainFile);
+/// Returns the files of `document`. The XML is in `mainFile` and refers to the others. Scripts keep
+/// the file names that they have in `previous`, the files of an earlier version.
+FileSet splitDocument(PropertyTree document, const QString &mainFile, const FileSet &previous = {});
+
+/// Returns a channel with its rules and steps in the order in which they run, and without their
+/// numbers, which would change with each insertion.
+PropertyTree withoutStepNumbers(PropertyTree channel);
+/// Reverses withoutStepNumbers(). A list in which each step has a number of its own, as
+/// Millrace 1.0 wrote it, is first sorted by these.
+PropertyTree withStepNumbers(PropertyTree channel);
 
 /// Returns the content of the file at a relative path.
 using FileSource = std::function<Result<QByteArray>(const QString &path)>;

@@ -5,6 +5,7 @@
 /// The state of the folder in which a workspace is kept as plain files, as plain values. See
 /// docs/reference/history.md.
 
+#include "engine/model/channel_problem.h"
 #include "engine/model/property_tree.h"
 
 #include <QStringList>
@@ -15,10 +16,26 @@
 namespace millrace {
 
 /// The kinds of items that are each synchronized as a whole. A channel includes its saved tests.
-enum class FolderItemKind { Channel, GlobalScripts, CodeTemplates, Alerts, Groups, Tags };
+/// The values are stored.
+enum class FolderItemKind {
+    Channel,
+    GlobalScripts,
+    CodeTemplates,
+    Alerts,
+    Groups,
+    Tags,
+    DocumentTypes,
+    As4
+};
 
 /// One of the two places that have a version of an item.
 enum class FolderSide { Workspace, Files };
+
+/// Whether changes to channels and code in the files count as the user's own, or as an import.
+enum class FolderTrust { Untrusted, Trusted };
+
+/// Whether a channel may be deleted while it has undelivered messages.
+enum class UndeliveredMessages { Protect, Discard };
 
 /// An item that stays different in the workspace and in the files until the user acts.
 struct FolderIssue
@@ -27,7 +44,8 @@ struct FolderIssue
         Conflict, ///< Both sides changed.
         NeedsReview, ///< The files changed in a way that can affect trusted channels.
         Deleted, ///< The files are gone.
-        Error ///< The files cannot be read, applied or written.
+        Error, ///< The files cannot be read, applied or written.
+        SetAside ///< The user has chosen to keep a channel until its files return.
     };
 
     Kind kind = Kind::Error;
@@ -43,11 +61,14 @@ struct FolderIssue
     QStringList changedTests; ///< The test files that differ.
     bool canKeepWorkspace = false;
     bool canTakeFiles = false;
+    QStringList changedFiles; ///< Relative to the linked folder. Empty unless both sides exist.
+    /// The channels that would run differently with the version in the files, or might.
+    std::vector<ChannelId> channels;
 
     bool operator==(const FolderIssue &other) const
     {
         return kind == other.kind && item == other.item && path == other.path
-            && error == other.error && version == other.version;
+            && error == other.error && version == other.version && channels == other.channels;
     }
 };
 
@@ -59,8 +80,25 @@ struct FolderStatus
     std::vector<FolderIssue> issues;
     /// The lines of scripts that probably contain a secret, as "path:line" relative to `folder`.
     QStringList possibleSecrets = {};
+    FolderTrust trust = FolderTrust::Untrusted;
 
+    /// Returns whether the user has something to decide or to correct.
+    bool needsAttention() const
+    {
+        return !error.isEmpty() || std::ranges::any_of(issues, [](const FolderIssue &issue) {
+            return issue.kind != FolderIssue::Kind::SetAside;
+        });
+    }
     bool operator==(const FolderStatus &) const = default;
+};
+
+/// Says which file of a folder holds a script.
+struct ScriptFile
+{
+    ChannelId channel; ///< Empty for a code template or a global script.
+    ProblemLocation location; ///< Without a line. Not set for a code template.
+    QString templateId;
+    QString path; ///< Relative to the folder.
 };
 
 /// The file that marks a folder as holding a workspace's files.

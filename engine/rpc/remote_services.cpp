@@ -197,8 +197,7 @@ class RemoteDeploymentService final : public DeploymentService, private Proxy
 public:
     explicit RemoteDeploymentService(const Backend &backend) : Proxy(backend, "deployment") {}
 
-    QFuture<Result<std::vector<ChannelReview>>> reviewImports(
-        const std::vector<ChannelId> &ids) override
+    QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override
     {
         return call(__func__, ids);
     }
@@ -459,12 +458,21 @@ public:
     QFuture<Result<void>> link(const QString &folder) override { return call(__func__, folder); }
     QFuture<Result<void>> unlink() override { return call(__func__); }
     QFuture<Result<void>> synchronize() override { return call(__func__); }
-    QFuture<Result<void>> resolve(const QString &item, const QByteArray &version,
-                                  FolderSide side) override
+    QFuture<Result<QStringList>> differences(const std::vector<ChannelId> &ids) override
     {
-        return call(__func__, item, version, side);
+        return call(__func__, ids);
     }
-    QFuture<Result<void>> load(const QString &folder) override { return call(__func__, folder); }
+    QFuture<Result<void>> setTrust(FolderTrust trust) override { return call(__func__, trust); }
+    QFuture<Result<void>> resolve(const QString &item, const QByteArray &version, FolderSide side,
+                                  UndeliveredMessages undelivered) override
+    {
+        return call(__func__, item, version, side, undelivered);
+    }
+    QFuture<Result<void>> setAside(const QString &item) override { return call(__func__, item); }
+    QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) override
+    {
+        return call(__func__, folder);
+    }
 };
 
 class RemoteMonitorService final : public MonitorService, private Proxy

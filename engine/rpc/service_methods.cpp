@@ -192,7 +192,7 @@ Methods serviceMethods(const EngineServices &services)
     channels.add("exportChannelGroup", &ChannelService::exportChannelGroup);
 
     const Table deployment{methods, services.deployment, u"deployment."_s};
-    deployment.add("reviewImports", &DeploymentService::reviewImports);
+    deployment.add("review", &DeploymentService::review, Everything);
     deployment.add("apply", &DeploymentService::apply, Status);
     deployment.add("applyToSet", &DeploymentService::applyToSet, Status);
     deployment.add("startConnector", &DeploymentService::startConnector, Status);
@@ -260,6 +260,9 @@ Methods serviceMethods(const EngineServices &services)
     folder.add("unlink", &FolderService::unlink, Everything);
     folder.add("synchronize", &FolderService::synchronize, Everything);
     folder.add("resolve", &FolderService::resolve, Everything);
+    folder.add("differences", &FolderService::differences, Everything);
+    folder.add("setTrust", &FolderService::setTrust, Everything);
+    folder.add("setAside", &FolderService::setAside, Everything);
     folder.add("load", &FolderService::load, Everything);
 
     const Table monitor{methods, services.monitor, u"monitor."_s};

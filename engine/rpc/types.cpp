@@ -228,8 +228,11 @@ ENUM(EventOutcome, Success, Failure);
 ENUM(EventQuery::Order, OldestFirst, NewestFirst);
 ENUM(ExportRequest::Archive, None, Zip, TarGz, TarBz2);
 ENUM(ExportRequest::Credentials, Masked, Included);
-ENUM(FolderIssue::Kind, Conflict, NeedsReview, Deleted, Error);
-ENUM(FolderItemKind, Channel, GlobalScripts, CodeTemplates, Alerts, Groups, Tags);
+ENUM(FolderIssue::Kind, Conflict, NeedsReview, Deleted, Error, SetAside);
+ENUM(FolderItemKind, Channel, GlobalScripts, CodeTemplates, Alerts, Groups, Tags, DocumentTypes,
+     As4);
+ENUM(FolderTrust, Untrusted, Trusted);
+ENUM(UndeliveredMessages, Protect, Discard);
 ENUM(FolderSide, Workspace, Files);
 ENUM(HistorySubject::Kind, Channel, Library, GlobalScripts);
 ENUM(ImportPart, CodeTemplates, GlobalScripts, ConfigurationMap, Alerts, Settings, Pruner,
@@ -386,8 +389,11 @@ STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);
 STRUCT(Revision, number, time, name, cause, needsReview);
 STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace, files,
-       changedTests, canKeepWorkspace, canTakeFiles);
-STRUCT(FolderStatus, folder, error, issues, possibleSecrets);
+       changedTests, canKeepWorkspace, canTakeFiles, changedFiles, channels);
+STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust);
+STRUCT(ScriptFile, channel, location, templateId, path);
+STRUCT(PendingChange, name, before, after);
+STRUCT(DeploymentReview, fileDifferences, imports, changes);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
 STRUCT(UndeliveredWork, items, problem);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,

@@ -17,6 +17,7 @@ millrace_add_module(millrace_runtime UNITY_PER_FOLDER
         channel_operations.cpp
         channel_transitions.cpp
         connection_log.cpp
+        deployed_versions.cpp
         deployment_record.cpp
         deployment_registry.cpp
         destination_check.cpp
@@ -35,6 +36,7 @@ millrace_add_module(millrace_runtime UNITY_PER_FOLDER
         monitoring/store_monitor.cpp
         monitoring/undelivered_account.cpp
         monitoring/workspace_mailer.cpp
+        pending_changes.cpp
         portability_check.cpp
         preview_runner.cpp
         script_channels.cpp

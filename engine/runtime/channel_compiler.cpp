@@ -81,17 +81,32 @@ ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const
     return context;
 }
 
-ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
-                                                 SharedMap &globalChannelMap) const
+WorkspaceCode ChannelCompiler::savedCode(const ChannelId &id) const
 {
-    return compile(config, globalChannelMap, contextFor(config.id));
+    WorkspaceCode code{m_workspace.libraries(), m_globalScripts.texts()};
+    std::erase_if(code.libraries, [&id](const auto &library) { return !library.isEnabledFor(id); });
+    for (CodeTemplateLibrary &library : code.libraries) {
+        library.includeNewChannels = true;
+        library.enabledChannels.clear();
+        library.disabledChannels.clear();
+    }
+    return code;
 }
 
 ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
+                                                 const WorkspaceCode &code,
+                                                 SharedMap &globalChannelMap) const
+{
+    return compile(config, code, globalChannelMap, contextFor(config.id));
+}
+
+ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
+                                                 const WorkspaceCode &code,
                                                  SharedMap &globalChannelMap,
                                                  const ValidationContext &context) const
 {
-    const ChannelServices services = servicesFor(config);
+    ChannelServices services = servicesFor(config, code.libraries);
+    services.globalScripts = code.globalScripts;
     Output output{
         buildChannel(config, services, globalChannelMap),
         std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts)};
@@ -190,7 +205,7 @@ std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(
             context.otherChannels.push_back({std::move(other), true});
     }
     SharedMap map;
-    const Output output = compile(config, map, context);
+    const Output output = compile(config, savedCode(config.id), map, context);
     const ChannelProblem *problem = firstError(output.build.problems);
     return problem ? std::optional(*problem) : std::nullopt;
 }

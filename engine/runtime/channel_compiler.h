@@ -35,7 +35,8 @@ public:
                     const GlobalScripts &globalScripts);
 
     /// Compiles a channel for deployment. `globalChannelMap` must outlive the result.
-    Output compile(const ChannelConfig &config, SharedMap &globalChannelMap) const;
+    Output compile(const ChannelConfig &config, const WorkspaceCode &code,
+                   SharedMap &globalChannelMap) const;
     /// Returns all errors and warnings of a channel, which need not be saved.
     std::vector<ChannelProblem> check(const ChannelConfig &config) const;
     /// Returns the portability warnings about what these exported files contain, as sentences.
@@ -55,6 +56,8 @@ public:
 
     /// Returns the global map and the current configuration map.
     ScriptMaps workspaceMaps() const;
+    /// Returns the saved global scripts, and the saved libraries that are enabled for a channel.
+    WorkspaceCode savedCode(const ChannelId &id) const;
     /// Returns the shared code that the channel would be compiled with now.
     SharedCode sharedCode(const ChannelConfig &config) const;
     /// Returns a counter that increases whenever shared code may have changed.
@@ -67,8 +70,8 @@ public:
 private:
     ChannelServices servicesFor(const ChannelConfig &config) const;
     ValidationContext contextFor(const ChannelId &id) const;
-    Output compile(const ChannelConfig &config, SharedMap &globalChannelMap,
-                   const ValidationContext &context) const;
+    Output compile(const ChannelConfig &config, const WorkspaceCode &code,
+                   SharedMap &globalChannelMap, const ValidationContext &context) const;
 
     const ChannelServices m_services;
     const ChannelRepository &m_repository;

@@ -235,13 +235,13 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
 {
     const std::shared_ptr<Channel> channel = m_deployments.channel(config.id);
     switch (task) {
-    case Task::Deploy: return deploy(config, scope);
+    case Task::Deploy: return deploy({config, m_compiler.savedCode(config.id)}, task, scope);
     case Task::Restore: return restore(config.id, scope);
     case Task::Undeploy: undeploy(config.id, scope); return {};
     case Task::Remove: return remove(config.id);
     case Task::Start:
         if (!channel)
-            return deploy(config, scope);
+            return run(config, Task::Deploy, scope, connector);
         if (channel->state() == ChannelState::Paused)
             RETURN_IF_ERROR(channel->resume());
         return channel->state() == ChannelState::Started ? checkSourceRuns(*channel)
@@ -292,29 +292,58 @@ Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
     const std::optional<InitialState> state = m_record.state(id);
     if (!trusted || !state || isDeployed(id))
         return {}; // The user was faster.
+    const auto recorded = m_record.versions().find(id);
+    if (!recorded) {
+        return Error{recorded.error().code,
+                     u"Channel \"%1\" was not restored; deploy it again. %2"_s.arg(
+                         trusted->name, recorded.error().message)};
+    }
+    DeployedVersion version = *recorded ? **recorded
+                                        : DeployedVersion{*trusted, m_compiler.savedCode(id)};
     if (m_repository.needsReview(id)) {
         Log::warning("engine", u"The previous version runs until the imported one is deployed"_s,
                      {{"channel", trusted->name}});
+    } else if (version.channel.revision != trusted->revision) {
+        Log::warning("engine", u"The previous version runs until the saved one is deployed"_s,
+                     {{"channel", trusted->name}});
     }
-    ChannelConfig config = *trusted;
-    config.initialState = *state;
-    return deploy(config, scope);
+    version.channel.initialState = *state;
+    return deploy(version, *recorded ? Task::Restore : Task::Deploy, scope);
 }
 
-Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
+void ChannelDeployer::runGlobalDeployScript(Task task)
 {
+    if (task == Task::Restore) {
+        const auto recorded = m_record.versions().globalDeployCode();
+        if (recorded && *recorded)
+            return m_globalScripts.runDeploy(**recorded);
+        if (!recorded) {
+            Log::error("engine",
+                       u"The saved global deploy script runs in place of the one that ran last. "_s
+                           + recorded.error().message);
+        }
+    }
+    const WorkspaceCode code = m_globalScripts.savedDeployCode();
+    m_record.setGlobalDeployCode(code);
+    m_globalScripts.runDeploy(code);
+}
+
+// `task` is Restore if `version` is in the record already.
+Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, Scope scope)
+{
+    const ChannelConfig &config = version.channel;
     const auto fail = [this, &config](const Error &error) {
         publishState(config, ChannelState::Undeployed);
         return Error{error.code,
                      u"Channel \"%1\" was not deployed. %2"_s.arg(config.name, error.message)};
     };
     // Compile first, so that an invalid version does not take down the running one.
-    auto output = m_compiler.compile(config, workerFor(config.id).globalChannelMap);
+    auto output = m_compiler.compile(config, version.code, workerFor(config.id).globalChannelMap);
     if (const auto *problem = firstError(output.build.problems); problem && isDeployed(config.id))
         return redeployError(config, *problem);
     undeploy(config.id, scope);
     if (scope == Scope::Alone)
-        m_globalScripts.runDeploy();
+        runGlobalDeployScript(task);
     publishState(config, ChannelState::Deploying);
     const JavaChoice java = output.build.compiled.java;
     auto opened = Channel::open(std::move(output.build));
@@ -334,7 +363,8 @@ Result<void> ChannelDeployer::deploy(const ChannelConfig &config, Scope scope)
                        + approved.error().message,
                    {{"channel", config.name}});
     }
-    m_record.add(config.id, config.initialState);
+    if (task != Task::Restore)
+        m_record.add(version);
     // If only the start fails, the channel stays deployed and stopped.
     Result<void> started;
     if (config.initialState != InitialState::Stopped)

@@ -28,6 +28,7 @@ class EventBus;
 class GlobalScripts;
 class MessageStore;
 class SharedMap;
+struct DeployedVersion;
 
 /// Runs the lifecycle tasks of individual channels, from deployment to removal.
 ///
@@ -39,7 +40,7 @@ class ChannelDeployer
 public:
     enum class Task {
         Deploy,
-        Restore, ///< Deploys the trusted version in the state that the DeploymentRecord has.
+        Restore, ///< Deploys the version and state that the DeploymentRecord has.
         Undeploy,
         Start,
         Drain, ///< The first step in stopping a set; see Channel::drain(). Is not logged.
@@ -89,6 +90,8 @@ public:
     std::optional<Error> checkRedeploy(const ChannelId &id,
                                        const std::vector<ChannelId> &undeployed,
                                        const std::vector<ChannelId> &deployed);
+    /// Runs the saved global deploy script, or for Restore the one that ran last.
+    void runGlobalDeployScript(Task task);
     /// Warns, in the log and as the channel's problem, of undeployed channels with waiting
     /// messages.
     void reportStrandedMessages();
@@ -113,7 +116,7 @@ private:
     Worker &workerFor(const ChannelId &id) const;
     void enqueue(const ChannelId &id, const QString &name, const Work &work, const Done &done);
     Result<void> run(const ChannelConfig &config, Task task, Scope scope, MetaDataId connector);
-    Result<void> deploy(const ChannelConfig &config, Scope scope);
+    Result<void> deploy(const DeployedVersion &version, Task task, Scope scope);
     Result<void> restore(const ChannelId &id, Scope scope);
     void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
     void undeploy(const ChannelId &id, Scope scope);

@@ -41,6 +41,19 @@ std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDeployer::Task task,
     }
 }
 
+ChannelDependencies recordedDependencies(const ChannelRepository &repository,
+                                         const DeploymentRecord &record)
+{
+    ChannelDependencies graph;
+    for (const ChannelId &id : repository.ids()) {
+        if (const auto version = record.versions().find(id); version && *version)
+            graph.add((*version)->channel);
+        else if (const ChannelRepository::ConfigPtr trusted = repository.trusted(id))
+            graph.add(*trusted);
+    }
+    return graph;
+}
+
 bool isStartup(ChannelDeployer::Task task)
 {
     return task == ChannelDeployer::Task::Deploy || task == ChannelDeployer::Task::Restore
@@ -338,7 +351,7 @@ ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids
     undeploy(deployed, stop);
     if (ids.empty() || stop.stop_requested())
         return failures;
-    m_globalScripts.runDeploy();
+    m_deployer.runGlobalDeployScript(Task::Deploy);
     const Failures others = runTiers(Task::Deploy, ids, stop);
     failures.insert(failures.end(), others.begin(), others.end());
     return failures;
@@ -349,7 +362,7 @@ ChannelOperations::Failures ChannelOperations::restore(const std::vector<Channel
 {
     if (ids.empty() || stop.stop_requested())
         return {};
-    m_globalScripts.runDeploy();
+    m_deployer.runGlobalDeployScript(Task::Restore);
     return runTiers(Task::Restore, ids, stop);
 }
 
@@ -368,7 +381,7 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                                                         const std::stop_token &stop)
 {
     const ChannelDependencies dependencies = task == Task::Restore
-        ? m_repository.trustedDependencies()
+        ? recordedDependencies(m_repository, m_record)
         : m_repository.dependencies();
     const auto plan = dependencies.plan(ids,
                                         isStartup(task)

@@ -61,9 +61,27 @@ std::optional<InitialState> DeploymentRecord::state(const ChannelId &id) const
     return found == m_states.end() ? std::nullopt : std::optional(found->second);
 }
 
-void DeploymentRecord::add(const ChannelId &id, InitialState state)
+void DeploymentRecord::add(const DeployedVersion &version)
 {
-    writeOrLog(id, state);
+    const ChannelId &id = version.channel.id;
+    if (const Result<void> saved = m_versions.save(version); !saved) {
+        Log::error("engine",
+                   u"The deployed version was not recorded, so a restart will undo it. "_s
+                       + saved.error().message,
+                   {{"channelId", id}});
+        return;
+    }
+    writeOrLog(id, version.channel.initialState);
+}
+
+void DeploymentRecord::setGlobalDeployCode(const WorkspaceCode &code)
+{
+    if (const Result<void> saved = m_versions.saveGlobalDeployCode(code); !saved) {
+        Log::error("engine",
+                   u"The global deploy script was not recorded, so a restart will run the previous "
+                   "one. "_s
+                       + saved.error().message);
+    }
 }
 
 void DeploymentRecord::update(const ChannelId &id, InitialState state)
@@ -74,7 +92,10 @@ void DeploymentRecord::update(const ChannelId &id, InitialState state)
 
 void DeploymentRecord::remove(const ChannelId &id)
 {
+    const bool wasRecorded = state(id).has_value();
     writeOrLog(id, std::nullopt);
+    if (wasRecorded && !state(id))
+        (void)m_versions.remove(id); // Without a state, a version that stays is not restored.
 }
 
 Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<InitialState> wanted)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/runtime/deployed_versions.h"
 
 #include <atomic>
 #include <map>
@@ -11,11 +11,10 @@
 namespace millrace {
 
 class ChannelRepository;
-class ConfigurationStore;
 class MessageStore;
 
-/// Remembers across restarts which channels are deployed, and the state requested for each. A
-/// channel that failed to start is therefore started again.
+/// Remembers across restarts which channels are deployed, with the version and the state requested
+/// for each. A channel that failed to start is therefore started again.
 ///
 /// Changes block until they are stored. A failure is only logged, because channels must remain
 /// controllable while the database is in trouble. Thread-safe.
@@ -23,7 +22,7 @@ class DeploymentRecord
 {
 public:
     /// `store` must outlive this object.
-    explicit DeploymentRecord(ConfigurationStore &store) : m_store(store) {}
+    explicit DeploymentRecord(ConfigurationStore &store) : m_store(store), m_versions(store) {}
 
     /// Loads the record. If the workspace predates it, channels that have ever been deployed are
     /// added, and the others are marked for review. Fails with the stores' errors.
@@ -31,7 +30,11 @@ public:
 
     /// Returns the state to restore, or nothing if the channel was not deployed.
     std::optional<InitialState> state(const ChannelId &id) const;
-    void add(const ChannelId &id, InitialState state);
+    const DeployedVersions &versions() const { return m_versions; }
+    /// Records a deployment, in the channel's initial state.
+    void add(const DeployedVersion &version);
+    /// Records the global deploy script that is about to run.
+    void setGlobalDeployCode(const WorkspaceCode &code);
     /// Changes the state of a channel that is in the record.
     void update(const ChannelId &id, InitialState state);
     void remove(const ChannelId &id);
@@ -46,6 +49,7 @@ private:
     void writeOrLog(const ChannelId &id, std::optional<InitialState> wanted);
 
     ConfigurationStore &m_store;
+    DeployedVersions m_versions;
     std::atomic<bool> m_isFrozen = false;
     mutable std::mutex m_mutex; ///< Held while writing to the store.
     std::map<ChannelId, InitialState> m_states; ///< As stored. Guarded by m_mutex.

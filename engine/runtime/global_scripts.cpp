@@ -90,21 +90,31 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCau
     return problems;
 }
 
-void GlobalScripts::runDeploy()
+WorkspaceCode GlobalScripts::savedDeployCode() const
 {
-    run(u"Global deploy script"_s, CodeContext::GlobalDeploy, texts().deploy,
-        ErrorEventType::DeployScript);
+    WorkspaceCode code;
+    if (const QString script = texts().deploy; !isEmptyScript(script)) {
+        code.globalScripts.deploy = script;
+        code.libraries = m_workspace.libraries();
+    }
+    return code;
+}
+
+void GlobalScripts::runDeploy(const WorkspaceCode &code)
+{
+    run(u"Global deploy script"_s, CodeContext::GlobalDeploy, code.globalScripts.deploy,
+        code.libraries, ErrorEventType::DeployScript);
 }
 
 void GlobalScripts::runUndeploy()
 {
     run(u"Global undeploy script"_s, CodeContext::GlobalUndeploy, texts().undeploy,
-        ErrorEventType::UndeployScript);
+        m_workspace.libraries(), ErrorEventType::UndeployScript);
 }
 
 // Compiles on each run, because these scripts run rarely and may have changed.
 void GlobalScripts::run(const QString &place, CodeContext codeContext, const QString &text,
-                        ErrorEventType errorType)
+                        const std::vector<CodeTemplateLibrary> &libraries, ErrorEventType errorType)
 {
     if (isEmptyScript(text))
         return;
@@ -120,7 +130,7 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
     lock.unlock();
     const Result<void> done = runGlobalScript({place, codeContext, text},
                                               {m_workspace.scriptLimits(),
-                                               codeTemplatesOf(m_workspace.libraries()),
+                                               codeTemplatesOf(libraries),
                                                m_workspace.locatedResources(),
                                                {},
                                                m_globalMap,

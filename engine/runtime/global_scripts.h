@@ -8,6 +8,7 @@
 #include "engine/model/original.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/configuration_store.h"
+#include "engine/workspace/shared_code.h"
 #include "engine/workspace/workspace_repository.h"
 
 #include <QStringList>
@@ -44,17 +45,20 @@ public:
     Result<QStringList> save(const ChannelScripts &texts, RevisionCause cause = {},
                              const Original<ChannelScripts> &original = {});
 
-    /// Runs the deploy script on the calling thread. An error is logged and published for alerts,
-    /// but does not prevent deployment.
-    void runDeploy();
-    /// Runs the undeploy script in the same way.
+    /// Returns the saved deploy script with the libraries of all channels, or nothing if it is
+    /// empty.
+    WorkspaceCode savedDeployCode() const;
+    /// Runs the deploy script of `code` on the calling thread. An error is logged and published for
+    /// alerts, but does not prevent deployment.
+    void runDeploy(const WorkspaceCode &code);
+    /// Runs the saved undeploy script in the same way.
     void runUndeploy();
     /// Aborts the scripts that are running.
     void interrupt();
 
 private:
     void run(const QString &place, CodeContext codeContext, const QString &text,
-             ErrorEventType errorType);
+             const std::vector<CodeTemplateLibrary> &libraries, ErrorEventType errorType);
 
     ConfigurationStore &m_store;
     EventBus &m_events;

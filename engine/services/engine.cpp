@@ -32,6 +32,7 @@
 #include "engine/runtime/monitoring/store_monitor.h"
 #include "engine/runtime/monitoring/undelivered_account.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
+#include "engine/runtime/pending_changes.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/runtime/script_channels.h"
 #include "engine/script/host/runtime_code.h"
@@ -298,21 +299,21 @@ struct Engine::Components
     UndeliveredAccount undelivered{status, *store, embeddedBroker};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
-    LocalChannelService channelService{runner,     repository, status,
-                                       compiler,   deployer,   workspaceFiles,
-                                       connectors, pruner,     options.lowestSuggestedPort};
-    LocalDeploymentService deploymentService{deployer, operations, workspace, compiler, runner};
+    const PendingChanges pendingChanges{repository, deploymentRecord, compiler,
+                                        store->configuration()};
+
+    // These two refer to a later member, which only the runner's threads use.
+    LocalChannelService channelService{
+        runner,         repository, status, compiler,      deployer,
+        workspaceFiles, connectors, pruner, folderService, options.lowestSuggestedPort};
+    LocalDeploymentService deploymentService{deployer,       operations,    workspace, compiler,
+                                             pendingChanges, folderService, runner};
     LocalMessageService messageService{runner, reader,       audit,  repository, router,
                                        jobs,   messageFiles, pruner, *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
                                                    mailer, certificates, workspaceFiles, compiler};
     LocalHistoryService historyService{
         runner, store->configuration(), repository, testRepository, workspace, globalScripts};
-    LocalFolderService folderService{runner,
-                                     {store->configuration(), repository, testRepository, workspace,
-                                      globalScripts, alerts, workspaceFiles, channelService},
-                                     events,
-                                     options.dataDir};
     LocalMonitorService monitorService{
         runner, reader, status,        deployer,   globalMap, connections, store->eventStore(),
         alerts, tracer, reservedFiles, undelivered};
@@ -324,6 +325,21 @@ struct Engine::Components
     LocalBrokerService brokerService{runner, embeddedBroker};
     LocalPublisherService publisherService{runner, documents};
     LocalAs4Service as4Service{runner, as4Handler, reservedFiles};
+    LocalFolderService folderService{
+        runner,
+        {store->configuration(),
+         repository,
+         testRepository,
+         workspace,
+         globalScripts,
+         alerts,
+         workspaceFiles,
+         channelService,
+         deploymentService,
+         undelivered,
+         {documents, publisherService, as4Handler.configuration(), as4Service}},
+        events,
+        options.dataDir};
     const EngineServices services{
         channelService,   deploymentService, messageService,  configurationService,
         historyService,   folderService,     monitorService,  storageService,
@@ -332,7 +348,7 @@ struct Engine::Components
     ChangeNotifier notifier{services,
                             [this] {
                                 return configurationService.version() + pruner.version()
-                                    + testRepository.version();
+                                    + testRepository.version() + folderService.differencesVersion();
                             },
                             deployer, events};
 };
@@ -394,6 +410,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         }
     } else {
         components->recordEventsWhileReadOnly(database);
+        components->folderService.startReadOnly();
     }
     return std::unique_ptr<Engine>(new Engine(std::move(components)));
 }

@@ -11,6 +11,7 @@
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/destination_check.h"
 #include "engine/runtime/monitoring/status_reporter.h"
+#include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace_files/workspace_files.h"
@@ -69,10 +70,11 @@ LocalChannelService::LocalChannelService(RequestRunner &runner, ChannelRepositor
                                          const StatusReporter &status,
                                          const ChannelCompiler &compiler, ChannelDeployer &deployer,
                                          WorkspaceFiles &files, const ConnectorRegistry &connectors,
-                                         const PruneScheduler &pruner, int lowestSuggestedPort)
+                                         const PruneScheduler &pruner,
+                                         const LocalFolderService &folder, int lowestSuggestedPort)
     : m_runner(runner), m_repository(repository), m_status(status), m_compiler(compiler),
       m_deployer(deployer), m_files(files), m_connectors(connectors), m_pruner(pruner),
-      m_lowestSuggestedPort(lowestSuggestedPort)
+      m_folder(folder), m_lowestSuggestedPort(lowestSuggestedPort)
 {}
 
 std::vector<ChannelSnapshot> LocalChannelService::snapshots() const
@@ -123,6 +125,13 @@ QFuture<std::vector<ChannelProblem>> LocalChannelService::checkChannel(const Cha
     const auto work = [this, channel] {
         const ThreadName name(u"Channel Check Thread"_s);
         std::vector<ChannelProblem> problems = m_compiler.check(channel);
+        for (const QString &difference : m_folder.knownDifferences({channel.id})) {
+            problems.push_back({ProblemSeverity::Warning,
+                                ProblemKind::File,
+                                {},
+                                u"Files for git"_s,
+                                u"the workspace differs from its files. "_s + difference});
+        }
         if (!channel.pruning.metadataDays && !channel.pruning.contentDays)
             return problems; // Saves a query.
         if (const Result<PrunerSettings> pruner = m_pruner.settings()) {

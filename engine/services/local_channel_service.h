@@ -12,6 +12,7 @@ class ConnectorRegistry;
 class PruneScheduler;
 class RequestRunner;
 class StatusReporter;
+class LocalFolderService;
 class WorkspaceFiles;
 
 /// Implements ChannelService for the engine in this process.
@@ -25,7 +26,7 @@ public:
                         const StatusReporter &status, const ChannelCompiler &compiler,
                         ChannelDeployer &deployer, WorkspaceFiles &files,
                         const ConnectorRegistry &connectors, const PruneScheduler &pruner,
-                        int lowestSuggestedPort);
+                        const LocalFolderService &folder, int lowestSuggestedPort);
 
     std::vector<ChannelSnapshot> snapshots() const override;
     Result<ChannelConfig> channelConfig(const ChannelId &id) const override;
@@ -61,6 +62,7 @@ private:
     WorkspaceFiles &m_files;
     const ConnectorRegistry &m_connectors;
     const PruneScheduler &m_pruner;
+    const LocalFolderService &m_folder;
     const int m_lowestSuggestedPort;
 };
 

@@ -5,6 +5,8 @@
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/channel_operations.h"
+#include "engine/runtime/pending_changes.h"
+#include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/workspace_repository.h"
 
@@ -26,16 +28,18 @@ LocalDeploymentService::LocalDeploymentService(ChannelDeployer &deployer,
                                                ChannelOperations &operations,
                                                const WorkspaceRepository &workspace,
                                                const ChannelCompiler &compiler,
-                                               RequestRunner &runner)
+                                               const PendingChanges &changes,
+                                               LocalFolderService &folder, RequestRunner &runner)
     : m_deployer(deployer), m_operations(operations), m_workspace(workspace), m_compiler(compiler),
-      m_runner(runner)
+      m_changes(changes), m_folder(folder), m_runner(runner)
 {}
 
-QFuture<Result<std::vector<ChannelReview>>> LocalDeploymentService::reviewImports(
-    const std::vector<ChannelId> &ids)
+QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vector<ChannelId> &ids)
 {
-    return m_runner.run(
-        [this, ids]() -> Result<std::vector<ChannelReview>> { return m_compiler.review(ids); });
+    return m_runner.run([this, ids]() -> Result<DeploymentReview> {
+        const QStringList differences = m_folder.readDifferences(ids);
+        return DeploymentReview{differences, m_compiler.review(ids), m_changes.find(ids)};
+    });
 }
 
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id)

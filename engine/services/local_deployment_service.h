@@ -8,6 +8,8 @@ namespace millrace {
 class ChannelCompiler;
 class ChannelDeployer;
 class ChannelOperations;
+class LocalFolderService;
+class PendingChanges;
 class RequestRunner;
 class WorkspaceRepository;
 
@@ -20,10 +22,10 @@ public:
     /// The arguments must outlive this object.
     LocalDeploymentService(ChannelDeployer &deployer, ChannelOperations &operations,
                            const WorkspaceRepository &workspace, const ChannelCompiler &compiler,
+                           const PendingChanges &changes, LocalFolderService &folder,
                            RequestRunner &runner);
 
-    QFuture<Result<std::vector<ChannelReview>>> reviewImports(
-        const std::vector<ChannelId> &ids) override;
+    QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override;
     QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id) override;
     QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
                                                     const std::vector<ChannelId> &ids) override;
@@ -42,6 +44,8 @@ private:
     ChannelOperations &m_operations;
     const WorkspaceRepository &m_workspace;
     const ChannelCompiler &m_compiler;
+    const PendingChanges &m_changes;
+    LocalFolderService &m_folder;
     RequestRunner &m_runner;
 };
 

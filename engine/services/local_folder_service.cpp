@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
+#include "engine/model/publisher.h"
 #include "engine/services/request_runner.h"
 
 #include <QDir>
@@ -16,6 +17,23 @@ namespace {
 
 const QString folderLinkCategory = u"folderLink"_s;
 const QString folderChangeKey = u"folder"_s;
+const QString folderTrustName = u"trusted"_s;
+
+QString differenceSentence(const FolderIssue &issue)
+{
+    const QString files = issue.changedFiles.isEmpty() ? issue.path
+                                                       : issue.changedFiles.join(u", "_s);
+    switch (issue.kind) {
+    case FolderIssue::Kind::Conflict:
+        return files + u": changed in both the workspace and the files"_s;
+    case FolderIssue::Kind::NeedsReview:
+        return files + u": changed in the files, and not yet accepted"_s;
+    case FolderIssue::Kind::Deleted: return files + u": deleted in the files"_s;
+    case FolderIssue::Kind::SetAside: return files + u": not in the files, and set aside"_s;
+    case FolderIssue::Kind::Error: break;
+    }
+    return issue.error;
+}
 
 } // namespace
 
@@ -33,11 +51,20 @@ void LocalFolderService::start(std::chrono::milliseconds pollInterval)
     if (!stored)
         return setStatus({{}, stored.error().message, {}});
     const QString folder = (*stored)[u"folder"_s];
+    m_trust = (*stored)[folderTrustName] == u"true" ? FolderTrust::Trusted : FolderTrust::Untrusted;
     // A restored backup must not compete with the original for the same files.
     if (!folder.isEmpty() && (*stored)[u"workspace"_s] != m_dataDir)
         setStatus({folder, u"The workspace was moved or copied. Link the folder again."_s, {}});
     else
         useFolder(folder);
+}
+
+void LocalFolderService::startReadOnly()
+{
+    if (const auto folder = m_store.setting(folderLinkCategory, u"folder"_s); folder && *folder) {
+        const std::lock_guard lock(m_mutex);
+        m_status.folder = **folder;
+    }
 }
 
 void LocalFolderService::stop()
@@ -56,6 +83,8 @@ void LocalFolderService::useFolder(const QString &folder)
 {
     m_sync = folder.isEmpty() ? nullptr
                               : std::make_unique<FolderSync>(folder, m_items, m_store, m_events);
+    if (m_sync)
+        m_sync->setTrust(m_trust);
     m_syncedFingerprint.clear();
     m_syncedVersion = m_items.version();
     setStatus({folder, {}, {}});
@@ -91,8 +120,9 @@ void LocalFolderService::synchronizeNow()
     setStatus(m_sync->synchronize(FolderSync::Direction::Both));
 }
 
-void LocalFolderService::setStatus(const FolderStatus &status)
+void LocalFolderService::setStatus(FolderStatus status)
 {
+    status.trust = m_trust;
     const FolderStatus old = this->status();
     if (status == old)
         return;
@@ -100,10 +130,13 @@ void LocalFolderService::setStatus(const FolderStatus &status)
         const std::lock_guard lock(m_mutex);
         m_status = status;
     }
+    if (status.issues != old.issues || status.error != old.error)
+        ++m_differencesVersion;
     if (!status.error.isEmpty() && status.error != old.error)
         Log::warning("engine", u"The workspace's files are not synchronized. "_s + status.error);
     for (const FolderIssue &issue : status.issues) {
-        if (std::ranges::count(old.issues, issue.item, &FolderIssue::item) == 0)
+        if (issue.kind != FolderIssue::Kind::SetAside
+            && std::ranges::count(old.issues, issue.item, &FolderIssue::item) == 0)
             Log::warning("engine", u"The workspace and its files differ in "_s + issue.path);
     }
     for (const QString &place : status.possibleSecrets) {
@@ -124,10 +157,11 @@ Result<void> LocalFolderService::saveLink(const QString &folder)
     ASSIGN_OR_RETURN(StoredSettings changes, FolderSync::resetChanges(m_store));
     changes.push_back({folderLinkCategory, u"folder"_s, folder});
     changes.push_back({folderLinkCategory, u"workspace"_s, m_dataDir});
-    const Result<void> saved = m_store.saveSettings(changes);
-    if (saved)
-        useFolder(folder);
-    return saved;
+    changes.push_back({folderLinkCategory, folderTrustName, std::nullopt});
+    RETURN_IF_ERROR(m_store.saveSettings(changes));
+    m_trust = FolderTrust::Untrusted;
+    useFolder(folder);
+    return {};
 }
 
 QFuture<Result<void>> LocalFolderService::link(const QString &folder)
@@ -144,6 +178,8 @@ QFuture<Result<void>> LocalFolderService::link(const QString &folder)
         }
         RETURN_IF_ERROR(markFolder(tree));
         RETURN_IF_ERROR(readFolder(tree));
+        if (const Result<void> added = addEditorSupport(tree); !added) // It may be read-only.
+            Log::warning("engine", u"Editors get no completion. "_s + added.error().message);
         const std::lock_guard syncing(m_syncMutex);
         if (!m_sync || m_sync->tree().root() != tree.root())
             RETURN_IF_ERROR(saveLink(tree.root()));
@@ -170,47 +206,128 @@ QFuture<Result<void>> LocalFolderService::synchronize()
     });
 }
 
-QFuture<Result<void>> LocalFolderService::resolve(const QString &item, const QByteArray &version,
-                                                  FolderSide side)
+QFuture<Result<QStringList>> LocalFolderService::differences(const std::vector<ChannelId> &ids)
 {
-    const auto work = [this, item, version, side]() -> Result<void> {
+    return m_runner.run([this, ids]() -> Result<QStringList> { return readDifferences(ids); });
+}
+
+QStringList LocalFolderService::readDifferences(const std::vector<ChannelId> &ids)
+{
+    constexpr int maxReadings = 5;
+    const std::lock_guard syncing(m_syncMutex);
+    for (int reading = 0; reading < maxReadings; ++reading) {
+        synchronizeNow();
+        // Otherwise git may have been writing, and what was read may be a part of two commits.
+        if (!m_sync || m_sync->tree().fingerprint(folderEntries()) == m_syncedFingerprint)
+            return knownDifferences(ids);
+    }
+    return {m_sync->tree().root() + u": the files keep changing"_s};
+}
+
+QStringList LocalFolderService::knownDifferences(const std::vector<ChannelId> &ids) const
+{
+    const std::lock_guard lock(m_mutex);
+    if (!m_status.error.isEmpty())
+        return {m_status.error};
+    QStringList sentences;
+    for (const FolderIssue &issue : m_status.issues) {
+        const bool isMeant = ids.empty()
+            ? issue.kind != FolderIssue::Kind::SetAside
+                && (issue.itemKind == FolderItemKind::Channel || !issue.channels.empty())
+            : std::ranges::find_first_of(issue.channels, ids) != issue.channels.end();
+        if (isMeant)
+            sentences << differenceSentence(issue);
+    }
+    return sentences;
+}
+
+QFuture<Result<void>> LocalFolderService::setTrust(FolderTrust trust)
+{
+    const bool isTrusted = trust == FolderTrust::Trusted;
+    const auto work = [this, trust, isTrusted]() -> Result<void> {
         const std::lock_guard syncing(m_syncMutex);
+        if (!m_sync)
+            return Error{ErrorCode::NotFound, u"No folder is linked"_s};
+        RETURN_IF_ERROR(m_store.saveSetting(folderLinkCategory, folderTrustName,
+                                            isTrusted ? u"true"_s : u"false"_s));
+        m_trust = trust;
+        m_sync->setTrust(trust);
         synchronizeNow();
-        const std::vector<FolderIssue> issues = status().issues;
-        const auto found = std::ranges::find(issues, item, &FolderIssue::item);
-        if (found == issues.end())
-            return Error{ErrorCode::NotFound, u"There is nothing to decide about %1"_s.arg(item)};
-        FolderIssue issue = *found;
-        if (!version.isEmpty())
-            issue.version = version;
-        const Result<void> resolved = m_sync->resolve(issue, side);
-        synchronizeNow();
-        return resolved;
+        for (const FolderKey &key : m_items.keys()) {
+            if (isTrusted && !key.id.isEmpty() && knownDifferences({key.id}).isEmpty())
+                RETURN_IF_ERROR(m_items.approve(key.id));
+        }
+        return {};
+    };
+    return m_runner.change(folderChangeKey,
+                           {isTrusted ? u"Trust folder"_s : u"Stop trusting folder"_s}, work);
+}
+
+Result<void> LocalFolderService::decide(const QString &item, const Decision &decision)
+{
+    const std::lock_guard syncing(m_syncMutex);
+    synchronizeNow();
+    const std::vector<FolderIssue> issues = status().issues;
+    const auto found = std::ranges::find(issues, item, &FolderIssue::item);
+    if (found == issues.end())
+        return Error{ErrorCode::NotFound, u"There is nothing to decide about %1"_s.arg(item)};
+    const Result<void> decided = decision(*found);
+    synchronizeNow();
+    return decided;
+}
+
+QFuture<Result<void>> LocalFolderService::setAside(const QString &item)
+{
+    return m_runner.change(
+        folderChangeKey, {u"Set channel aside"_s, {{u"item"_s, item}}}, [this, item] {
+            return decide(item,
+                          [this](const FolderIssue &issue) { return m_sync->setAside(issue); });
+        });
+}
+
+QFuture<Result<void>> LocalFolderService::resolve(const QString &item, const QByteArray &version,
+                                                  FolderSide side, UndeliveredMessages undelivered)
+{
+    const auto work = [this, item, version, side, undelivered] {
+        return decide(item, [&](FolderIssue issue) {
+            if (!version.isEmpty())
+                issue.version = version;
+            return m_sync->resolve(issue, side, undelivered);
+        });
     };
     const QString name = side == FolderSide::Files ? u"Take version from files"_s
                                                    : u"Keep version of workspace"_s;
     return m_runner.change(folderChangeKey, {name, {{u"item"_s, item}}}, work);
 }
 
-QFuture<Result<void>> LocalFolderService::load(const QString &folder)
+QFuture<Result<std::vector<ScriptFile>>> LocalFolderService::load(const QString &folder)
 {
-    const auto work = [this, folder]() -> Result<void> {
-        ASSIGN_OR_RETURN(const auto all, readFolder(FolderTree(folder)));
+    const auto work = [this, folder]() -> Result<std::vector<ScriptFile>> {
+        ASSIGN_OR_RETURN(auto all, readFolder(FolderTree(folder)));
         std::set<FolderKey> loaded;
-        for (const FoundItem &found : all) {
+        std::vector<ScriptFile> scripts;
+        for (FoundItem &found : all) {
             if (!found.item)
                 return found.item.error();
+            if (found.key.kind == FolderItemKind::As4) // A profile could start to pull messages.
+                continue;
+            if (found.key.kind == FolderItemKind::DocumentTypes) { // The files have no connections.
+                for (PropertyTree &type : found.item->document.children)
+                    type.set("connection", publisher::localConnection.latin1());
+            }
+            std::ranges::move(scriptFilesOf(found), std::back_inserter(scripts));
             const QString file = found.folder + mainFileOf(found.key.kind);
             if (!loaded.insert(found.key).second)
                 return Error{ErrorCode::Invalid, u"%1: the <id> is not unique"_s.arg(file)};
             Result<std::optional<FolderItem>> current = m_items.find(found.key);
             const auto stored = current
-                ? m_items.store(found.key, *found.item, FolderItems::Consent::Given, *current)
+                ? m_items.store(found.key, *found.item, FolderItems::Consent::Given,
+                                FolderTrust::Untrusted, *current)
                 : current.error();
             if (!stored)
                 return Error{stored.error().code, u"%1: %2"_s.arg(file, stored.error().message)};
         }
-        return {};
+        return scripts;
     };
     return m_runner.change(folderChangeKey, {u"Load folder"_s, {{u"path"_s, folder}}}, work);
 }

@@ -4,6 +4,7 @@
 #include "engine/api/folder_service.h"
 #include "engine/workspace_files/folder_sync.h"
 
+#include <atomic>
 #include <chrono>
 #include <memory>
 #include <mutex>
@@ -26,6 +27,8 @@ public:
 
     /// Resumes the stored link, if any. A zero `pollInterval` turns polling off.
     void start(std::chrono::milliseconds pollInterval);
+    /// Makes status() name the linked folder, for a workspace that is read-only.
+    void startReadOnly();
     /// Stops polling, and writes the changes that the files do not have yet.
     void stop();
 
@@ -33,23 +36,37 @@ public:
     QFuture<Result<void>> link(const QString &folder) override;
     QFuture<Result<void>> unlink() override;
     QFuture<Result<void>> synchronize() override;
-    QFuture<Result<void>> resolve(const QString &item, const QByteArray &version,
-                                  FolderSide side) override;
-    QFuture<Result<void>> load(const QString &folder) override;
+    QFuture<Result<QStringList>> differences(const std::vector<ChannelId> &ids) override;
+    QFuture<Result<void>> setTrust(FolderTrust trust) override;
+    QFuture<Result<void>> resolve(const QString &item, const QByteArray &version, FolderSide side,
+                                  UndeliveredMessages undelivered) override;
+    QFuture<Result<void>> setAside(const QString &item) override;
+    QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) override;
+
+    /// Like differences(), but blocks.
+    QStringList readDifferences(const std::vector<ChannelId> &ids);
+    /// Like differences(), as of the last synchronization.
+    QStringList knownDifferences(const std::vector<ChannelId> &ids) const;
+    /// Returns a counter that increases whenever knownDifferences() may have changed.
+    int differencesVersion() const { return m_differencesVersion; }
 
 private:
+    using Decision = std::function<Result<void>(FolderIssue)>;
+    Result<void> decide(const QString &item, const Decision &decision);
+
     // These methods require m_syncMutex.
     Result<void> saveLink(const QString &folder);
     void useFolder(const QString &folder);
     void synchronizeNow();
     void poll();
-    void setStatus(const FolderStatus &status);
+    void setStatus(FolderStatus status);
 
     RequestRunner &m_runner;
     ConfigurationStore &m_store;
     EventBus &m_events;
     FolderItems m_items;
     const QString m_dataDir;
+    std::atomic<int> m_differencesVersion = 0;
 
     /// Held while synchronizing, and guards the members up to m_mutex. Locked before the mutexes of
     /// the repositories.
@@ -58,7 +75,8 @@ private:
     std::chrono::milliseconds m_pollInterval{0};
     QByteArray m_polledFingerprint;
     QByteArray m_syncedFingerprint;
-    int m_syncedVersion = 0;
+    size_t m_syncedVersion = 0;
+    FolderTrust m_trust = FolderTrust::Untrusted;
     mutable std::mutex m_mutex;
     FolderStatus m_status; ///< Guarded by m_mutex.
     std::jthread m_thread; ///< Declared last because it uses the other members.

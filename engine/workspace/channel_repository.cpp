@@ -184,16 +184,6 @@ ChannelRepository::ConfigPtr ChannelRepository::trusted(const ChannelId &id) con
     return found == versions.end() ? nullptr : found->second;
 }
 
-ChannelDependencies ChannelRepository::trustedDependencies() const
-{
-    ChannelDependencies graph;
-    for (const ChannelId &id : ids()) {
-        if (const ConfigPtr channel = trusted(id))
-            graph.add(*channel);
-    }
-    return graph;
-}
-
 Result<void> ChannelRepository::approve(const ChannelConfig &config)
 {
     const std::lock_guard saving(m_saveMutex);

@@ -50,8 +50,6 @@ public:
     /// Returns the version that the engine may act on unasked: the saved one or, while that needs
     /// review, the one it replaced. Returns null if there is none.
     ConfigPtr trusted(const ChannelId &id) const;
-    /// Like dependencies(), for the trusted versions.
-    ChannelDependencies trustedDependencies() const;
     /// Ends the need for review, unless another version than `config` is saved by now.
     Result<void> approve(const ChannelConfig &config);
     /// Marks a saved channel as needing review, with no trusted version.

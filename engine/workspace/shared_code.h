@@ -10,6 +10,13 @@
 
 namespace millrace {
 
+/// The code of a workspace that a channel, or the global deploy script, runs with.
+struct WorkspaceCode
+{
+    std::vector<CodeTemplateLibrary> libraries;
+    ChannelScripts globalScripts;
+};
+
 /// A snapshot of the workspace code that is compiled into a channel: its code templates and the
 /// global preprocessor and postprocessor. Used to detect that a channel needs redeployment.
 ///

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module(millrace_workspace_files
     DEPENDS
+        millrace_authoring
         millrace_messages
     SOURCES
         folder_items.cpp
@@ -8,6 +9,8 @@ millrace_add_module(millrace_workspace_files
         folder_sync.cpp
         folder_tree.cpp
         import_screen.cpp
+        messaging_items.cpp
         script_secrets.cpp
+        type_definitions.cpp
         workspace_files.cpp
 )

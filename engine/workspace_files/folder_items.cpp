@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/workspace_files/folder_items.h"
 
+#include "engine/api/deployment_service.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/workspace_parts.h"
+#include "engine/model/script_text.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
+#include "engine/runtime/monitoring/undelivered_account.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
@@ -65,24 +68,63 @@ Result<ImportFile> readSharedDocument(FolderItemKind kind, const PropertyTree &d
         read = readListItems(document, "alertModel", readAlert, file.alerts);
     } else if (kind == FolderItemKind::Groups) {
         read = readListItems(document, "channelGroup", readChannelGroup, file.groups);
-    } else {
+    } else if (kind == FolderItemKind::Tags) {
         read = readListItems(document, "channelTag", readChannelTag, file.tags);
     }
     return read ? Result<ImportFile>(std::move(file)) : read.error();
 }
 
+// The engine acts on these settings without a deployment.
+bool actsBeforeDeployment(const ChannelRepository::ConfigPtr &trusted, const ChannelConfig &next)
+{
+    const auto pruningOf = [](const ChannelConfig &channel) {
+        const PruningSettings &all = channel.pruning;
+        return std::tie(all.metadataDays, all.contentDays, all.archive, all.pruneErrored);
+    };
+    return trusted
+        && (pruningOf(*trusted) != pruningOf(next) || (trusted->enabled && !next.enabled));
+}
+
+// Returns the code that runs when a channel is deployed, in order.
+auto codeRunBy(const ChannelId &id, const std::vector<CodeTemplateLibrary> &libraries,
+               const ChannelScripts &globalScripts)
+{
+    std::vector<std::pair<QByteArray, std::set<CodeContext>>> code;
+    for (const CodeTemplate &each : codeTemplatesOf(id, libraries))
+        code.emplace_back(each.code, each.contexts);
+    if (isEmptyScript(globalScripts.deploy))
+        return code;
+    for (const CodeTemplate &each : codeTemplatesOf(libraries)) {
+        if (each.contexts.contains(CodeContext::GlobalDeploy))
+            code.emplace_back(each.code, each.contexts);
+    }
+    return code;
+}
+
+bool hasConnectorNamed(const ChannelConfig &channel, QStringView prefix)
+{
+    const auto matches = [prefix](const ConnectorConfig &connector) {
+        return connector.transportName.startsWith(prefix);
+    };
+    return matches(channel.source) || std::ranges::any_of(channel.destinations, matches);
+}
+
 } // namespace
 
-int FolderItems::version() const
+size_t FolderItems::version() const
 {
-    return m_sources.channels.version() + m_sources.tests.version() + m_sources.workspace.version()
-        + m_sources.globalScripts.version() + m_sources.alerts.version();
+    const int counters = m_sources.channels.version() + m_sources.tests.version()
+        + m_sources.workspace.version() + m_sources.globalScripts.version()
+        + m_sources.alerts.version();
+    return qHashMulti(0, counters, writeProperties(m_sources.messaging.documentTypes()),
+                      as4FileOf(m_sources.messaging.as4()));
 }
 
 std::vector<FolderKey> FolderItems::keys() const
 {
     using enum FolderItemKind;
-    std::vector<FolderKey> all{{GlobalScripts}, {CodeTemplates}, {Alerts}, {Groups}, {Tags}};
+    std::vector<FolderKey> all{{GlobalScripts}, {CodeTemplates}, {Alerts}, {Groups},
+                               {Tags},          {DocumentTypes}, {As4}};
     for (const ChannelId &id : m_sources.channels.ids())
         all.push_back({Channel, id});
     return all;
@@ -101,9 +143,44 @@ Result<std::optional<FolderItem>> FolderItems::find(const FolderKey &key) const
     return std::optional(FolderItem{withoutRevisions(channel->document), tests});
 }
 
+std::vector<ChannelId> FolderItems::channelsAffectedBy(
+    const FolderKey &key, const Result<const FolderItem *> &proposed) const
+{
+    if (key.kind == FolderItemKind::Channel)
+        return {key.id};
+    const std::vector<CodeTemplateLibrary> libraries = m_sources.workspace.libraries();
+    const ChannelScripts scripts = m_sources.globalScripts.texts();
+    const Result<ImportFile> file = proposed
+        ? readSharedDocument(key.kind, *proposed ? (*proposed)->document : PropertyTree())
+        : proposed.error();
+    const auto isAffected = [&](const ChannelConfig &channel) {
+        switch (key.kind) {
+        case FolderItemKind::GlobalScripts: return true;
+        case FolderItemKind::CodeTemplates:
+            return !file
+                || codeRunBy(channel.id, libraries, scripts)
+                != codeRunBy(channel.id, file->libraries, scripts);
+        case FolderItemKind::DocumentTypes:
+            return hasConnectorNamed(channel, u"Document Publisher");
+        case FolderItemKind::As4: return hasConnectorNamed(channel, u"AS4 ");
+        default: return false;
+        }
+    };
+    std::vector<ChannelId> ids;
+    for (const ChannelRepository::ConfigPtr &channel : m_sources.channels.all()) {
+        if (isAffected(*channel))
+            ids.push_back(channel->id);
+    }
+    return ids;
+}
+
 // Only libraries keep their order, because it decides which of two equally named functions is used.
 PropertyTree FolderItems::sharedDocument(FolderItemKind kind) const
 {
+    if (kind == FolderItemKind::DocumentTypes)
+        return m_sources.messaging.documentTypes();
+    if (kind == FolderItemKind::As4)
+        return m_sources.messaging.as4();
     PropertyTree list{"list", {}, {}, {}};
     if (kind == FolderItemKind::GlobalScripts) {
         const PropertyTree scripts = globalScriptsDocument(m_sources.globalScripts.texts());
@@ -128,7 +205,8 @@ PropertyTree FolderItems::sharedDocument(FolderItemKind kind) const
 }
 
 Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const FolderItem &proposed,
-                                                Consent consent, std::optional<FolderItem> &current)
+                                                Consent consent, FolderTrust trust,
+                                                std::optional<FolderItem> &current)
 {
     if (key.kind != FolderItemKind::Channel) {
         if (*find(key) != current)
@@ -137,7 +215,7 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
         current = *find(key);
         return outcome;
     }
-    RETURN_IF_ERROR(storeChannel(key.id, proposed.document, current));
+    RETURN_IF_ERROR(storeChannel(key.id, proposed.document, trust, current));
     if (proposed.tests == current->tests)
         return Outcome::Stored;
     const auto replaced = m_sources.tests.modify(key.id, [&](FileSet &tests) -> Result<void> {
@@ -153,7 +231,7 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
 }
 
 Result<void> FolderItems::storeChannel(const ChannelId &id, PropertyTree document,
-                                       std::optional<FolderItem> &current)
+                                       FolderTrust trust, std::optional<FolderItem> &current)
 {
     const ChannelRepository::ConfigPtr saved = m_sources.channels.find(id);
     if (bool(saved) != bool(current)
@@ -161,7 +239,7 @@ Result<void> FolderItems::storeChannel(const ChannelId &id, PropertyTree documen
         return changedMeanwhile();
     if (!restoreSecrets(document, current ? current->document : PropertyTree()))
         restoreSecretsFromHistory(id, document);
-    if (current && document == current->document)
+    if (current && withoutStepNumbers(document) == withoutStepNumbers(current->document))
         return {};
 
     auto &children = document.children;
@@ -174,13 +252,24 @@ Result<void> FolderItems::storeChannel(const ChannelId &id, PropertyTree documen
                      u"The channel contains code template libraries or tags. Import the file "
                      "instead of copying it here."_s};
     }
-    RETURN_IF_ERROR(m_sources.channels.replace(
-        saved, read.channel, ChannelRepository::Origin::UntrustedFile, fromFiles));
+    const bool isOwn = trust == FolderTrust::Trusted
+        && !actsBeforeDeployment(m_sources.channels.trusted(id), read.channel);
+    using enum ChannelRepository::Origin;
+    RETURN_IF_ERROR(
+        m_sources.channels.replace(saved, read.channel, isOwn ? User : UntrustedFile, fromFiles));
     const ChannelRepository::ConfigPtr stored = m_sources.channels.find(id);
     if (!stored)
         return changedMeanwhile();
     current = FolderItem{withoutRevisions(stored->document), current ? current->tests : FileSet()};
-    return {};
+    return isOwn ? m_sources.channels.approve(*stored) : Result<void>();
+}
+
+Result<void> FolderItems::approve(const ChannelId &id)
+{
+    const ChannelRepository::ConfigPtr saved = m_sources.channels.find(id);
+    if (!saved || actsBeforeDeployment(m_sources.channels.trusted(id), *saved))
+        return {};
+    return m_sources.channels.approve(*saved);
 }
 
 // After a checkout of another branch and back, only an earlier revision may have a secret.
@@ -202,7 +291,15 @@ Result<FolderItems::Outcome> FolderItems::storeShared(FolderItemKind kind,
 {
     ASSIGN_OR_RETURN(const ImportFile file, readSharedDocument(kind, document));
     Result<void> saved;
-    if (kind == FolderItemKind::Groups) {
+    if (kind == FolderItemKind::DocumentTypes) { // These two take effect without a deployment.
+        if (consent == Consent::None && !m_sources.messaging.onlyAddsDocumentTypes(document))
+            return Outcome::HeldForReview;
+        saved = m_sources.messaging.replaceDocumentTypes(document);
+    } else if (kind == FolderItemKind::As4) {
+        if (consent == Consent::None && document != m_sources.messaging.as4())
+            return Outcome::HeldForReview;
+        saved = m_sources.messaging.replaceAs4(document);
+    } else if (kind == FolderItemKind::Groups) {
         saved = m_sources.workspace.saveGroups(file.groups);
     } else if (kind == FolderItemKind::Tags) {
         saved = m_sources.workspace.saveTags(file.tags);
@@ -241,10 +338,42 @@ Result<void> FolderItems::replaceAlerts(const std::vector<Alert> &alerts)
     return state;
 }
 
-Result<void> FolderItems::remove(const FolderKey &key)
+Result<void> FolderItems::checkNothingUndelivered(const ChannelId &id) const
 {
-    if (key.kind == FolderItemKind::Channel)
+    ASSIGN_OR_RETURN(const UndeliveredWork work, m_sources.undelivered.read().result());
+    QStringList queues;
+    for (const UndeliveredItem &item : work.items) {
+        if (item.channelId == id)
+            queues << u"%1 in %2"_s.arg(QString::number(item.waiting + item.failed), item.name);
+    }
+    if (!queues.isEmpty()) {
+        return Error{ErrorCode::Conflict,
+                     u"The channel has undelivered messages: %1."_s.arg(queues.join(u", "_s))};
+    }
+    if (!work.problem.isEmpty()) {
+        return Error{ErrorCode::Conflict,
+                     u"The channel's undelivered messages could not be counted. "_s + work.problem};
+    }
+    return {};
+}
+
+Result<void> FolderItems::setAside(const ChannelId &id)
+{
+    RETURN_IF_ERROR(m_sources.deployment.apply(ChannelAction::Undeploy, id).result());
+    return m_sources.channels.setEnabled(id, false);
+}
+
+Result<void> FolderItems::remove(const FolderKey &key, UndeliveredMessages undelivered)
+{
+    if (key.kind == FolderItemKind::Channel) {
+        // The first count spares a running channel, and only the second one is final.
+        if (undelivered == UndeliveredMessages::Protect) {
+            RETURN_IF_ERROR(checkNothingUndelivered(key.id));
+            RETURN_IF_ERROR(m_sources.deployment.apply(ChannelAction::Undeploy, key.id).result());
+            RETURN_IF_ERROR(checkNothingUndelivered(key.id));
+        }
         return m_sources.channelService.removeChannel(key.id).result();
+    }
     const Result<Outcome> emptied = storeShared(key.kind, {}, Consent::Given);
     return emptied ? Result<void>() : emptied.error();
 }

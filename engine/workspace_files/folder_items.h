@@ -3,14 +3,17 @@
 
 #include "engine/workspace/revision_log.h"
 #include "engine/workspace_files/folder_layout.h"
+#include "engine/workspace_files/messaging_items.h"
 
 namespace millrace {
 
 class AlertManager;
 class ChannelRepository;
 class ChannelService;
+class DeploymentService;
 class GlobalScripts;
 class TestRepository;
+class UndeliveredAccount;
 class WorkspaceFiles;
 class WorkspaceRepository;
 struct Alert;
@@ -33,6 +36,9 @@ public:
         AlertManager &alerts;
         WorkspaceFiles &imports;
         ChannelService &channelService;
+        DeploymentService &deployment;
+        UndeliveredAccount &undelivered;
+        MessagingItems messaging;
     };
     /// Whether the user has agreed to a change that can affect trusted channels.
     enum class Consent { None, Given };
@@ -40,24 +46,36 @@ public:
 
     explicit FolderItems(const Sources &sources) : m_sources(sources) {}
 
-    /// Returns a counter that increases whenever an item may have changed.
-    int version() const;
+    /// Returns a value that changes whenever an item may have changed.
+    size_t version() const;
     /// Returns the keys of all channels and of the other kinds.
     std::vector<FolderKey> keys() const;
     /// Returns an item, including its secrets, or nothing if it does not exist or is empty.
     Result<std::optional<FolderItem>> find(const FolderKey &key) const;
 
+    /// Returns the channels that would run differently if the item were `proposed`, which is null
+    /// for one that is missing.
+    std::vector<ChannelId> channelsAffectedBy(const FolderKey &key,
+                                              const Result<const FolderItem *> &proposed) const;
+
     /// Replaces `current`, which is a result of find(), with `proposed`, and updates it, also after
-    /// a partial failure. A changed channel needs review, and keeps the secrets that `proposed`
-    /// lacks. Fails with Conflict if `current` is outdated, or with Invalid.
+    /// a partial failure. A changed channel needs review, unless `trust` says otherwise, and keeps
+    /// the secrets that `proposed` lacks. Fails with Conflict if `current` is outdated, or with
+    /// Invalid.
     Result<Outcome> store(const FolderKey &key, const FolderItem &proposed, Consent consent,
-                          std::optional<FolderItem> &current);
-    /// Deletes an item. A channel is undeployed and loses its messages.
-    Result<void> remove(const FolderKey &key);
+                          FolderTrust trust, std::optional<FolderItem> &current);
+    /// Ends a channel's need for review, unless that would change its pruning or disable it.
+    Result<void> approve(const ChannelId &id);
+    /// Deletes an item. A channel is undeployed and loses its messages. Fails with Conflict if
+    /// `undelivered` forbids that.
+    Result<void> remove(const FolderKey &key, UndeliveredMessages undelivered);
+    /// Undeploys and disables a channel.
+    Result<void> setAside(const ChannelId &id);
 
 private:
     PropertyTree sharedDocument(FolderItemKind kind) const;
-    Result<void> storeChannel(const ChannelId &id, PropertyTree document,
+    Result<void> checkNothingUndelivered(const ChannelId &id) const;
+    Result<void> storeChannel(const ChannelId &id, PropertyTree document, FolderTrust trust,
                               std::optional<FolderItem> &current);
     void restoreSecretsFromHistory(const ChannelId &id, PropertyTree &document) const;
     Result<Outcome> storeShared(FolderItemKind kind, const PropertyTree &document, Consent consent);

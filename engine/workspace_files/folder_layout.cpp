@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/workspace_files/folder_layout.h"
 
+#include "engine/authoring/document_fields.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
 #include "engine/workspace_files/folder_tree.h"
+#include "engine/workspace_files/messaging_items.h"
+#include "engine/workspace_files/type_definitions.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -31,7 +34,9 @@ constexpr ItemPlace itemPlaces[] = {
     {"code-templates", "code-templates/", "libraries.xml", "list"},
     {"alerts", "", "alerts.xml", "list"},
     {"groups", "", "groups.xml", "list"},
-    {"tags", "", "tags.xml", "list"}};
+    {"tags", "", "tags.xml", "list"},
+    {"document-types", "document-types/", "types.xml", "list"},
+    {"as4", "", "as4.json", "as4"}};
 
 Result<void> writeUnlessPresent(const FolderTree &tree, const QString &path,
                                 const QByteArray &content)
@@ -86,6 +91,14 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FolderItemKind kind,
             files.insert(path, *content);
         return content;
     };
+    if (kind == FolderItemKind::As4) {
+        ASSIGN_OR_RETURN(const QByteArray json, read(mainFile));
+        RETURN_IF_ERROR(checkForConflictMarkers(mainFile, json));
+        const Result<PropertyTree> document = as4DocumentFromFile(json);
+        if (!document)
+            return Error{ErrorCode::Invalid, u"%1: %2"_s.arg(mainFile, document.error().message)};
+        return FolderItem{*document};
+    }
     ASSIGN_OR_RETURN(PropertyTree document, joinDocument(mainFile, read));
     if (const char *root = itemPlaces[int(kind)].rootElement; document.name != root) {
         return Error{ErrorCode::Invalid,
@@ -97,8 +110,7 @@ Result<FolderItem> readFolderItem(const FolderTree &tree, FolderItemKind kind,
     if (item.document.trimmed("id").isEmpty())
         return Error{ErrorCode::Invalid, u"%1: the channel has no <id>"_s.arg(mainFile)};
     ASSIGN_OR_RETURN(const FileSet tests, readTestFiles(tree, folder, read));
-    item.tests = tests;
-    return item;
+    return FolderItem{withStepNumbers(std::move(item.document)), tests};
 }
 
 void findFolderItem(const FolderTree &tree, FolderItemKind kind, const QString &folder,
@@ -114,6 +126,19 @@ void findFolderItem(const FolderTree &tree, FolderItemKind kind, const QString &
     const ChannelId id = item && kind == FolderItemKind::Channel ? item->document.trimmed("id")
                                                                  : ChannelId();
     found.push_back({{kind, id}, folder, std::move(files), std::move(item)});
+}
+
+FileSet splitItem(FolderItemKind kind, const FolderItem &item, const FileSet &present)
+{
+    const QString mainFile = mainFileOf(kind);
+    if (kind == FolderItemKind::As4)
+        return {{mainFile, as4FileOf(item.document)}};
+    if (folderOf(kind).isEmpty())
+        return {{mainFile, writeProperties(item.document)}};
+    FileSet files = splitDocument(withoutSecrets(item.document), mainFile, present);
+    for (auto test = item.tests.begin(); test != item.tests.end(); ++test)
+        files.insert(testsSubfolder + test.key(), test.value());
+    return files;
 }
 
 } // namespace
@@ -141,15 +166,49 @@ QStringList folderEntries()
     return entries;
 }
 
-FileSet filesOf(FolderItemKind kind, const FolderItem &item)
+FileSet filesOf(FolderItemKind kind, const FolderItem &item, const FileSet &present)
 {
-    const QString mainFile = mainFileOf(kind);
-    if (folderOf(kind).isEmpty())
-        return {{mainFile, writeProperties(item.document)}};
-    FileSet files = splitDocument(withoutSecrets(item.document), mainFile);
-    for (auto test = item.tests.begin(); test != item.tests.end(); ++test)
-        files.insert(testsSubfolder + test.key(), test.value());
-    return files;
+    return splitItem(kind, {withoutStepNumbers(item.document), item.tests}, present);
+}
+
+FileSet numberedFilesOf(FolderItemKind kind, const FolderItem &item)
+{
+    return splitItem(kind, item, {});
+}
+
+// Reads the item again, with each file's path in place of its content.
+std::vector<ScriptFile> scriptFilesOf(const FoundItem &found)
+{
+    const QString mainFile = mainFileOf(found.key.kind);
+    const Result<PropertyTree> named = joinDocument(mainFile, [&](const QString &path) {
+        return Result<QByteArray>(path == mainFile ? found.files.value(path) : path.toUtf8());
+    });
+    std::vector<ScriptFile> scripts;
+    for (const authoring::DocumentField &field :
+         authoring::documentFields(named ? withStepNumbers(*named) : PropertyTree())) {
+        if (field.kind == authoring::DocumentField::Kind::Script
+            && found.files.contains(field.text))
+            scripts.push_back(
+                {found.key.id, field.location, field.templateId, found.folder + field.text});
+    }
+    return scripts;
+}
+
+Result<void> addEditorSupport(const FolderTree &tree)
+{
+    const QString name = u"millrace.d.ts"_s;
+    const QByteArray definitions = typeDefinitions();
+    const Result<QByteArray> present = tree.read(name);
+    const QByteArray firstLine = definitions.first(definitions.indexOf('\n'));
+    if (present && present->startsWith(firstLine)
+        && QByteArray(*present).replace("\r\n", "\n") != definitions)
+        RETURN_IF_ERROR(tree.write(name, definitions));
+    RETURN_IF_ERROR(writeUnlessPresent(tree, name, definitions));
+    return writeUnlessPresent(tree, u"jsconfig.json"_s, R"({
+    "compilerOptions": {"target": "es2020", "lib": ["es2020"], "types": []},
+    "include": ["millrace.d.ts", "channels", "code-templates", "global-scripts"]
+}
+)");
 }
 
 Result<void> markFolder(const FolderTree &tree)

@@ -53,11 +53,18 @@ QString mainFileOf(FolderItemKind kind);
 QString folderOf(FolderItemKind kind);
 /// Returns the top-level files and folders that Millrace uses.
 QStringList folderEntries();
-/// Returns the files of an item, relative to its folder and without secrets.
-FileSet filesOf(FolderItemKind kind, const FolderItem &item);
+/// Returns the files of an item, relative to its folder and without secrets. They keep the names
+/// that they have in `present`.
+FileSet filesOf(FolderItemKind kind, const FolderItem &item, const FileSet &present = {});
+/// Like filesOf(), in the layout of Millrace 1.0. Workspaces store digests of this form.
+FileSet numberedFilesOf(FolderItemKind kind, const FolderItem &item);
+/// Returns the scripts that a readable item has in files of their own.
+std::vector<ScriptFile> scriptFilesOf(const FoundItem &found);
 
 /// Creates the marker file unless there is one. Fails with Io.
 Result<void> markFolder(const FolderTree &tree);
+/// Writes the files that give editors completion, but replaces none of the user's. Fails with Io.
+Result<void> addEditorSupport(const FolderTree &tree);
 /// Keeps git from converting the line endings of this kind of item, unless the user has a
 /// .gitattributes file in that place. Fails with Io.
 Result<void> protectLineEndings(const FolderTree &tree, FolderItemKind kind);

@@ -2,7 +2,9 @@
 #include "engine/workspace_files/folder_sync.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel_xml/combined_edits.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/channel_xml/xml_tree.h"
 #include "engine/events/event_bus.h"
 #include "engine/workspace/event_log.h"
 #include "engine/workspace_files/script_secrets.h"
@@ -16,6 +18,8 @@ namespace millrace {
 namespace {
 
 const QString agreedItemsCategory = u"folderItems"_s;
+// The documents that both sides last agreed on, under the same names. Read only to combine edits.
+const QString agreedDocumentsCategory = u"folderDocuments"_s;
 
 QByteArray contentDigest(const QByteArray &content)
 {
@@ -37,9 +41,31 @@ QByteArray fileSetDigest(const FileSet &files)
     return files.isEmpty() ? QByteArray() : contentDigest(list);
 }
 
-FileSet filesOf(const FolderKey &key, const std::optional<FolderItem> &item)
+QString settingNameOf(const FolderKey &key)
 {
-    return item ? filesOf(key.kind, *item) : FileSet();
+    return QString::fromLatin1(contentDigest(key.toString().toUtf8()));
+}
+
+QByteArray digestOf(const FolderKey &key, const std::optional<FolderItem> &item)
+{
+    return item ? fileSetDigest(numberedFilesOf(key.kind, *item)) : QByteArray();
+}
+
+// Returns what the files can say about a document.
+PropertyTree asInFiles(const PropertyTree &document)
+{
+    return withoutStepNumbers(withoutSecrets(document));
+}
+
+QStringList differingPaths(const FileSet &ours, const FileSet &theirs)
+{
+    QStringList paths = ours.keys() + theirs.keys();
+    paths.removeDuplicates();
+    paths.removeIf([&](const QString &path) {
+        return ours.contains(path) == theirs.contains(path)
+            && ours.value(path) == theirs.value(path);
+    });
+    return paths;
 }
 
 FileSet filesOf(const std::optional<FoundItem> &found)
@@ -85,10 +111,12 @@ FolderSync::FolderSync(const QString &folder, FolderItems &items, ConfigurationS
 
 Result<StoredSettings> FolderSync::resetChanges(ConfigurationStore &store)
 {
-    ASSIGN_OR_RETURN(const QStringList names, store.settingNames(agreedItemsCategory));
     StoredSettings removals;
-    for (const QString &name : names)
-        removals.push_back({agreedItemsCategory, name, std::nullopt});
+    for (const QString &category : {agreedItemsCategory, agreedDocumentsCategory}) {
+        ASSIGN_OR_RETURN(const QStringList names, store.settingNames(category));
+        for (const QString &name : names)
+            removals.push_back({category, name, std::nullopt});
+    }
     return removals;
 }
 
@@ -156,11 +184,15 @@ Result<void> FolderSync::saveAgreed(const Pairs &pairs)
                                  {u"name"_s, agreed.name},
                                  {u"workspace"_s, QLatin1String(agreed.workspace)},
                                  {u"files"_s, files}};
-        changes.push_back({agreedItemsCategory,
-                           QString::fromLatin1(contentDigest(key.toString().toUtf8())),
-                           std::nullopt});
+        changes.push_back({agreedItemsCategory, settingNameOf(key), std::nullopt});
         if (agreed != Agreed())
             changes.back().value = QString::fromUtf8(QJsonDocument(object).toJson());
+        if (agreed.workspace == pair.stored.workspace)
+            continue;
+        changes.push_back({agreedDocumentsCategory, settingNameOf(key), std::nullopt});
+        if (pair.workspace && agreed.workspace == digestOf(key, pair.workspace))
+            changes.back().value = QString::fromUtf8(
+                writeProperties(asInFiles(pair.workspace->document)));
     }
     return m_store.saveSettings(changes);
 }
@@ -190,31 +222,44 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
     using Kind = FolderIssue::Kind;
     if (pair.found && !pair.found->item)
         return describe(key, pair, Kind::Error, pair.found->item.error().message);
-    const FileSet ours = filesOf(key, pair.workspace);
+    if (key.kind == FolderItemKind::Channel && pair.workspace && !pair.found
+        && pair.agreed.files.isEmpty() && !pair.agreed.workspace.isEmpty())
+        return describe(key, pair, Kind::SetAside);
+    const QByteArray ours = digestOf(key, pair.workspace);
     const FileSet theirs = filesOf(pair.found);
-    const bool isWorkspaceChanged = fileSetDigest(ours) != pair.agreed.workspace;
+    const bool isWorkspaceChanged = ours != pair.agreed.workspace;
     const bool areFilesChanged = fileDigests(theirs) != pair.agreed.files;
     const auto differsOnlyInLayout = [&pair] {
-        return pair.workspace && pair.found
-            && *pair.found->item
-            == FolderItem{withoutSecrets(pair.workspace->document), pair.workspace->tests};
+        return pair.workspace && pair.found && pair.found->item->tests == pair.workspace->tests
+            && withoutStepNumbers(pair.found->item->document)
+            == asInFiles(pair.workspace->document);
     };
-    if (ours == theirs || (!isWorkspaceChanged && !areFilesChanged) || differsOnlyInLayout()) {
+    if ((!isWorkspaceChanged && !areFilesChanged) || ours == fileSetDigest(theirs)
+        || differsOnlyInLayout()) {
         markAgreed(key, pair);
         return std::nullopt;
     }
     if (isWorkspaceChanged) {
+        if (areFilesChanged && direction == Direction::Both)
+            return combine(key, pair);
         if (areFilesChanged || (!pair.workspace && !m_seen.contains(key)))
             return describe(key, pair, Kind::Conflict);
         const Result<void> written = writeFiles(key, pair, Overwrite::Unchanged);
         return written ? std::nullopt
                        : std::optional(describe(key, pair, Kind::Error, written.error().message));
     }
-    if (!pair.found)
+    if (!pair.found && standingConsent(key) == FolderItems::Consent::None)
         return describe(key, pair, Kind::Deleted);
     if (direction == Direction::WriteOnly)
         return std::nullopt;
-    const auto outcome = takeFiles(key, pair, FolderItems::Consent::None);
+    if (!pair.found) {
+        if (const auto removed = m_items.remove(key, UndeliveredMessages::Protect); !removed)
+            return describe(key, pair, Kind::Error, removed.error().message);
+        pair.workspace.reset();
+        markAgreed(key, pair);
+        return std::nullopt;
+    }
+    const auto outcome = takeFiles(key, pair, standingConsent(key));
     if (!outcome)
         return describe(key, pair, Kind::Error, outcome.error().message);
     return *outcome == FolderItems::Outcome::Stored
@@ -222,11 +267,72 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
         : std::optional(describe(key, pair, Kind::NeedsReview));
 }
 
+// Trust covers only the code, because that waits for a deployment.
+FolderItems::Consent FolderSync::standingConsent(const FolderKey &key) const
+{
+    const bool isCode = key.kind == FolderItemKind::CodeTemplates
+        || key.kind == FolderItemKind::GlobalScripts;
+    return isCode && m_trust == FolderTrust::Trusted ? FolderItems::Consent::Given
+                                                     : FolderItems::Consent::None;
+}
+
+// Returns the item with the changes of both sides, unless they overlap.
+std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair &pair) const
+{
+    const auto xml = m_store.setting(agreedDocumentsCategory, settingNameOf(key));
+    if (!pair.workspace || !pair.found || !xml || !*xml)
+        return std::nullopt;
+    const FolderItem &ours = *pair.workspace;
+    const FolderItem &theirs = *pair.found->item;
+    const Result<PropertyTree> base = readXml((*xml)->toUtf8());
+    // A new secret shows in neither version. Storing restores the workspace's.
+    const std::optional<PropertyTree> document = base
+        ? combineEdits(*base, asInFiles(ours.document), withoutStepNumbers(theirs.document))
+        : std::nullopt;
+    if (!document)
+        return std::nullopt;
+    const auto hasAgreedTests = [&pair](const FolderItem &side) {
+        QMap<QString, QByteArray> agreed;
+        for (auto file = pair.agreed.files.begin(); file != pair.agreed.files.end(); ++file) {
+            if (file.key().startsWith(u"tests/"))
+                agreed.insert(file.key().section(u'/', 1), file.value());
+        }
+        return fileDigests(side.tests) == agreed;
+    };
+    if (hasAgreedTests(ours) || ours.tests == theirs.tests)
+        return FolderItem{withStepNumbers(*document), theirs.tests};
+    if (hasAgreedTests(theirs))
+        return FolderItem{withStepNumbers(*document), ours.tests};
+    return std::nullopt;
+}
+
+std::optional<FolderIssue> FolderSync::combine(const FolderKey &key, Pair &pair)
+{
+    const std::optional<FolderItem> both = combined(key, pair);
+    if (!both)
+        return describe(key, pair, FolderIssue::Kind::Conflict);
+    const Agreed before = pair.agreed;
+    const FolderItem theirs = *pair.found->item;
+    pair.found->item = *both;
+    const auto outcome = takeFiles(key, pair, standingConsent(key));
+    if (!outcome || *outcome != FolderItems::Outcome::Stored) {
+        pair.agreed = before;
+        pair.found->item = theirs;
+        return describe(key, pair, FolderIssue::Kind::Conflict);
+    }
+    pair.agreed.name = theirs.name();
+    pair.agreed.workspace = digestOf(key, theirs); // The files still lack our changes.
+    const Result<void> written = writeFiles(key, pair, Overwrite::Unchanged);
+    return written
+        ? std::nullopt
+        : std::optional(describe(key, pair, FolderIssue::Kind::Error, written.error().message));
+}
+
 void FolderSync::markAgreed(const FolderKey &key, Pair &pair)
 {
     pair.agreed = {pair.found ? pair.found->folder : QString(),
                    pair.workspace ? pair.workspace->name() : QString(),
-                   fileSetDigest(filesOf(key, pair.workspace)), fileDigests(filesOf(pair.found))};
+                   digestOf(key, pair.workspace), fileDigests(filesOf(pair.found))};
 }
 
 // Leaves the files as they are, even if Millrace would format them differently, so that a checkout
@@ -236,9 +342,9 @@ Result<FolderItems::Outcome> FolderSync::takeFiles(const FolderKey &key, Pair &p
 {
     const FolderItem proposed = *pair.found->item;
     const std::optional<FolderItem> before = pair.workspace;
-    const auto outcome = m_items.store(key, proposed, consent, pair.workspace);
+    const auto outcome = m_items.store(key, proposed, consent, m_trust, pair.workspace);
     if (pair.workspace != before) {
-        pair.agreed.workspace = fileSetDigest(filesOf(key, pair.workspace));
+        pair.agreed.workspace = digestOf(key, pair.workspace);
         m_events.publish(auditEvent(u"Import from files"_s,
                                     outcome ? Result<void>() : outcome.error(),
                                     {{u"item"_s, key.toString()}}));
@@ -293,8 +399,8 @@ Result<QString> FolderSync::prepareFolder(const FolderKey &key, Pair &pair) cons
 Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite)
 {
     ASSIGN_OR_RETURN(const QString folder, prepareFolder(key, pair));
-    const FileSet wanted = filesOf(key, pair.workspace);
     const FileSet seen = filesOf(pair.found);
+    const FileSet wanted = pair.workspace ? filesOf(key.kind, *pair.workspace, seen) : FileSet();
     const QMap<QString, QByteArray> &owned = pair.agreed.files;
     const QString mainFile = mainFileOf(key.kind);
 
@@ -339,7 +445,7 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
 }
 
 FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderIssue::Kind kind,
-                                 const QString &error)
+                                 const QString &error) const
 {
     const FolderItem *theirs = pair.found && pair.found->item ? &*pair.found->item : nullptr;
     const FolderItem *ours = pair.workspace ? &*pair.workspace : nullptr;
@@ -353,47 +459,71 @@ FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderI
         ? mainFileOf(key.kind)
         : (folder.isEmpty() ? folderOf(key.kind) : folder).chopped(1);
     issue.error = error;
-    issue.version = fileSetDigest(filesOf(key, pair.workspace)) + '/'
-        + fileSetDigest(filesOf(pair.found));
+    issue.version = digestOf(key, pair.workspace) + '/' + fileSetDigest(filesOf(pair.found));
     if (ours)
         issue.workspace = std::make_shared<PropertyTree>(withoutSecrets(ours->document));
     if (theirs)
         issue.files = std::make_shared<PropertyTree>(withoutSecrets(theirs->document));
     if (ours && theirs) {
-        issue.changedTests = ours->tests.keys() + theirs->tests.keys();
-        issue.changedTests.removeDuplicates();
-        issue.changedTests.removeIf([&](const QString &path) {
-            return ours->tests.contains(path) == theirs->tests.contains(path)
-                && ours->tests.value(path) == theirs->tests.value(path);
-        });
+        issue.changedTests = differingPaths(ours->tests, theirs->tests);
+        const FileSet &present = pair.found->files;
+        for (const QString &path :
+             differingPaths(filesOf(key.kind, *ours, present), filesOf(key.kind, *theirs, present)))
+            issue.changedFiles << folder + path;
     }
+    issue.channels = m_items.channelsAffectedBy(
+        key, pair.found && !theirs ? pair.found->item.error() : Result<const FolderItem *>(theirs));
     issue.canKeepWorkspace = ours || !pair.agreed.files.isEmpty();
     issue.canTakeFiles = kind != FolderIssue::Kind::Error;
     return issue;
 }
 
-Result<void> FolderSync::resolve(const FolderIssue &issue, FolderSide side)
+Result<void> FolderSync::resolve(const FolderIssue &issue, FolderSide side,
+                                 UndeliveredMessages undelivered)
 {
     if (!(side == FolderSide::Files ? issue.canTakeFiles : issue.canKeepWorkspace)) {
         return Error{ErrorCode::Invalid,
                      issue.error.isEmpty() ? u"The workspace has no version of it"_s : issue.error};
     }
+    return decide(issue, [&](const FolderKey &key, Pair &pair) -> Result<void> {
+        if (side == FolderSide::Workspace)
+            return writeFiles(key, pair, Overwrite::Changed);
+        if (!pair.found)
+            return m_items.remove(key, undelivered);
+        RETURN_IF_ERROR(pair.found->item);
+        RETURN_IF_ERROR(takeFiles(key, pair, FolderItems::Consent::Given));
+        return {};
+    });
+}
+
+// Both sides then agree that there are no files, so files that return count as a change.
+Result<void> FolderSync::setAside(const FolderIssue &issue)
+{
+    if (issue.itemKind != FolderItemKind::Channel || !issue.workspace || issue.files
+        || issue.kind == FolderIssue::Kind::Error)
+        return Error{ErrorCode::Invalid, u"Only a channel whose files are gone can be set aside"_s};
+    return decide(issue, [this](const FolderKey &key, Pair &pair) -> Result<void> {
+        const bool hasOwnChanges = digestOf(key, pair.workspace) != pair.agreed.workspace;
+        RETURN_IF_ERROR(m_items.setAside(key.id));
+        ASSIGN_OR_RETURN(pair.workspace, m_items.find(key));
+        pair.agreed.files.clear();
+        if (!hasOwnChanges)
+            pair.agreed.workspace = digestOf(key, pair.workspace);
+        return {};
+    });
+}
+
+// Runs `action` on the item of `issue`, unless either side has changed since.
+Result<void> FolderSync::decide(
+    const FolderIssue &issue, const std::function<Result<void>(const FolderKey &, Pair &)> &action)
+{
     std::vector<FolderIssue> strays;
     ASSIGN_OR_RETURN(Pairs pairs, readPairs(strays));
     for (auto &[key, pair] : pairs) {
         if (key.toString() != issue.item
             || describe(key, pair, issue.kind).version != issue.version)
             continue;
-        Result<void> state;
-        if (side == FolderSide::Workspace) {
-            state = writeFiles(key, pair, Overwrite::Changed);
-        } else if (!pair.found) {
-            state = m_items.remove(key);
-        } else if (!pair.found->item) {
-            state = pair.found->item.error();
-        } else if (const auto taken = takeFiles(key, pair, FolderItems::Consent::Given); !taken) {
-            state = taken.error();
-        }
+        const Result<void> state = action(key, pair);
         const Result<void> saved = saveAgreed(pairs);
         return state ? saved : state;
     }

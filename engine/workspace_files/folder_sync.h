@@ -11,7 +11,8 @@ namespace millrace {
 class EventBus;
 
 /// Synchronizes a workspace with one folder. It remembers the digests of both sides of each item
-/// when they last agreed, and copies a side only over one that has not changed since.
+/// when they last agreed, and copies a side only over one that has not changed since. If both
+/// have, edits to different scripts are combined.
 ///
 /// Methods block. Not thread-safe.
 class FolderSync
@@ -28,11 +29,15 @@ public:
     static Result<StoredSettings> resetChanges(ConfigurationStore &store);
 
     const FolderTree &tree() const { return m_tree; }
+    void setTrust(FolderTrust trust) { m_trust = trust; }
     /// Copies the changes of each side and returns what is left.
     FolderStatus synchronize(Direction direction);
     /// Replaces the other side of an issue's item with `side`. Fails with Busy if either side has
     /// changed since, and otherwise as FolderService::resolve() documents.
-    Result<void> resolve(const FolderIssue &issue, FolderSide side);
+    Result<void> resolve(const FolderIssue &issue, FolderSide side,
+                         UndeliveredMessages undelivered);
+    /// Implements FolderService::setAside(), and fails like resolve().
+    Result<void> setAside(const FolderIssue &issue);
 
 private:
     /// An item when both sides last agreed. A side that did not exist has an empty digest.
@@ -41,7 +46,8 @@ private:
         QString folder;
         QString name;
         QByteArray workspace;
-        QMap<QString, QByteArray> files; ///< Only these files are ever deleted.
+        /// Only these files are ever deleted. A channel that is set aside has none.
+        QMap<QString, QByteArray> files;
 
         bool operator==(const Agreed &) const = default;
     };
@@ -60,18 +66,24 @@ private:
     Result<Pairs> readPairs(std::vector<FolderIssue> &strays) const;
     Result<void> saveAgreed(const Pairs &pairs);
     std::optional<FolderIssue> reconcile(const FolderKey &key, Pair &pair, Direction direction);
+    std::optional<FolderIssue> combine(const FolderKey &key, Pair &pair);
+    std::optional<FolderItem> combined(const FolderKey &key, const Pair &pair) const;
+    FolderItems::Consent standingConsent(const FolderKey &key) const;
+    Result<void> decide(const FolderIssue &issue,
+                        const std::function<Result<void>(const FolderKey &, Pair &)> &action);
     Result<FolderItems::Outcome> takeFiles(const FolderKey &key, Pair &pair,
                                            FolderItems::Consent consent);
     Result<void> writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite);
     Result<QString> prepareFolder(const FolderKey &key, Pair &pair) const;
     static void markAgreed(const FolderKey &key, Pair &pair);
-    static FolderIssue describe(const FolderKey &key, const Pair &pair, FolderIssue::Kind kind,
-                                const QString &error = {});
+    FolderIssue describe(const FolderKey &key, const Pair &pair, FolderIssue::Kind kind,
+                         const QString &error = {}) const;
 
     const FolderTree m_tree;
     FolderItems &m_items;
     ConfigurationStore &m_store;
     EventBus &m_events;
+    FolderTrust m_trust = FolderTrust::Untrusted;
     /// The items that the workspace has had in this run. Any other may be damaged, not deleted.
     std::set<FolderKey> m_seen;
 };

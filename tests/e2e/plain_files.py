@@ -14,6 +14,7 @@ from xml.etree import ElementTree
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from driver import TESTS
+from git_folders import commit, git
 from harness import check, option_parser, run_checks
 from import_sandbox import ImportSandbox
 
@@ -28,32 +29,6 @@ CHANNEL = re.sub(
 CHANNEL = CHANNEL.replace("<password>anonymous<", "<password>hunter2<")
 NAME = ["--channel", "adt_mllp_basic"]
 MESSAGE = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\nPID|1||7||DOE^JO||19700101|{}\n"
-
-
-def git(folder, *args):
-    """Runs git with the line ending conversion that is usual on Windows."""
-    settings = [
-        "-c",
-        "core.autocrlf=true",
-        "-c",
-        "user.name=Test",
-        "-c",
-        "user.email=test@example.org",
-    ]
-    environment = {**os.environ, "GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
-    return subprocess.run(
-        ["git", *settings, "-C", folder, *args],
-        env=environment,
-        check=True,
-        capture_output=True,
-        text=True,
-    ).stdout
-
-
-def commit(folder):
-    git(folder, "init")
-    git(folder, "add", "--all")
-    git(folder, "commit", "-m", "Change")
 
 
 def linked(w):

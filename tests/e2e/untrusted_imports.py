@@ -67,11 +67,18 @@ def shared_code_is_held_back(w):
         "global_script": backup(global_deploy(w.mark("global_script"))),
     }
     warnings = [w.imports(text, "--replace") for text in files.values()]
-    assert w.restart(channel("later", "var mine;")) == {"mine"}
+
+    def marks_of_deploying(*texts):
+        with w.running_xml(*texts):
+            w.run("deploy", "--channel", "lab")
+        return w.take_marks()
+
+    assert marks_of_deploying(channel("later", "var mine;")) == {"mine"}
     assert all("held back" in warning for warning in warnings), warnings
     for text in files.values():
         assert "held back" not in w.imports(text, "--replace", "--accept", "all")
-    assert w.restart() == set(files)
+    assert w.restart() == {"mine"}  # Accepted code waits for a deployment, like a saved edit.
+    assert marks_of_deploying() == {"mine", *files}
 
 
 @check

@@ -5,6 +5,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/command_registry.h"
 #include "ui/history/files_page.h"
 #include "ui/search/search_page.h"
 #include "ui/search/search_results.h"
@@ -182,6 +183,74 @@ private Q_SLOTS:
         const QLabel *summary = m_user->see<QLabel>("filesSummary");
         QTRY_VERIFY(summary->text().endsWith(u".js:1"));
         QVERIFY(!summary->text().contains(u"swordfish"));
+    }
+
+    void worksWithAnOutsideEditor()
+    {
+        const QTemporaryDir folder;
+        const QString step = folder.filePath(u"channels/one/source/transformer/count.js"_s);
+        const QString deployScript = folder.filePath(u"channels/one/deploy.js"_s);
+        const auto snapshot = [this] { return engine().channels().snapshots().front(); };
+        require(engine().folder().link(folder.path()));
+        require(engine().deployment().apply(ChannelAction::Deploy, id));
+        m_user->window()->navigateTo({u"files"_s, {}, {}});
+        QVERIFY(m_user->click("tool.files.trust") && m_user->clickLink(u"Trust"_s)
+                && waitForIdle());
+
+        // Another script changes while the editor has unsaved edits. The preview needs no consent.
+        QVERIFY(openStepAt(2, 10));
+        m_user->type(u"00"_s);
+        QVERIFY(waitForIdle());
+        putContent(deployScript, "var outside;");
+        QVERIFY(await(engine().folder().synchronize()) && waitForIdle());
+        QVERIFY(!snapshot().needsReview);
+        QVERIFY(press(Qt::Key_F9));
+        QVERIFY2(differences().contains(u"var outside;") && differences().contains(u"var b = 200;"),
+                 qPrintable(differences()));
+        m_user->keepScreen("deploy-review-changes");
+
+        // The files change again while the review is open.
+        putContent(step, "<<<<<<< HEAD\n");
+        QVERIFY(m_user->click("reviewDeploy") && waitForIdle());
+        QVERIFY(m_user->see<QLabel>("fileDifferences")->text().contains(u"count.js: line 1"));
+        QCOMPARE(snapshot().deployedRevision, 1);
+        QVERIFY(m_user->click("reviewDeploy") && waitForIdle());
+        QCOMPARE(snapshot().deployedRevision, snapshot().revision);
+        QCOMPARE(saved().value("deployScript"), "var outside;");
+
+        m_user->window()->registry()->run(u"channel.tests"_s);
+        QVERIFY(m_user->click("ignoreFiles") && m_user->see("testsPage"));
+    }
+
+    void isAskedBeforeUndeliveredMessagesAreDeleted()
+    {
+        const QTemporaryDir folder;
+        PropertyTree tree = saved();
+        tree.set(QByteArray(destinationPath) + "destinationConnectorProperties/queueEnabled",
+                 "true");
+        save(tree);
+        require(engine().folder().link(folder.path()));
+        require(engine().deployment().apply(ChannelAction::Deploy, id));
+        require(engine().deployment().stopConnector(id, 1));
+        RawMessage message;
+        message.content = "waiting";
+        require(engine().messages().send(id, message));
+
+        QVERIFY(openStepAt(1, 1));
+        m_user->window()->registry()->run(u"channel.remove"_s);
+        QVERIFY(m_user->clickLink(u"Delete channel and messages"_s) && waitForIdle());
+        QVERIFY(m_user->clickLink(u"Keep channel"_s));
+
+        QVERIFY(QDir(folder.filePath(u"channels/one"_s)).removeRecursively());
+        QVERIFY(await(engine().folder().synchronize()));
+        QVERIFY(m_user->clickLink(u"Show files"_s));
+        m_user->keepScreen("files-deleted");
+        QVERIFY(m_user->click("setAside") && waitForIdle());
+        QCOMPARE(m_user->cell("fileIssues", u"One"_s, u"State"_s), u"Set aside"_s);
+        QVERIFY(m_user->click("takeFiles") && m_user->clickLink(u"Delete"_s) && waitForIdle());
+        QCOMPARE(engine().channels().snapshots().at(0).statistics.current.queued, 1);
+        QVERIFY(m_user->clickLink(u"Discard them and delete"_s) && waitForIdle());
+        QVERIFY(engine().channels().snapshots().empty());
     }
 
     void searchesEditsButNoPasswords()

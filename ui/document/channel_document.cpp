@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/channel_document.h"
 
+#include "engine/authoring/document_changes.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
 #include "ui/document/tree_change.h"
@@ -149,13 +150,24 @@ void ChannelDocument::compareWithStored()
     const auto stored = m_channelService.channelConfig(id());
     if (!stored || stored->document == m_stored)
         return;
+    flush();
     if (!isModified()) {
         reload();
         return;
     }
+    const auto both = authoring::combineWithStored(m_saved, tree(), stored->document);
+    Result<ChannelConfig> combined = both ? authoring::readChannel(*both) : Error();
     m_stored = stored->document;
     m_saved = m_stored; // No undo state matches the stored version now.
-    Q_EMIT changedExternally();
+    if (!combined) {
+        Q_EMIT changedExternally();
+        return;
+    }
+    m_channel = std::move(*combined);
+    m_baseRevision = stored->revision;
+    m_undoStack.clear(); // Its steps would take back the other change too.
+    Q_EMIT changed();
+    updateModified();
 }
 
 void ChannelDocument::reload()

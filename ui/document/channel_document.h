@@ -63,8 +63,9 @@ public:
     /// to the latest request. Fails with Busy if it would overwrite a change for which
     /// changedExternally() has not been emitted yet.
     void save();
-    /// Checks whether the stored channel was changed by someone else. If so, reloads it, or emits
-    /// changedExternally() if there are unsaved edits.
+    /// Checks whether the stored channel was changed by someone else. If so, reloads it. Unsaved
+    /// edits are combined with it if they concern different scripts, or else changedExternally() is
+    /// emitted.
     void compareWithStored();
     /// Loads the stored channel, discarding unsaved edits.
     void reload();

@@ -32,6 +32,8 @@ QString issueName(const FolderIssue &issue)
     case FolderItemKind::Alerts: return FilesPage::tr("Alerts");
     case FolderItemKind::Groups: return FilesPage::tr("Groups");
     case FolderItemKind::Tags: return FilesPage::tr("Tags");
+    case FolderItemKind::DocumentTypes: return FilesPage::tr("Document types");
+    case FolderItemKind::As4: return FilesPage::tr("AS4 policies and profiles");
     }
     return issue.name.isEmpty() ? issue.path : issue.name;
 }
@@ -52,9 +54,18 @@ std::pair<QString, QString> issueTexts(const FolderIssue &issue)
                 FilesPage::tr("The change in the files can affect other channels.")};
     case FolderIssue::Kind::Deleted:
         return {FilesPage::tr("Deleted"), FilesPage::tr("This was deleted in the files.")};
+    case FolderIssue::Kind::SetAside:
+        return {FilesPage::tr("Set aside"),
+                FilesPage::tr("This channel is disabled and keeps its messages. When its files "
+                              "return, deploy it to deliver what is queued.")};
     case FolderIssue::Kind::Error: break;
     }
     return {FilesPage::tr("Error"), issue.error};
+}
+
+bool isDeletedChannel(const FolderIssue &issue)
+{
+    return issue.itemKind == FolderItemKind::Channel && !issue.files && issue.error.isEmpty();
 }
 
 QString secretsWarning(const QStringList &places)
@@ -90,6 +101,7 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     QAction *choose = addToolCommand(tools, u"files.link"_s, tr("Link a folder…"), u"folder"_s);
     m_synchronize = addToolCommand(tools, u"files.synchronize"_s, tr("Synchronize now"),
                                    u"refresh"_s);
+    m_trust = addToolCommand(tools, u"files.trust"_s, tr("Trust this folder…"), u"check"_s);
     m_unlink = addToolCommand(tools, u"files.unlink"_s, tr("Unlink"), u"close"_s);
     m_summary = makeParagraph(u"filesSummary"_s, this);
 
@@ -124,6 +136,7 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     });
     connect(m_synchronize, &QAction::triggered, this,
             [this] { await(m_service.synchronize(), tr("The files were not synchronized.")); });
+    connect(m_trust, &QAction::triggered, this, &FilesPage::changeTrust);
     connect(m_unlink, &QAction::triggered, this,
             [this] { await(m_service.unlink(), tr("The folder is still linked.")); });
     connect(m_table, &QTreeWidget::currentItemChanged, this, &FilesPage::showIssue);
@@ -140,6 +153,13 @@ QWidget *FilesPage::makeDetails()
     m_take->setObjectName(u"takeFiles"_s);
     m_keep = new QPushButton(tr("Use the workspace (−)"), pane);
     m_keep->setObjectName(u"keepWorkspace"_s);
+    m_setAside = new QPushButton(tr("Undeploy and keep"), pane);
+    m_setAside->setObjectName(u"setAside"_s);
+    m_setAside->setToolTip(tr("Keep the channel and its messages until its files return"));
+    connect(m_setAside, &QPushButton::clicked, this, [this] {
+        const FolderIssue issue = *selectedIssue();
+        await(m_service.setAside(issue.item), tr("%1 still differs.").arg(issueName(issue)));
+    });
     connect(m_take, &QPushButton::clicked, this, &FilesPage::takeFiles);
     connect(m_keep, &QPushButton::clicked, this,
             [this] { resolve(*selectedIssue(), FolderSide::Workspace); });
@@ -147,6 +167,7 @@ QWidget *FilesPage::makeDetails()
     buttons->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
                                 scaled(8, this));
     buttons->setSpacing(scaled(8, this));
+    buttons->addWidget(m_setAside);
     buttons->addWidget(m_keep);
     buttons->addWidget(m_take);
     buttons->addStretch();
@@ -170,6 +191,7 @@ void FilesPage::await(const QFuture<Result<void>> &future, const QString &failur
     m_summary->setText(tr("Synchronizing…"));
     m_take->setEnabled(false);
     m_keep->setEnabled(false);
+    m_setAside->setEnabled(false);
     whenReady(this, future, [this, failure](const Result<void> &outcome) {
         if (!outcome)
             m_bar->show(MessageBar::Kind::Error, failure, outcome.error().message);
@@ -184,6 +206,9 @@ void FilesPage::reload()
     const bool isLinked = !m_status.folder.isEmpty();
     m_synchronize->setEnabled(isLinked);
     m_unlink->setEnabled(isLinked);
+    m_trust->setEnabled(isLinked);
+    m_trust->setText(m_status.trust == FolderTrust::Trusted ? tr("Stop trusting")
+                                                            : tr("Trust this folder…"));
     const QString folder = QDir::toNativeSeparators(m_status.folder);
     if (!m_status.error.isEmpty()) {
         m_summary->setText(tr("Nothing is synchronized with %1.").arg(folder) + u'\n'
@@ -235,6 +260,9 @@ void FilesPage::showIssue()
     const FolderIssue *issue = selectedIssue();
     m_take->setEnabled(issue && issue->canTakeFiles);
     m_keep->setEnabled(issue && issue->canKeepWorkspace);
+    m_setAside->setVisible(issue && isDeletedChannel(*issue)
+                           && issue->kind != FolderIssue::Kind::SetAside);
+    m_setAside->setEnabled(true);
     if (!issue)
         return;
     m_explanation->setText(issueTexts(*issue).second);
@@ -250,19 +278,54 @@ void FilesPage::showIssue()
                        issue->files ? *issue->files : PropertyTree(), tests);
 }
 
+void FilesPage::changeTrust()
+{
+    const auto set = [this](FolderTrust trust) {
+        await(m_service.setTrust(trust), tr("The trust in the folder was not changed."));
+    };
+    if (m_status.trust == FolderTrust::Trusted)
+        return set(FolderTrust::Untrusted);
+    m_bar->show(
+        MessageBar::Kind::Warning, tr("Trust everyone who can change this folder?"),
+        tr("Channels and code in its files then count as your own edits: previews and tests "
+           "run them without asking. Running channels still change only when you deploy."),
+        {{tr("Trust"), [set] { set(FolderTrust::Trusted); }}});
+}
+
 void FilesPage::takeFiles()
 {
     const FolderIssue issue = *selectedIssue();
-    if (issue.files || issue.itemKind != FolderItemKind::Channel)
+    if (!isDeletedChannel(issue))
         return resolve(issue, FolderSide::Files);
     m_bar->show(MessageBar::Kind::Warning, tr("Delete the channel %1?").arg(issueName(issue)),
                 tr("It is undeployed, and its stored messages are deleted too."),
-                {{tr("Delete"), [this, issue] { resolve(issue, FolderSide::Files); }}});
+                {{tr("Delete"), [this, issue] { deleteChannel(issue); }}});
 }
 
-void FilesPage::resolve(const FolderIssue &issue, FolderSide side)
+void FilesPage::deleteChannel(const FolderIssue &issue)
 {
-    await(m_service.resolve(issue.item, issue.version, side),
+    m_bar->dismiss();
+    const auto discard = [this, issue] {
+        resolve(issue, FolderSide::Files, UndeliveredMessages::Discard);
+    };
+    whenReady(this, m_service.resolve(issue.item, issue.version, FolderSide::Files),
+              [this, discard, name = issueName(issue)](const Result<void> &deleted) {
+                  if (!deleted && deleted.error().code == ErrorCode::Conflict) {
+                      m_bar->show(MessageBar::Kind::Warning,
+                                  tr("Discard the undelivered messages of %1?").arg(name),
+                                  deleted.error().message,
+                                  {{tr("Discard them and delete"), discard}});
+                  } else if (!deleted) {
+                      m_bar->show(MessageBar::Kind::Error, tr("%1 still differs.").arg(name),
+                                  deleted.error().message);
+                  }
+                  reload();
+              });
+}
+
+void FilesPage::resolve(const FolderIssue &issue, FolderSide side, UndeliveredMessages undelivered)
+{
+    await(m_service.resolve(issue.item, issue.version, side, undelivered),
           tr("%1 still differs.").arg(issueName(issue)));
 }
 

@@ -39,8 +39,11 @@ private:
     void reload();
     void showIssue();
     const FolderIssue *selectedIssue() const;
+    void changeTrust();
     void takeFiles();
-    void resolve(const FolderIssue &issue, FolderSide side);
+    void deleteChannel(const FolderIssue &issue);
+    void resolve(const FolderIssue &issue, FolderSide side,
+                 UndeliveredMessages undelivered = UndeliveredMessages::Protect);
     void await(const QFuture<Result<void>> &future, const QString &failure);
 
     FolderService &m_service;
@@ -48,6 +51,7 @@ private:
     MessageBar *m_bar;
     QAction *m_synchronize = nullptr;
     QAction *m_unlink = nullptr;
+    QAction *m_trust = nullptr;
     QLabel *m_summary = nullptr;
     QSplitter *m_issues = nullptr;
     QTreeWidget *m_table = nullptr;
@@ -55,6 +59,7 @@ private:
     ChangesView *m_changes = nullptr;
     QPushButton *m_take = nullptr;
     QPushButton *m_keep = nullptr;
+    QPushButton *m_setAside = nullptr;
 };
 
 } // namespace millrace::ui

@@ -9,5 +9,6 @@ millrace_add_module(millrace_ui_review
     SOURCES
         deploy_review.cpp
         diff_view.cpp
+        file_differences.cpp
         import_review_dialog.cpp
 )

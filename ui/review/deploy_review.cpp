@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/review/deploy_review.h"
 
+#include "engine/authoring/document_changes.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/review/diff_view.h"
+#include "ui/review/file_differences.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 
@@ -10,6 +13,7 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QLabel>
+#include <QPointer>
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -18,42 +22,87 @@ namespace millrace::ui {
 
 namespace {
 
-using Reviews = Result<std::vector<ChannelReview>>;
+using Review = Result<DeploymentReview>;
 
 class DeployReviewDialog : public QDialog
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::DeployReviewDialog)
 
 public:
-    DeployReviewDialog(const Reviews &reviews, QWidget *parent) : QDialog(parent)
+    DeployReviewDialog(const Review &review, QWidget *parent) : QDialog(parent)
     {
         setObjectName(u"deployReview"_s);
-        setWindowTitle(tr("Deploy imported channels"));
-        resize(scaled(900, this), scaled(480, this));
-        auto *text = new QLabel(
-            reviews ? tr("An imported channel runs with your permissions. Check what it uses "
-                         "before you deploy it. Scripts can do more than this list shows, so "
-                         "deploy only files that you trust.")
-                    : reviews.error().message,
-            this);
-        text->setWordWrap(true);
+        const bool hasImports = review && !review->imports.empty();
+        const bool differs = review && !review->fileDifferences.isEmpty();
+        setWindowTitle(hasImports ? tr("Deploy imported channels") : tr("Review before deploying"));
+        auto *column = new QVBoxLayout(this);
+        if (!review)
+            column->addWidget(makeText(review.error().message));
+        if (differs)
+            column->addWidget(makeFileDifferencesNotice(review->fileDifferences, this));
+        if (hasImports) {
+            column->addWidget(
+                makeText(tr("An imported channel runs with your permissions. Check what it uses "
+                            "before you deploy it. Scripts can do more than this list shows, so "
+                            "deploy only files that you trust.")));
+            column->addWidget(makeTree(review->imports), 1);
+        }
+        const bool hasChanges = review && std::ranges::any_of(review->changes, hasEarlierVersion);
+        if (hasChanges) {
+            column->addWidget(makeText(tr("Deploying makes these changes:")));
+            column->addWidget(makeChanges(review->changes), 1);
+        }
+        resize(scaled(900, this),
+               hasImports || hasChanges ? scaled(hasImports && hasChanges ? 600 : 480, this) : 0);
         auto *buttons = new QDialogButtonBox(this);
-        QPushButton *deploy = buttons->addButton(tr("Deploy"), QDialogButtonBox::AcceptRole);
+        QPushButton *deploy = buttons->addButton(differs ? tr("Deploy anyway") : tr("Deploy"),
+                                                 QDialogButtonBox::AcceptRole);
         deploy->setObjectName(u"reviewDeploy"_s);
-        deploy->setEnabled(reviews.ok());
+        deploy->setEnabled(review.ok());
         QPushButton *cancel = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
         cancel->setObjectName(u"reviewCancel"_s);
         cancel->setDefault(true);
         connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
         connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-        auto *column = new QVBoxLayout(this);
-        column->addWidget(text);
-        if (reviews)
-            column->addWidget(makeTree(*reviews), 1);
         column->addWidget(buttons);
     }
 
 private:
+    static bool hasEarlierVersion(const PendingChange &change)
+    {
+        return !change.before.name.isEmpty();
+    }
+
+    QLabel *makeText(const QString &text)
+    {
+        auto *label = new QLabel(text, this);
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+        return label;
+    }
+
+    DiffView *makeChanges(const std::vector<PendingChange> &changes)
+    {
+        constexpr int maxLines = 1000; // More would stall the window.
+        auto *view = new DiffView(this);
+        view->setPlaceholderText(tr("No settings or scripts differ."));
+        for (const PendingChange &change : changes) {
+            if (!hasEarlierVersion(change))
+                continue;
+            const QString owner = change.name.isEmpty() ? tr("Global scripts") : change.name;
+            for (const auto &difference :
+                 authoring::compareDocuments(change.before, change.after)) {
+                view->addLines(owner + u" › "_s + difference.title,
+                               difference.lines.mid(0, maxLines));
+                if (view->blockCount() > maxLines) {
+                    view->addLines(tr("There may be more changes. See Tools > Revisions."), {});
+                    return view;
+                }
+            }
+        }
+        return view;
+    }
+
     static QString kindLabel(ChannelAccess::Kind kind)
     {
         using enum ChannelAccess::Kind;
@@ -103,23 +152,38 @@ private:
     }
 };
 
+// The files can change while the dialog is open, so what the user has accepted is checked again.
+void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<ChannelId> &ids,
+                          QObject *context, const std::function<void()> &deploy,
+                          const DeploymentReview &accepted, const QPointer<QWidget> &window)
+{
+    whenReady(context, deployment.review(ids), [=, &deployment](const Review &review) {
+        if (review
+            && (review->isEmpty()
+                || (review->fileDifferences == accepted.fileDifferences
+                    && review->changes == accepted.changes))) {
+            deploy();
+            return;
+        }
+        // The active window may still be the previous dialog, which is about to be deleted.
+        const QPointer<QWidget> parent = window ? window.data() : QApplication::activeWindow();
+        auto *dialog = new DeployReviewDialog(review, parent);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setModal(true);
+        QObject::connect(dialog, &QDialog::accepted, context, [=, &deployment] {
+            reviewUnlessAccepted(deployment, ids, context, deploy, *review, parent);
+        });
+        QObject::connect(context, &QObject::destroyed, dialog, &QObject::deleteLater);
+        dialog->show();
+    });
+}
+
 } // namespace
 
 void whenReviewed(DeploymentService &deployment, const std::vector<ChannelId> &ids,
                   QObject *context, const std::function<void()> &deploy)
 {
-    whenReady(context, deployment.reviewImports(ids), [context, deploy](const Reviews &reviews) {
-        if (reviews && reviews->empty()) {
-            deploy();
-            return;
-        }
-        auto *dialog = new DeployReviewDialog(reviews, QApplication::activeWindow());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setModal(true);
-        QObject::connect(dialog, &QDialog::accepted, context, deploy);
-        QObject::connect(context, &QObject::destroyed, dialog, &QObject::deleteLater);
-        dialog->show();
-    });
+    reviewUnlessAccepted(deployment, ids, context, deploy, {}, {});
 }
 
 } // namespace millrace::ui

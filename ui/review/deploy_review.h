@@ -7,9 +7,9 @@
 
 namespace millrace::ui {
 
-/// Calls `deploy` once the channels may be deployed. If any was imported and has not been deployed
-/// since, a dialog first shows what it uses, and the user can cancel. Every deployment that the UI
-/// starts goes through this function.
+/// Calls `deploy` once the channels may be deployed. If any was imported, was changed in the linked
+/// folder or differs from it, a dialog first shows that, and the user can cancel. Every deployment
+/// that the UI starts goes through this function.
 ///
 /// Nothing is called after `context` is destroyed. UI thread only.
 void whenReviewed(DeploymentService &deployment, const std::vector<ChannelId> &ids,

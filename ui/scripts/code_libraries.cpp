@@ -130,7 +130,32 @@ bool CodeLibraries::followStored()
 {
     const Libraries now = m_configurationService.codeTemplateLibraries();
     m_state.follow(now);
-    return now != m_stored;
+    return now != m_stored && !(isModified() && carryEditsOverTo(now));
+}
+
+bool CodeLibraries::carryEditsOverTo(const Libraries &stored)
+{
+    Libraries base = m_stored;
+    Libraries combined = stored;
+    for (const CodeTemplateLibrary &library : m_libraries) {
+        for (const CodeTemplate &edited : library.templates) {
+            CodeTemplate *old = findTemplate(base, edited.id);
+            if (!old || old->code == edited.code)
+                continue;
+            CodeTemplate *theirs = findTemplate(combined, edited.id);
+            if (!theirs || theirs->code != old->code)
+                return false;
+            old->code = edited.code;
+            theirs->code = edited.code;
+        }
+    }
+    if (!isSameVersion(base, m_libraries))
+        return false;
+    m_stored = stored;
+    m_undoStack.clear(); // Its steps would take back the other change too.
+    m_undoStack.resetClean();
+    apply(combined);
+    return true;
 }
 
 QString CodeLibraries::outdatedLibraryId() const

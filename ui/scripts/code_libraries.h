@@ -36,7 +36,8 @@ public:
     bool isModified() const { return !m_undoStack.isClean(); }
     bool isSaving() const { return m_state.isSaving(); }
     /// Returns whether the stored libraries differ from those last loaded or saved. The next save
-    /// overwrites them, so the caller must then reload or warn.
+    /// overwrites them, so the caller must then reload or warn. Edits that change only the code of
+    /// templates that nobody else has changed are carried over instead.
     bool followStored();
     /// Returns the ID of the first library whose stored version has changed, or an empty string.
     QString outdatedLibraryId() const;
@@ -76,6 +77,7 @@ Q_SIGNALS:
 private:
     class EditCommand;
     void apply(const Libraries &libraries);
+    bool carryEditsOverTo(const Libraries &stored);
     void saveFinished();
 
     ConfigurationService &m_configurationService;

@@ -12,6 +12,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/send/send_dialog.h"
+#include "ui/review/file_differences.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -45,15 +46,15 @@ QStringList unsupportedTypesOf(const ChannelSnapshot &channel,
 
 } // namespace
 
-ChannelDialogs::ChannelDialogs(ChannelService &channelService, MessageService &messageService,
-                               ConfigurationService &configurationService, ChannelList &channels,
+ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &channels,
                                ChannelCommands &commands, ChannelMaker &maker,
                                ChannelDocuments &documents, Previews &previews,
                                const PathMappings &pathMappings, const Bars &bars, QWidget *window)
-    : QObject(window), m_channelService(channelService), m_messageService(messageService),
-      m_configurationService(configurationService), m_channels(channels), m_commands(commands),
+    : QObject(window), m_channelService(services.channels), m_messageService(services.messages),
+      m_configurationService(services.configuration), m_folderService(services.folder),
+      m_monitorService(services.monitor), m_channels(channels), m_commands(commands),
       m_documents(documents), m_previews(previews), m_pathMappings(pathMappings),
-      m_importer(channelService, window), m_notice(bars.notice), m_question(bars.question),
+      m_importer(services.channels, window), m_notice(bars.notice), m_question(bars.question),
       m_importQuestion(bars.importQuestion), m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
@@ -316,6 +317,11 @@ void ChannelDialogs::openSendDialog(const ChannelId &channelId)
 
 void ChannelDialogs::chooseExport(const std::vector<ChannelId> &ids)
 {
+    whenSameAsFiles(m_folderService, ids, m_window, [this, ids] { chooseExportTarget(ids); });
+}
+
+void ChannelDialogs::chooseExportTarget(const std::vector<ChannelId> &ids)
+{
     if (ids.size() == 1) {
         exportTo(m_channels.name(ids.front()), m_channelService.exportChannel(ids.front()));
         return;
@@ -358,8 +364,11 @@ void ChannelDialogs::exportEach(const std::vector<ChannelId> &ids, const QString
 void ChannelDialogs::chooseGroupExport(const QString &groupId)
 {
     for (const ChannelGroup &group : m_channels.groups()) {
-        if (group.id == groupId)
-            exportTo(group.name, m_channelService.exportChannelGroup(groupId));
+        if (group.id != groupId)
+            continue;
+        return whenSameAsFiles(m_folderService, group.channels, m_window, [this, group] {
+            exportTo(group.name, m_channelService.exportChannelGroup(group.id));
+        });
     }
 }
 
@@ -416,9 +425,36 @@ void ChannelDialogs::askRemove(const ChannelId &id)
                       {tr("Delete channel and messages"),
                        [this, id] {
                            m_question->dismiss();
-                           m_commands.remove(id);
+                           removeUnlessUndelivered(id);
                        }},
                       {tr("Keep channel"), [this] { m_question->dismiss(); }}});
+}
+
+void ChannelDialogs::removeUnlessUndelivered(const ChannelId &id)
+{
+    whenReady(
+        this, m_monitorService.undelivered(), [this, id](const Result<UndeliveredWork> &work) {
+            QStringList lines;
+            for (const UndeliveredItem &item :
+                 work ? work->items : std::vector<UndeliveredItem>()) {
+                if (item.channelId == id)
+                    lines << tr("%1: %2 undelivered")
+                                 .arg(item.name, grouped(item.waiting + item.failed));
+            }
+            if (const QString problem = work ? work->problem : work.error().message;
+                !problem.isEmpty())
+                lines << tr("The undelivered messages could not be counted. %1").arg(problem);
+            if (lines.isEmpty())
+                return m_commands.remove(id);
+            m_question->show(MessageBar::Kind::Warning,
+                             tr("Discard the undelivered messages of %1?").arg(m_channels.name(id)),
+                             lines.join(u'\n'),
+                             {{tr("Keep channel"), [this] { m_question->dismiss(); }},
+                              {tr("Discard them and delete"), [this, id] {
+                                   m_question->dismiss();
+                                   m_commands.remove(id);
+                               }}});
+        });
 }
 
 QString ChannelDialogs::namesOf(const std::vector<ChannelId> &ids) const

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/api/channel_service.h"
-#include "engine/api/configuration_service.h"
-#include "engine/api/message_service.h"
+#include "engine/api/engine_services.h"
 #include "engine/model/message_jobs.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
@@ -41,11 +39,9 @@ public:
 
     /// `window` is the parent of the dialogs. All arguments must
     /// outlive this object.
-    ChannelDialogs(ChannelService &channelService, MessageService &messageService,
-                   ConfigurationService &configurationService, ChannelList &channels,
-                   ChannelCommands &commands, ChannelMaker &maker, ChannelDocuments &documents,
-                   Previews &previews, const PathMappings &pathMappings, const Bars &bars,
-                   QWidget *window);
+    ChannelDialogs(const EngineServices &services, ChannelList &channels, ChannelCommands &commands,
+                   ChannelMaker &maker, ChannelDocuments &documents, Previews &previews,
+                   const PathMappings &pathMappings, const Bars &bars, QWidget *window);
 
     /// Asks for files and imports them.
     void chooseImport();
@@ -70,11 +66,13 @@ private:
     void showImport(const Importer::Outcome &outcome);
     void showMade(const ChannelId &id);
     void chooseExport(const std::vector<ChannelId> &ids);
+    void chooseExportTarget(const std::vector<ChannelId> &ids);
     void exportEach(const std::vector<ChannelId> &ids, const QString &folder,
                     const QByteArrayList &written);
     void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
     void askDeployAll(ChannelCommands::Command command);
     void askRemove(const ChannelId &id);
+    void removeUnlessUndelivered(const ChannelId &id);
     void askRemoveMessages(const std::vector<ChannelId> &ids);
     void askClearStatistics(const std::vector<ChannelId> &ids);
     QString namesOf(const std::vector<ChannelId> &ids) const;
@@ -82,6 +80,8 @@ private:
     ChannelService &m_channelService;
     MessageService &m_messageService;
     ConfigurationService &m_configurationService;
+    FolderService &m_folderService;
+    MonitorService &m_monitorService;
     ChannelList &m_channels;
     ChannelCommands &m_commands;
     ChannelDocuments &m_documents;

@@ -117,9 +117,8 @@ MainWindow::MainWindow(const EngineServices &services,
         navigateTo(
             targetForMessages(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
     });
-    m_dialogs = new ChannelDialogs(services.channels, services.messages, services.configuration,
-                                   m_channels, m_commands, m_maker, m_documents, m_previews,
-                                   {services.configuration, services.dataDir},
+    m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
+                                   m_previews, {services.configuration, services.dataDir},
                                    {m_notice, m_question, m_importQuestion}, this);
     connectParts();
     connectNavigation();

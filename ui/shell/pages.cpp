@@ -200,6 +200,7 @@ Page *makeTests(const NavigationTarget &location, const PageContext &context, QW
         return nullptr;
     auto *page = new TestsPage(context.services.tests, testSetupLookup(context.previews),
                                context.channels, context.documents, location.subject, parent);
+    page->setFolder(context.services.folder);
     QObject::connect(&context.previews, &Previews::sharedCodeChanged, page,
                      &TestsPage::scheduleRefresh);
     const auto followMask = [page] {

@@ -11,6 +11,7 @@
 #include "ui/messages/browser/messages_page.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/review/file_differences.h"
 #include "ui/shell/page_area.h"
 #include "ui/testing/example_tests.h"
 #include "ui/testing/test_dialog.h"
@@ -68,9 +69,12 @@ void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *no
     ChannelCommands *commands = &context.commands;
     const auto add = [&](const QString &id, const CommandAppearance &face,
                          const QStringList &path) {
-        QAction *action = context.registry.add(id, face, [commands, pages, path] {
-            pages->open({u"tests"_s, commands->selection().front(), path});
-        });
+        QAction *action = context.registry.add(
+            id, face, [commands, pages, path, &folder = context.services.folder] {
+                const ChannelId channel = commands->selection().front();
+                whenSameAsFiles(folder, {channel}, pages,
+                                [=] { pages->open({u"tests"_s, channel, path}); });
+            });
         const auto update = [commands, action] {
             action->setEnabled(commands->selection().size() == 1);
         };

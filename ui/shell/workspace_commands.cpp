@@ -167,7 +167,7 @@ void WorkspaceCommands::showFolderStatus()
     if (m_notice.text() == m_folderNotice)
         m_notice.dismiss();
     const Page *page = m_pages.current();
-    const bool differs = !status.issues.empty() || !status.error.isEmpty();
+    const bool differs = status.needsAttention();
     if ((!differs && status.possibleSecrets.isEmpty())
         || (page && page->location().isSamePage(filesPage)))
         return;

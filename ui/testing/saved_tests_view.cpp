@@ -104,8 +104,13 @@ void SavedTestsView::addCommands()
     tools->layout()->addWidget(m_summary);
     m_list->addActions({m_run, m_edit, m_rename, m_accept, m_delete});
 
-    connect(m_runAll, &QAction::triggered, this, &SavedTestsView::runAll);
-    connect(m_run, &QAction::triggered, this, &SavedTestsView::runCurrent);
+    connect(m_runAll, &QAction::triggered, this, [this] { m_runGuard([this] { runAll(); }); });
+    connect(m_run, &QAction::triggered, this, [this] {
+        m_runGuard([this] {
+            if (currentEntry()) // The files may have removed it.
+                runCurrent();
+        });
+    });
     connect(m_stop, &QAction::triggered, this, &SavedTestsView::stop);
     connect(m_new, &QAction::triggered, this, [this] { edit(currentKey().first, {}); });
     connect(m_edit, &QAction::triggered, this,

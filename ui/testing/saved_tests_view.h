@@ -23,6 +23,8 @@ class SavedTestsView : public QWidget
     Q_OBJECT
 
 public:
+    using RunGuard = std::function<void(const std::function<void()> &run)>;
+
     /// An empty `channel` means all. The view's commands are its actions().
     /// `service` and `channels` must outlive the view.
     SavedTestsView(TestService &service, const ChannelList &channels, SetupLookup lookup,
@@ -32,6 +34,8 @@ public:
     /// Loads the tests again, and then selects the one in `folder` if that is not empty.
     void reload(const QString &folder = {});
     void setPatientText(PatientText shown);
+    /// Sets a function that decides whether and when a run that the user asks for begins.
+    void setRunGuard(RunGuard guard) { m_runGuard = std::move(guard); }
     /// Returns the toolbar, which the owner must place.
     QWidget *tools() const { return m_tools; }
 
@@ -77,6 +81,7 @@ private:
     const ChannelList &m_channels;
     const SetupLookup m_lookup;
     const ChannelId m_channel;
+    RunGuard m_runGuard = [](const std::function<void()> &run) { run(); };
     PatientText m_shown = PatientText::Shown;
     Entries m_entries;
     std::map<ChannelId, PreviewSetup> m_tested; ///< What the outcomes in m_entries are about.

@@ -3,6 +3,7 @@
 
 #include "ui/core/channel_list.h"
 #include "ui/document/channel_documents.h"
+#include "ui/review/file_differences.h"
 #include "ui/testing/history_check_view.h"
 #include "ui/testing/saved_tests_view.h"
 #include "ui/theme/fonts.h"
@@ -105,6 +106,15 @@ void TestsPage::watch(const ChannelDocument *document)
     connect(document, &ChannelDocument::changed, this, &TestsPage::scheduleRefresh);
     // Closing the document discards its unsaved edits.
     connect(document, &QObject::destroyed, m_pause, qOverload<>(&QTimer::start));
+}
+
+void TestsPage::setFolder(FolderService &folder)
+{
+    m_saved->setRunGuard([this, &folder](const std::function<void()> &run) {
+        whenSameAsFiles(folder,
+                        m_channel.isEmpty() ? std::vector<ChannelId>() : std::vector{m_channel},
+                        this, run);
+    });
 }
 
 void TestsPage::scheduleRefresh()

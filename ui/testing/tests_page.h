@@ -8,6 +8,10 @@
 class QStackedWidget;
 class QTimer;
 
+namespace millrace {
+class FolderService;
+}
+
 namespace millrace::ui {
 
 class ChannelDocument;
@@ -38,6 +42,8 @@ public:
     QString statusText() const override;
     QString helpKeyword() const override;
 
+    /// Makes the runs that the user asks for read `folder` first. It must outlive the page.
+    void setFolder(FolderService &folder);
     /// Reports that tests, code templates or global scripts may have changed.
     void scheduleRefresh();
     /// Sets whether the Mask is on.

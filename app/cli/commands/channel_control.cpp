@@ -2,6 +2,7 @@
 // Commands that control the channels of a running engine.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
@@ -88,6 +89,7 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
 Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
+    RETURN_IF_ERROR(checkLinkedFolder(line, services));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     const std::jthread reporter = reportWaiting(engine, services.channels, channel);
@@ -101,12 +103,31 @@ Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
     return ExitCode::Done;
 }
 
-Result<ExitCode> redeploy(const CommandLine &, EngineAccess &engine)
+Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    RETURN_IF_ERROR(checkLinkedFolder(line, services));
     ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll()));
     return failures.empty() ? ExitCode::Done : failed(failures.front().error);
+}
+
+// Starting a channel that is not deployed deploys it.
+Result<void> checkStartMayDeploy(const CommandLine &line, const EngineServices &services,
+                                 const ChannelId &id)
+{
+    const auto snapshot = [&] {
+        return findItemBy(services.channels.snapshots(), &ChannelSnapshot::id, id)
+            .value_or(ChannelSnapshot());
+    };
+    if (snapshot().state != ChannelState::Undeployed)
+        return {};
+    RETURN_IF_ERROR(checkLinkedFolder(line, services));
+    if (!snapshot().needsReview)
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(snapshot().name)};
 }
 
 template<ChannelAction action>
@@ -119,12 +140,8 @@ Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
-    const auto snapshot = findItemBy(services.channels.snapshots(), &ChannelSnapshot::id, channel);
-    if (action == ChannelAction::Start && snapshot && snapshot->needsReview
-        && snapshot->state == ChannelState::Undeployed)
-        return Error{
-            ErrorCode::Invalid,
-            u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(snapshot->name)};
+    if (action == ChannelAction::Start && destinations->empty())
+        RETURN_IF_ERROR(checkStartMayDeploy(line, services, channel));
     std::jthread reporter;
     if (action != ChannelAction::Halt)
         reporter = reportWaiting(engine, services.channels, channel);
@@ -166,15 +183,17 @@ void addChannelControlCommands(CommandList &list)
 {
     list.add(Topic::Channel, "status", status, "Print channel states and lifetime statistics")
         .flag("--threads", "Print the engine's threads instead");
-    list.add(Topic::Channel, "deploy", deploy, "Deploy a channel").channel();
+    list.add(Topic::Channel, "deploy", deploy, "Deploy a channel").channel().ignoreFiles();
     list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy a channel")
         .channel();
     list.add(Topic::Channel, "redeploy", redeploy,
-             "Undeploy all channels and deploy the enabled ones");
+             "Undeploy all channels and deploy the enabled ones")
+        .ignoreFiles();
     list.add(Topic::Channel, "start", applyAction<ChannelAction::Start>,
              "Start a channel or destination")
         .channel()
-        .option("--destination", "N", "Start only this destination");
+        .option("--destination", "N", "Start only this destination")
+        .ignoreFiles();
     list.add(Topic::Channel, "stop", applyAction<ChannelAction::Stop>,
              "Stop a channel or destination")
         .channel()

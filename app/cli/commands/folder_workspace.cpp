@@ -38,12 +38,42 @@ Result<ChannelId> enclosingChannel(const QDir &root, const QDir &start)
 
 } // namespace
 
+Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services)
+{
+    if (line.has(u"--ignore-files"_s))
+        return {};
+    std::vector<ChannelId> ids;
+    if (line.has(u"--channel"_s)) {
+        RETURN_IF_ERROR(awaitResult(services.folder.synchronize())); // It may be new or renamed.
+        // An unknown channel may be one whose files cannot be read.
+        if (const auto id = namedChannel(services.channels, line.value(u"--channel"_s)))
+            ids.push_back(*id);
+    }
+    ASSIGN_OR_RETURN(const QStringList differences, awaitResult(services.folder.differences(ids)));
+    if (differences.isEmpty())
+        return {};
+    return Error{ErrorCode::Conflict,
+                 u"the workspace differs from its linked folder\n  %1\nRun \"millrace folder\" to "
+                 "decide, or add --ignore-files to use the workspace's version"_s.arg(
+                     differences.join(u"\n  "_s))};
+}
+
+Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices readable, engine.open(Need::Read));
+    if (line.has(u"--ignore-files"_s) || readable.folder.status().folder.isEmpty())
+        return readable;
+    ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
+    RETURN_IF_ERROR(checkLinkedFolder(line, writable));
+    return engine.open(Need::Read);
+}
+
 Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine)
 {
     const QDir start(line.value(u"--folder"_s));
     const std::optional<QDir> found = enclosingFolder(start);
     if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || !found)) {
-        ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+        ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
         return OpenedWorkspace{services};
     }
     if (line.has(u"--data-dir"_s) || line.has(u"--key-file"_s))
@@ -52,9 +82,9 @@ Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAcc
         return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
     const QDir root = found.value_or(start);
-    RETURN_IF_ERROR(services.folder.load(root.absolutePath()).result());
+    ASSIGN_OR_RETURN(const auto scriptFiles, services.folder.load(root.absolutePath()).result());
     ASSIGN_OR_RETURN(const ChannelId channel, enclosingChannel(root, start));
-    return OpenedWorkspace{services, channel};
+    return OpenedWorkspace{services, channel, scriptFiles};
 }
 
 } // namespace millrace::commands

@@ -10,11 +10,20 @@ struct OpenedWorkspace
 {
     EngineServices services;
     ChannelId currentChannel = {}; ///< The one in whose folder of plain files the command started.
+    /// Set if it was loaded from plain files.
+    std::optional<std::vector<ScriptFile>> scriptFiles = {};
 };
 
+/// Reads the linked folder, if there is one, unless `--ignore-files` is given. Fails with Conflict,
+/// naming the files, if the `--channel`, or without that any channel, still differs from them.
+/// `services` must be writable. Main thread only.
+Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services);
+/// Opens the workspace read-only, after checkLinkedFolder(). Main thread only.
+Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine);
+
 /// Opens a temporary workspace with the plain files that `--folder` is in, or that the current
-/// directory is in if there is no `--data-dir` or `--ssh`. Otherwise opens the workspace,
-/// read-only.
+/// directory is in if there is no `--data-dir` or `--ssh`. Otherwise it is like
+/// openCheckedWorkspace().
 ///
 /// Fails like Engine::open() and FolderService::load(). Main thread only.
 Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine);

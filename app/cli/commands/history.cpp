@@ -29,9 +29,14 @@ QStringList differenceLines(const PropertyTree &before, const PropertyTree &afte
     return lines;
 }
 
+QString issueKindName(FolderIssue::Kind kind)
+{
+    return QStringList{u"conflict"_s, u"needs-review"_s, u"deleted"_s, u"error"_s, u"set-aside"_s}
+        .value(int(kind));
+}
+
 QJsonObject folderStatusJson(const FolderStatus &status)
 {
-    const QStringList kinds{u"conflict"_s, u"needs-review"_s, u"deleted"_s, u"error"_s};
     QJsonArray issues;
     for (const FolderIssue &issue : status.issues) {
         const QStringList differences = issue.files
@@ -39,15 +44,17 @@ QJsonObject folderStatusJson(const FolderStatus &status)
             : QStringList();
         issues.append(
             QJsonObject{{u"item"_s, issue.item},
-                        {u"kind"_s, kinds[int(issue.kind)]},
+                        {u"kind"_s, issueKindName(issue.kind)},
                         {u"name"_s, issue.name},
                         {u"path"_s, issue.path},
                         {u"error"_s, issue.error},
                         {u"differences"_s, QJsonArray::fromStringList(differences)},
+                        {u"changedFiles"_s, QJsonArray::fromStringList(issue.changedFiles)},
                         {u"changedTests"_s, QJsonArray::fromStringList(issue.changedTests)}});
     }
     return {{u"folder"_s, status.folder},
             {u"error"_s, status.error},
+            {u"trusted"_s, status.trust == FolderTrust::Trusted},
             {u"issues"_s, issues},
             {u"possibleSecrets"_s, QJsonArray::fromStringList(status.possibleSecrets)}};
 }
@@ -129,14 +136,51 @@ ExitCode printHistory(const CommandLine &line, HistoryService &service,
     return ExitCode::Done;
 }
 
+bool isDeletedChannel(const FolderIssue &issue)
+{
+    return issue.itemKind == FolderItemKind::Channel && !issue.files && issue.error.isEmpty();
+}
+
+QString adviceOn(const FolderIssue &issue)
+{
+    if (!issue.error.isEmpty())
+        return issue.error;
+    const QString choices = isDeletedChannel(issue)
+        ? u"--set-aside %1 undeploys the channel and keeps its messages, --take %1 deletes both, "
+          "and --keep %1 writes its files again"_s
+        : u"decide with --take %1 or --keep %1"_s;
+    return u"%1: %2; %3"_s.arg(issue.path, issueKindName(issue.kind), choices.arg(issue.item));
+}
+
+Result<void> takeFiles(const CommandLine &line, FolderService &service)
+{
+    const QString item = line.value(u"--take"_s);
+    const Result<void> taken = awaitResult(service.resolve(item, {}, FolderSide::Files,
+                                                           line.has(u"--discard-undelivered"_s)
+                                                               ? UndeliveredMessages::Discard
+                                                               : UndeliveredMessages::Protect));
+    const auto issue = findItemBy(service.status().issues, &FolderIssue::item, item);
+    if (taken || taken.error().code != ErrorCode::Conflict || !issue || !isDeletedChannel(*issue))
+        return taken;
+    return Error{ErrorCode::Conflict,
+                 u"%1 Keep them with --set-aside %2, or add --discard-undelivered"_s.arg(
+                     taken.error().message, item)};
+}
+
 Result<void> changeFolder(const CommandLine &line, FolderService &service)
 {
     if (line.has(u"--link"_s)) {
         ASSIGN_OR_RETURN(const QString path, enginePath(line, line.value(u"--link"_s)));
         return awaitResult(service.link(QDir::cleanPath(path)));
     }
+    if (line.has(u"--trust"_s) || line.has(u"--distrust"_s)) {
+        return awaitResult(service.setTrust(line.has(u"--trust"_s) ? FolderTrust::Trusted
+                                                                   : FolderTrust::Untrusted));
+    }
+    if (line.has(u"--set-aside"_s))
+        return awaitResult(service.setAside(line.value(u"--set-aside"_s)));
     if (line.has(u"--take"_s))
-        return awaitResult(service.resolve(line.value(u"--take"_s), {}, FolderSide::Files));
+        return takeFiles(line, service);
     if (line.has(u"--keep"_s))
         return awaitResult(service.resolve(line.value(u"--keep"_s), {}, FolderSide::Workspace));
     return awaitResult(line.has(u"--unlink"_s) ? service.unlink() : service.synchronize());
@@ -184,18 +228,24 @@ Result<ExitCode> history(const CommandLine &line, EngineAccess &engine)
 Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
 {
     int optionCount = 0;
-    for (const QString &action : {u"link"_s, u"unlink"_s, u"take"_s, u"keep"_s}) {
+    for (const QString &action : {u"link"_s, u"unlink"_s, u"take"_s, u"keep"_s, u"set-aside"_s,
+                                  u"trust"_s, u"distrust"_s}) {
         if (!line.has(u"--"_s + action))
             continue;
         const QString value = line.value(u"--"_s + action);
         if (++optionCount > 1 || value.isEmpty()) {
-            printError(u"folder takes one of --link DIR, --unlink, --take ITEM and --keep ITEM"_s);
+            printError(
+                u"folder takes one of --link DIR, --unlink, --trust, --distrust, --take ITEM, "
+                "--keep ITEM and --set-aside ITEM"_s);
             return ExitCode::Usage;
         }
     }
+    if (line.has(u"--discard-undelivered"_s) && !line.has(u"--take"_s))
+        return misused({ErrorCode::Invalid, u"--discard-undelivered goes with --take"_s});
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
     RETURN_IF_ERROR(changeFolder(line, services.folder));
-    const QJsonObject status = folderStatusJson(services.folder.status());
+    const FolderStatus state = services.folder.status();
+    const QJsonObject status = folderStatusJson(state);
     if (const QString error = status["error"_L1].toString(); !error.isEmpty())
         return failed({ErrorCode::Invalid, error});
     if (status["folder"_L1].toString().isEmpty() && optionCount == 0)
@@ -205,15 +255,11 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
         printError(u"warning: %1: this line may contain a password, token or key; move it to the "
                    "configuration map before you commit"_s.arg(place.toString()));
     }
-    const QJsonArray issues = status["issues"_L1].toArray();
-    for (const QJsonValue &issue : issues) {
-        const QString error = issue["error"_L1].toString();
-        printError(!error.isEmpty() ? error
-                                    : u"%1: %2; decide with --take %3 or --keep %3"_s.arg(
-                                          issue["path"_L1].toString(), issue["kind"_L1].toString(),
-                                          issue["item"_L1].toString()));
+    for (const FolderIssue &issue : state.issues) {
+        if (issue.kind != FolderIssue::Kind::SetAside)
+            printError(adviceOn(issue));
     }
-    return issues.isEmpty() ? ExitCode::Done : ExitCode::Failed;
+    return state.needsAttention() ? ExitCode::Failed : ExitCode::Done;
 }
 
 } // namespace
@@ -238,8 +284,14 @@ void addHistoryCommands(CommandList &list)
              "Synchronize the workspace with a folder of plain files")
         .option("--link", "DIR", "Keep the files in this folder from now on")
         .flag("--unlink", "Stop synchronizing, and leave the files")
+        .flag("--trust", "Treat changes to channels and code in the files as your own")
+        .flag("--distrust", "Treat them as imports again")
         .option("--take", "ITEM", "Replace this item with its version in the files")
-        .option("--keep", "ITEM", "Replace the files of this item with the workspace's version");
+        .option("--keep", "ITEM", "Replace the files of this item with the workspace's version")
+        .option("--set-aside", "ITEM",
+                "Undeploy a channel whose files are gone, and keep its messages")
+        .flag("--discard-undelivered",
+              "With --take: delete a channel despite undelivered messages");
 }
 
 } // namespace millrace::commands

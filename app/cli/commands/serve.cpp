@@ -2,6 +2,7 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/failover.h"
+#include "app/cli/commands/folder_workspace.h"
 #include "app/server/control_server.h"
 #include "app/server/engine_process.h"
 #include "app/server/service_notifier.h"
@@ -70,18 +71,27 @@ Imported importAll(Engine &engine, const QStringList &names)
 bool deployChannels(Engine &engine, const Imported &imported, const CommandLine &line)
 {
     std::vector<std::vector<ChannelId>> groups(imported.files.size() + 1);
+    bool deploysAll = line.has(u"--deploy-all"_s);
+    const Result<void> checked = deploysAll ? checkLinkedFolder(line, engine.services())
+                                            : Result<void>();
+    if (!checked) {
+        printError(checked.error().message);
+        if (!line.has(u"--keep-going"_s))
+            return false;
+        deploysAll = false; // What ran before is restored instead.
+    }
     for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
             return std::ranges::find(ids, channel.id) != ids.end();
         });
-        if (channel.enabled && (file != imported.files.end() || line.has(u"--deploy-all"_s)))
+        if (channel.enabled && (file != imported.files.end() || deploysAll))
             groups[size_t(file - imported.files.begin())].push_back(channel.id);
     }
     const std::vector<ChannelFailure> failures =
         engine.deployment().deployAtStartup(groups).result();
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
-    return failures.empty();
+    return checked && failures.empty();
 }
 
 Result<void> applyLogFormat(const CommandLine &line)
@@ -202,6 +212,7 @@ void addServeCommands(CommandList &list)
     list.add(Topic::Engine, "serve", serve, "Run the engine without the UI")
         .option("--deploy", "FILE", "Import this trusted file and deploy it (repeatable)")
         .flag("--deploy-all", "Deploy every enabled channel, including imported ones")
+        .ignoreFiles()
         .flag("--log-confidential", "Also log error details, which may contain patient data")
         .option("--log-format", "FORMAT", "text (the default) or json, with one object per line")
         .option("--metrics", "[ADDRESS:]PORT",

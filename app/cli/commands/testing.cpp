@@ -5,7 +5,9 @@
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/script_check.h"
 #include "app/cli/commands/test_report.h"
+#include "engine/authoring/documents.h"
 
 #include <QSaveFile>
 
@@ -37,34 +39,84 @@ Result<std::vector<ChannelConfig>> channelsToTest(const CommandLine &line,
     return channels;
 }
 
-Result<ChannelOutcomes> runAndPrintTests(TestService &service, const PreviewSetup &setup)
+void addAndPrint(ChannelOutcomes &outcomes, const QString &name, const TestOutcome &outcome)
 {
+    QStringList lines = failureLines(outcome);
+    lines.prepend(
+        u"%1 %2: %3"_s.arg(outcome.passed() ? u"PASS"_s : u"FAIL"_s, outcomes.channel, name));
+    printOut(lines.join(u"\n  "_s).toUtf8());
+    outcomes.tests.emplace_back(name, outcome);
+}
+
+// Each error counts as a failed test.
+ChannelOutcomes printScriptErrors(const QString &owner, const QStringList &errors)
+{
+    ChannelOutcomes outcomes{owner};
+    for (const QString &error : errors)
+        addAndPrint(outcomes, u"Script check"_s, TestOutcome{{error}});
+    return outcomes;
+}
+
+bool hasUnexpectedError(const TestOutcome &outcome)
+{
+    return std::ranges::any_of(outcome.differences, [](const TestDifference &difference) {
+        return !difference.isIgnored && difference.part.endsWith(u"/status")
+            && difference.actual == u"ERROR"_s;
+    });
+}
+
+Result<ChannelOutcomes> runAndPrintTests(const OpenedWorkspace &workspace,
+                                         const PreviewSetup &setup)
+{
+    TestService &service = workspace.services.tests;
+    const ScriptCheck check(workspace);
     ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests,
                      service.tests(setup.channel.id).result());
-    ChannelOutcomes outcomes{setup.channel.name};
+    ChannelOutcomes outcomes = printScriptErrors(setup.channel.name,
+                                                 check.channelErrors(setup.channel));
     for (const ChannelTest &test : tests) {
-        ASSIGN_OR_RETURN(const TestOutcome outcome, service.runTest(setup, test).result());
-        QStringList lines = failureLines(outcome);
-        lines.prepend(u"%1 %2: %3"_s.arg(outcome.passed() ? u"PASS"_s : u"FAIL"_s,
-                                         setup.channel.name, test.name));
-        printOut(lines.join(u"\n  "_s).toUtf8());
-        outcomes.tests.emplace_back(test.name, outcome);
+        ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(setup, test).result());
+        if (outcome.obstacle.text.isEmpty() && hasUnexpectedError(outcome))
+            outcome.obstacle.text = check.thrownError(setup, test);
+        addAndPrint(outcomes, test.name, outcome);
     }
     return outcomes;
 }
 
-// Adds the channels that have tests to `all`, also if it then fails.
+Result<void> loadConfigurationMap(const QString &path, const OpenedWorkspace &workspace)
+{
+    if (!workspace.scriptFiles) {
+        return Error{
+            ErrorCode::Invalid,
+            u"--configuration-map is for a folder of files; a workspace has its own map"_s};
+    }
+    ASSIGN_OR_RETURN(const QByteArray content, readInput(path));
+    // The name selects the format. A build server's file of secrets may have any name.
+    const auto prepared = authoring::prepareImport(u".properties"_s, content);
+    if (!prepared)
+        return Error{prepared.error().code, u"%1: %2"_s.arg(path, prepared.error().message)};
+    RETURN_IF_ERROR(workspace.services.channels.importXml(prepared->xml).result());
+    return {};
+}
+
+// Adds the channels that have tests or errors to `all`, also if it then fails.
 Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEffects allowed,
                           std::vector<ChannelOutcomes> &all)
 {
     ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
+    if (line.has(u"--configuration-map"_s))
+        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), workspace));
     ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
-    for (const ChannelConfig &channel : channels) {
-        ASSIGN_OR_RETURN(
-            ChannelOutcomes outcomes,
-            runAndPrintTests(workspace.services.tests, {.channel = channel, .allowed = allowed}));
+    const auto add = [&all](ChannelOutcomes outcomes) {
         if (!outcomes.tests.empty())
             all.push_back(std::move(outcomes));
+    };
+    add(printScriptErrors(u"Code templates and global scripts"_s,
+                          ScriptCheck(workspace).sharedErrors()));
+    for (const ChannelConfig &channel : channels) {
+        ASSIGN_OR_RETURN(ChannelOutcomes outcomes,
+                         runAndPrintTests(workspace, {.channel = channel, .allowed = allowed}));
+        add(std::move(outcomes));
     }
     engine.flushEvents();
     // A build must not pass because it looked in the wrong place.
@@ -196,6 +248,8 @@ void addTestingCommands(CommandList &list)
         .channelOrEdited()
         .option("--folder", "DIR", "Test these plain files; by default, those at or above here")
         .exclusive("--folder", "--data-dir")
+        .option("--configuration-map", "FILE", "With plain files: the map, as KEY=VALUE lines")
+        .ignoreFiles()
         .option("--junit", "FILE", "Also write the results as JUnit XML")
         .allow();
     list.add(Topic::Test, "check-history", checkHistory,

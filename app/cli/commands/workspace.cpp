@@ -2,6 +2,7 @@
 // Commands that read the workspace directly, whether or not an engine is running.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
@@ -138,7 +139,7 @@ Result<ExitCode> attachment(const CommandLine &line, EngineAccess &engine)
 
 Result<ExitCode> exportChannel(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     const auto xml = services.channels.exportChannel(channel).result();
@@ -156,7 +157,9 @@ Result<ExitCode> exportChannel(const CommandLine &line, EngineAccess &engine)
 
 void addWorkspaceCommands(CommandList &list)
 {
-    list.add(Topic::Channel, "export", exportChannel, "Print a channel as XML").channel();
+    list.add(Topic::Channel, "export", exportChannel, "Print a channel as XML")
+        .channel()
+        .ignoreFiles();
     list.add(Topic::Message, "messages", messages, "Print stored messages")
         .channel()
         .option("--id", "N", "Only the message with this ID")

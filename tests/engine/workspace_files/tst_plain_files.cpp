@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the folder in which a workspace is kept as plain files.
+#include "engine/api/as4_service.h"
+#include "engine/api/publisher_service.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/channel_xml/channel_reader.h"
+#include "engine/channel_xml/combined_edits.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/plain_files.h"
 #include "engine/channel_xml/secrets.h"
@@ -33,6 +36,20 @@ Result<PropertyTree> throughFiles(const PropertyTree &document)
     return joined;
 }
 
+// Returns the sample channel with these JavaScript steps, which have no names.
+PropertyTree withUnnamedSteps(const QByteArrayList &scripts)
+{
+    PropertyTree tree = sampleChannel("one", "One");
+    std::vector<PropertyTree> &steps = tree.find("sourceConnector/transformer/elements")->children;
+    steps.resize(size_t(scripts.size()), PropertyTree(steps.front()));
+    for (size_t at = 0; at < steps.size(); ++at) {
+        steps[at].set("name", {});
+        steps[at].set("sequenceNumber", QByteArray::number(qulonglong(at)));
+        steps[at].set("script", scripts[qsizetype(at)]);
+    }
+    return tree;
+}
+
 // A workspace with one channel, linked to a folder.
 struct Linked : TestWorkspace
 {
@@ -53,7 +70,7 @@ struct Linked : TestWorkspace
     // Synchronizes, and returns the kinds and errors of the issues.
     QString sync()
     {
-        const QStringList kinds{u"conflict"_s, u"review"_s, u"deleted"_s, u"error"_s};
+        const QStringList kinds{u"conflict"_s, u"review"_s, u"deleted"_s, u"error"_s, u"aside"_s};
         require((*this)->folder().synchronize());
         const FolderStatus status = (*this)->folder().status();
         QString text = status.error;
@@ -86,6 +103,11 @@ private Q_SLOTS:
                 continue;
             for (const ChannelConfig &channel : require(readChannels(xml)).channels) {
                 QVERIFY2(require(throughFiles(channel.document)) == channel.document,
+                         qPrintable(found.filePath()));
+                const ChannelConfig renumbered = require(
+                    authoring::readChannel(withStepNumbers(withoutStepNumbers(channel.document))));
+                QVERIFY2(withoutStepNumbers(renumbered.document)
+                             == withoutStepNumbers(channel.document),
                          qPrintable(found.filePath()));
                 ++count;
             }
@@ -314,6 +336,154 @@ private Q_SLOTS:
             QCOMPARE(contentOf(workspace.file(script)), chosen);
             QCOMPARE(workspace.sync(), QString());
         }
+    }
+
+    void anInsertedStepChangesNothingAboutItsNeighbors()
+    {
+        Linked workspace;
+        workspace.save(withUnnamedSteps({"a();", "b();"}));
+        QCOMPARE(workspace.sync(), QString());
+        const FileSet before = contentsBelow(workspace.root);
+        workspace.save(withUnnamedSteps({"x();", "a();", "y();", "b();"}));
+        QCOMPARE(workspace.sync(), QString());
+        const FileSet after = contentsBelow(workspace.root);
+        QCOMPARE(after.size(), before.size() + 2);
+        for (const QString &path : before.keys())
+            QVERIFY2(path == mainFile || after[path] == before[path], qPrintable(path));
+        QVERIFY(!after[mainFile].contains("sequenceNumber"));
+
+        TestWorkspace clone;
+        require(clone->folder().load(workspace.root));
+        QVERIFY(withoutSecrets(withoutRevisions(workspace.channel(id).document))
+                == withoutRevisions(clone.channel(id).document));
+    }
+
+    void numbersOfVersion1DecideUnlessTheyRepeat()
+    {
+        const auto scriptsInOrder = [](const QByteArrayList &numbers) {
+            PropertyTree tree = withUnnamedSteps({"a", "b", "c"});
+            auto &steps = tree.find("sourceConnector/transformer/elements")->children;
+            for (size_t at = 0; at < steps.size(); ++at)
+                steps[at].set("sequenceNumber", numbers[qsizetype(at)]);
+            const ChannelConfig channel = require(authoring::readChannel(withStepNumbers(tree)));
+            QByteArray scripts;
+            for (const ScriptElement &step : channel.source.transformer.steps)
+                scripts += step.properties.value("script");
+            return scripts;
+        };
+        QCOMPARE(scriptsInOrder({"2", "0", "1"}), "bca");
+        QCOMPARE(scriptsInOrder({"2", "3", "2"}), "abc");
+    }
+
+    void anEditFollowsItsStepOrIsRefused()
+    {
+        const PropertyTree base = withUnnamedSteps({"a", "b"});
+        const PropertyTree edited = withUnnamedSteps({"a", "B"});
+        const auto with = [&](const QByteArrayList &theirs) {
+            const auto result = combineEdits(base, edited, withUnnamedSteps(theirs));
+            return result == combineEdits(base, withUnnamedSteps(theirs), edited) ? result : base;
+        };
+        QVERIFY(with({"A", "b"}) == withUnnamedSteps({"A", "B"}));
+        QVERIFY(with({"x", "a", "b"}) == withUnnamedSteps({"x", "a", "B"}));
+        QVERIFY(!with({"a", "other"}));
+        QVERIFY(!with({"a"}));
+        QVERIFY(!with({"b", "a", "b"}));
+    }
+
+    void editsToDifferentScriptsCombine()
+    {
+        Linked workspace;
+        putContent(workspace.file(script), "theirs();");
+        workspace.change(id, "deployScript", "mine();");
+        workspace.reopen();
+        QCOMPARE(workspace.sync(), QString());
+        QCOMPARE(workspace.savedScript(), "theirs();");
+        QCOMPARE(workspace.channel(id).document.value(password), "hunter2");
+        QCOMPARE(contentOf(workspace.file(u"channels/one/deploy.js"_s)), "mine();");
+        QCOMPARE(contentOf(workspace.file(script)), "theirs();");
+    }
+
+    void trustDoesNotCoverWhatActsAtOnce()
+    {
+        Linked workspace;
+        workspace.change(id, "exportData/metadata/pruningSettings/pruneMetaDataDays", "30");
+        require(workspace->folder().setTrust(FolderTrust::Trusted));
+        workspace.reopen();
+        workspace.edit(script, "b = 2", "b = 7");
+        QCOMPARE(workspace.sync(), QString());
+        QVERIFY(workspace.savedScript().contains("b = 7") && !workspace.needsReview(id));
+        workspace.edit(mainFile, "Days>30", "Days>1");
+        putContent(workspace.file(u"alerts.xml"_s),
+                   "<list><alertModel><id>a</id><name>A</name><enabled>true</enabled></alertModel>"
+                   "</list>");
+        QCOMPARE(workspace.sync(), u"review"_s);
+        QVERIFY(workspace.needsReview(id));
+        require(workspace->folder().link(workspace.path(u"other"_s)));
+        QCOMPARE(workspace->folder().status().trust, FolderTrust::Untrusted);
+    }
+
+    void aDifferenceConcernsOnlyTheChannelsThatUseIt()
+    {
+        Linked workspace;
+        workspace.save(sampleChannel("two", "Two"));
+        CodeTemplateLibrary library = sampleLibrary(u"a"_s, "old();");
+        library.enabledChannels = {id};
+        require(workspace->configuration().saveCodeTemplateLibraries({library}));
+        QCOMPARE(workspace.sync(), QString());
+        const QString file = u"code-templates/library-a/greet.js"_s;
+        putContent(workspace.file(file), "changed();");
+        QVERIFY(require(workspace->folder().differences({id})).value(0).startsWith(file));
+        QCOMPARE(require(workspace->folder().differences({u"two"_s})), QStringList());
+        const auto isInProblems = [&](const ChannelId &channel) {
+            const auto problems =
+                workspace->channels().checkChannel(workspace.channel(channel)).result();
+            return std::ranges::any_of(problems,
+                                       [&](const auto &each) { return each.text.contains(file); });
+        };
+        require(workspace->deployment().apply(ChannelAction::Deploy, id));
+        QVERIFY(isInProblems(id) && !isInProblems(u"two"_s));
+    }
+
+    void aCloneGetsDocumentTypesAndAs4WithoutSecrets()
+    {
+        Linked origin;
+        const QByteArray schema = R"({"type": "object"})";
+        require(origin->services().publisher.saveDocumentType(
+            {u"Order"_s, publisher::Format::Json, schema}));
+        as4::Policy policy{u"plain"_s};
+        policy.security.signs = policy.security.encrypts = policy.receipts.enabled = false;
+        policy.receipts.isSigned = policy.receipts.nonRepudiation = false;
+        as4::Profile profile{u"out"_s,
+                             policy.name,
+                             as4::Direction::Outbound,
+                             as4::Binding::Pull,
+                             {u"us"_s, {}, u"sender"_s},
+                             {u"them"_s, {}, u"receiver"_s}};
+        profile.service = u"urn:lab"_s;
+        profile.action = u"Store"_s;
+        profile.channel = id;
+        profile.pullUser = u"them"_s;
+        profile.pullPassword = u"hunter7"_s;
+        require(origin->services().as4.save({policy}, {profile}));
+        QCOMPARE(origin.sync(), QString());
+        QCOMPARE(contentOf(origin.file(u"document-types/order.json"_s)), schema);
+        const FileSet files = contentsBelow(origin.root);
+        QVERIFY(!files.values().join().contains("hunter"));
+
+        TestWorkspace clone;
+        require(clone->folder().link(origin.root));
+        require(clone->folder().setTrust(FolderTrust::Trusted));
+        QVERIFY(require(clone->services().publisher.documentTypes())
+                == require(origin->services().publisher.documentTypes()));
+        QVERIFY(require(clone->services().as4.configuration()).profiles.empty());
+        require(clone->folder().resolve(u"as4"_s, {}, FolderSide::Files));
+        QVERIFY(require(clone->services().as4.configuration())
+                == require(origin->services().as4.configuration()));
+        QVERIFY(clone->folder().status().issues.empty());
+        QCOMPARE(contentsBelow(origin.root), files);
+
+        origin.edit(u"document-types/order.json"_s, "object", "array");
+        QCOMPARE(origin.sync(), u"review"_s);
     }
 
     void sharedCodeNeedsReview()

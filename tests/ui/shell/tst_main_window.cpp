@@ -428,10 +428,10 @@ void tst_MainWindow::reviewCoversFoldersAndLibraries()
                       {{u"l1"_s, u"Lab"_s, {}, 1, false, {id}, {}, {code}}}))
                 .ok());
 
-    const auto reviews = await(engine.deployment().reviewImports({id}));
-    QVERIFY(reviews.ok() && reviews->size() == 1);
+    const auto reviews = await(engine.deployment().review({id}));
+    QVERIFY(reviews.ok() && reviews->imports.size() == 1);
     std::map<ChannelAccess::Kind, QString> targets;
-    for (const ChannelAccess &use : reviews->front().accesses)
+    for (const ChannelAccess &use : reviews->imports.front().accesses)
         targets[use.kind] += use.target;
     QVERIFY(targets[ChannelAccess::Kind::DeletesFiles].contains(u"${inbox}"_s));
     QVERIFY(targets[ChannelAccess::Kind::UsesDatabase].contains(u"postgresql:lab"_s));

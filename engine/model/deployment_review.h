@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// What the user should see before a deployment, as plain values.
+
+#include "engine/model/import_review.h"
+#include "engine/model/property_tree.h"
+
+namespace millrace {
+
+/// A channel, library or the global scripts before and after a deployment. Includes secrets.
+struct PendingChange
+{
+    QString name; ///< Empty for the global scripts.
+    PropertyTree before; ///< Empty if no version has been deployed or trusted.
+    PropertyTree after;
+
+    bool operator==(const PendingChange &) const = default;
+};
+
+/// The reasons to ask before deploying some channels.
+struct DeploymentReview
+{
+    QStringList fileDifferences; ///< See FolderService::differences().
+    /// The channels that were imported and have not been deployed since.
+    std::vector<ChannelReview> imports;
+    /// The changes to those, and to channels that the linked folder has changed since deployment.
+    std::vector<PendingChange> changes;
+
+    bool isEmpty() const { return fileDifferences.isEmpty() && imports.empty() && changes.empty(); }
+};
+
+} // namespace millrace

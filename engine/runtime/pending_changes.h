@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/deployment_review.h"
+#include "engine/workspace/revision_log.h"
+
+namespace millrace {
+
+class ChannelCompiler;
+class ChannelRepository;
+class DeploymentRecord;
+
+/// Finds what a deployment would change, for channels whose changes were not all made in the
+/// workspace. Blocks and is thread-safe. What cannot be read counts as unknown.
+class PendingChanges
+{
+public:
+    /// The arguments must outlive this object.
+    PendingChanges(const ChannelRepository &channels, const DeploymentRecord &record,
+                   const ChannelCompiler &compiler, ConfigurationStore &store)
+        : m_channels(channels), m_record(record), m_compiler(compiler), m_log(store)
+    {}
+
+    /// Returns DeploymentReview::changes.
+    std::vector<PendingChange> find(const std::vector<ChannelId> &ids) const;
+
+private:
+    std::vector<PendingChange> changesOf(const ChannelId &id) const;
+    bool hasRevisionFromFiles(const HistorySubject &subject, std::optional<qint64> after) const;
+
+    const ChannelRepository &m_channels;
+    const DeploymentRecord &m_record;
+    const ChannelCompiler &m_compiler;
+    const RevisionLog m_log;
+};
+
+} // namespace millrace

@@ -1,0 +1,251 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that what runs is what was committed, through pulls, merges, branches and restarts."""
+import json
+import pathlib
+import shutil
+import subprocess
+import sys
+import tarfile
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from driver import TESTS, StartupError
+from git_folders import TEMPLATE, GitSandbox, commit, dose, git
+from harness import check, expect, main
+
+LAB = ["--channel", "lab"]
+
+
+def lettered(w, letters):
+    return w.channel_xml("lab", [(letter, f"msg += '{letter}';") for letter in letters])
+
+
+def dosing(w, **connectors):
+    w.create(w.channel_xml("lab", [("dose", "msg = dose(5);")], **connectors))
+
+
+def run_tests(w, *options, code):
+    done = subprocess.run([w.binary, "test", *options], cwd=w.repo, capture_output=True, text=True)
+    assert done.returncode == code, done
+    return done.stdout
+
+
+def add_test(w, expected):
+    test = w.repo / "channels/lab/tests/one"
+    test.mkdir(parents=True, exist_ok=True)
+    content = {"name": "One", "input": "x", "maps": [], "expected": expected}
+    (test / "test.json").write_text(json.dumps(content | {"ignore": ["source/response", "d1"]}))
+
+
+@check
+def half_of_a_commit_is_not_deployed(w):
+    dosing(w)
+    w.serve(options=["--deploy-all"])
+    other = w.colleague()
+    (other.repo / TEMPLATE).write_text(dose("ug"))
+    other.step_file("lab", "dose").write_text("msg = dose(5000);")
+    commit(other.repo)
+    git(w.repo, "pull", other.repo)
+    for command in ["deploy", *LAB], ["redeploy"], ["export", *LAB], ["test"]:
+        assert TEMPLATE in w.run(*command, code=1).stderr
+    expect(w.result("lab"), "5 mg")
+    assert "dose(5000)" in w.run("export", *LAB, "--ignore-files").stdout
+    try:
+        w.serve(options=["--deploy-all"])
+        raise AssertionError("serve deployed it")
+    except StartupError as error:
+        assert TEMPLATE in str(error)
+    w.serve()
+    expect(w.result("lab"), "5 mg")
+    w.run("folder", "--take", "code-templates")
+    w.run("deploy", *LAB)
+    expect(w.result("lab"), "5000 ug")
+
+
+@check
+def a_pull_is_read_before_deploying(w):
+    dosing(w)
+    w.serve(options=["--deploy-all"])
+    other = w.colleague()
+    for amount in 6, 7:
+        other.step_file("lab", "dose").write_text(f"msg = dose({amount});")
+        commit(other.repo)
+        if amount == 6:
+            git(w.repo, "pull", other.repo)
+            w.run("deploy", *LAB)
+            expect(w.result("lab"), "6 mg")
+    w.step_file("lab", "dose").write_text("msg = dose(8);")
+    commit(w.repo)
+    git(w.repo, "pull", other.repo, check=False)
+    assert "dose.js: line 1 has a conflict marker" in w.run("deploy", *LAB, code=1).stderr
+    w.run("undeploy", *LAB)
+    assert "conflict marker" in w.run("start", *LAB, code=1).stderr
+    w.run("deploy", *LAB, "--ignore-files")
+
+
+@check
+def a_restart_restores_what_was_running(w):
+    w.create(w.channel_xml("lab", [("dose", "msg = dose(5) + $g('site');")]))
+    w.run("folder", "--trust")
+    scripts = w.repo / "global-scripts"
+    scripts.mkdir()
+    (scripts / "scripts.xml").write_text(
+        '<globalScripts><deployScript millraceFile="deploy.js"/></globalScripts>'
+    )
+    (scripts / "deploy.js").write_text("$g('site', ' live');")
+    w.serve(options=["--deploy-all"])
+    expect(w.result("lab"), "5 mg live")
+    w.step_file("lab", "dose").write_text("msg = dose(6) + $g('site');")
+    (w.repo / TEMPLATE).write_text(dose("ug"))
+    (scripts / "deploy.js").write_text("$g('site', ' draft');")
+    w.run("folder")
+    w.kill()
+    for _ in range(2):
+        w.serve()
+        expect(w.result("lab"), "5 mg live")
+    w.run("deploy", *LAB)
+    w.serve()
+    expect(w.result("lab"), "6 ug draft")
+
+
+@check
+def a_merge_keeps_the_order_of_steps(w):
+    w.create(lettered(w, "abcdef"))
+    w.serve()
+    other = w.colleague()
+    for ours, theirs, merged in [
+        ("XZabcdef", "abcdefY", "XZabcdefY"),
+        ("XZaPbcdefY", "XZabcdeQfY", "XZaPbcdeQfY"),
+    ]:
+        for side, letters in (w, ours), (other, theirs):
+            side.imports(lettered(side, letters), "--replace")
+            side.run("folder")
+            commit(side.repo)
+        git(w.repo, "pull", other.repo)
+        git(other.repo, "pull", w.repo)
+        other.run("folder")
+        w.run("deploy", *LAB)
+        expect(w.result("lab"), ">" + merged)
+        assert not git(w.repo, "status", "--porcelain")
+
+
+@check
+def changing_branches_loses_no_message(w):
+    dosing(w)
+    git(w.repo, "switch", "-c", "without")
+    shutil.rmtree(w.repo / "channels/lab")
+    commit(w.repo)
+    git(w.repo, "switch", "main")
+    w.serve(options=["--deploy-all"])
+
+    def queue_and_switch():
+        w.run("stop", *LAB, "--destination", "1")
+        for _ in range(3):
+            w.result("lab")
+        git(w.repo, "switch", "without")
+
+    queue_and_switch()
+    assert "--set-aside channel:lab" in w.run("folder", code=1).stderr
+    assert "3 in lab / none" in w.run("folder", "--take", "channel:lab", code=1).stderr
+    expect(w.states(), {"lab": "STARTED"})
+    w.run("folder", "--set-aside", "channel:lab")
+    w.serve(options=["--deploy-all"])
+    expect(w.states(), {"lab": "UNDEPLOYED"})
+    assert "set aside" in w.run("deploy", *LAB, code=1).stderr
+    assert "3 in lab / none" in w.run("folder", "--take", "channel:lab", code=1).stderr
+    assert not git(w.repo, "status", "--porcelain")
+    git(w.repo, "switch", "main")
+    w.run("redeploy")
+    w.wait_until_sent("lab", 3)
+    assert not git(w.repo, "status", "--porcelain")
+
+    queue_and_switch()
+    w.run("folder", "--take", "channel:lab", "--discard-undelivered")
+    expect(w.states(), {})
+
+
+@check
+def a_build_server_supplies_the_configuration_map(w):
+    sender = {"host": "http://127.0.0.1/", "useAuthentication": True, "password": "${labPassword}"}
+    dosing(w, destination=("HTTP Sender", "HttpDispatcher", sender | {"username": "lab"}))
+    w.step_file("lab", "dose").write_text("msg = 'at ' + $cfg('facility');")
+    add_test(w, {"source/status": "TRANSFORMED", "source/encoded": "at North"})
+    (test,) = w.repo.glob("channels/lab/tests/*/test.json")
+    content = json.loads(test.read_text())
+    content["expected"]["d1/status"] = "SENT"  # Although the password is not set.
+    content["ignore"] = ["source/response", "d1/encoded", "d1/sent", "d1/settings", "d1/response"]
+    test.write_text(json.dumps(content))
+    assert "expected 'at North', got 'at null'" in run_tests(w, code=1)
+    values = w.file("facility = North\n")
+    assert "1 passed, 0 failed" in run_tests(w, "--configuration-map", values, code=0)
+    assert "has its own map" in w.run("test", "--configuration-map", values, code=1).stderr
+
+
+@check
+def errors_in_scripts_name_their_file_and_line(w):
+    w.create(
+        w.channel_xml("lab", [("dose", "msg = dose(5);")]),
+        w.channel_xml("untested", [("first", "1;"), ("second", "2;")]),
+    )
+    add_test(w, {"source/status": "TRANSFORMED", "source/encoded": "5 mg"})
+    commit(w.repo)
+    assert "1 passed, 0 failed" in run_tests(w, code=0)
+    for file, text in [
+        ("channels/untested/source/transformer/second.js", "var a;\nvar = ;"),
+        ("channels/untested/deploy.js", "var a;\nvar = ;"),
+        (TEMPLATE, "var a;\nvar = ;"),
+        (TEMPLATE, "function dose(x) {\n  return x.no.such; }"),
+        ("channels/lab/source/transformer/dose.js", "var a;\nmissing();"),
+    ]:
+        (w.repo / file).write_text(text)
+        report = w.folder / "junit.xml"
+        output = run_tests(w, "--junit", report, code=1)
+        assert f"  {file}:2: " in output and f"{file}:2: " in report.read_text(), output
+        git(w.repo, "restore", ".")
+
+
+@check
+def editors_get_type_definitions(w):
+    w.repo.mkdir()
+    (w.repo / "jsconfig.json").write_text("{}")
+    dosing(w)
+    definitions = (w.repo / "millrace.d.ts").read_text()
+    assert "declare var channelMap: MillraceMap;" in definitions
+    assert "formatDate(pattern?: any, date?: any" in definitions
+    expect((w.repo / "jsconfig.json").read_text(), "{}")
+
+
+@check
+def a_folder_and_a_workspace_of_version_1_give_the_same_results(w):
+    """See tests/e2e/data/README.md."""
+    with tarfile.open(TESTS / "e2e/data/version_1_0.tar.xz") as archive:
+        archive.extractall(w.folder)
+    expected = ">abc mg"
+    commit(w.repo)
+    assert "1 passed, 0 failed" in run_tests(w, code=0)
+    other = w.colleague()
+    other.serve(options=["--deploy-all"])
+    expect(other.result("lab"), expected)
+
+    w.serve()
+    expect(w.result("lab"), expected)
+    assert "Link the folder again" in w.run("deploy", *LAB, code=1).stderr  # It has been moved.
+    expect(json.loads(w.run("folder", "--link", w.repo).stdout)["issues"], [])
+    assert not git(w.repo, "diff")
+    w.run("deploy", *LAB)
+    expect(
+        [each["connectorMessages"][0]["content"]["encoded"]["text"] for each in w.messages("lab")],
+        [expected] * 2,
+    )
+
+
+@check
+def the_packaged_examples_have_no_placeholders(w):
+    examples = list((TESTS.parent / "resources/examples").glob("*.xml"))
+    assert examples
+    expect([each.name for each in examples if "{{" in each.read_text()], [])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__, GitSandbox))
