@@ -340,7 +340,7 @@
     <name>MaskCommand</name>
     <message>
         <source>Mas&amp;k patient data</source>
-        <translation>Patientendaten mas&amp;kieren</translation>
+        <translation>Patientendaten &amp;maskieren</translation>
     </message>
     <message>
         <source>Hide patient data on all pages and in copied text</source>

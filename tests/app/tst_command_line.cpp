@@ -188,6 +188,7 @@ void TestCommandLine::oneContentIsOfOneConnector()
     QVERIFY2(several.error().message.contains(u"one --connector"_s),
              qPrintable(several.error().message));
     QVERIFY(!content(u" --content some"_s));
+    QCOMPARE((*content(u" --content channelMap"_s))->type, ContentType::ChannelMap);
 
     const auto nameless = content(u" --name x"_s);
     QVERIFY(!nameless);

@@ -6,9 +6,12 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/steps/sample_tree.h"
 
 #include <QDialog>
+#include <QLabel>
 #include <QSqlDatabase>
 #include <QSqlQuery>
 #include <QTableWidget>
@@ -161,6 +164,16 @@ private Q_SLOTS:
         const ChannelConfig saved = *channels.channelConfig(channels.snapshots().front().id);
         for (const ChannelProblem &problem : channels.checkChannel(saved).result())
             QFAIL(qPrintable(problem.sentence())); // Includes portability warnings.
+
+        m_user->window()->navigateTo(targetForMessage(saved.id, 2));
+        QVERIFY(waitForIdle());
+        const auto description = [this](int pane) {
+            const auto *panes = m_user->page()->findChild<MessagePanes *>();
+            return panes->pane(pane)->findChild<QLabel *>(u"contentType"_s)->text();
+        };
+        m_user->keepScreen("fhir-4-sent");
+        QVERIFY2(description(4).startsWith(u"Valid FHIR Patient"_s), qPrintable(description(4)));
+        QVERIFY2(description(5).startsWith(u"20"_s), qPrintable(description(5))); // The status.
     }
 };
 

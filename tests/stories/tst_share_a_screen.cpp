@@ -177,6 +177,7 @@ class TestShareAScreen : public QObject
         browser->setFilterText(QString::fromLatin1(name));
         QVERIFY(waitForIdle() && m_window->run(u"messages.export"_s));
         look(u"search"_s);
+        QCOMPARE(m_window->find("savedSearches")->isEnabled(), !isMaskOn());
         browser->setFilterText(QString::fromLatin1(name + "-not-found"));
         look(u"nothing-found"_s);
         browser->setFilterText({});

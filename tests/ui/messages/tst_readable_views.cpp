@@ -157,6 +157,8 @@ private Q_SLOTS:
         toggleMask();
         QVERIFY(rows(1, "dicomTags").contains(u"PatientName|••••••••|(0010,0010)|PN"_s));
         QVERIFY(!m_panes->pane(1)->findChild<PictureView *>()->isVisible());
+        showRaw("<dicom/>", u"DICOM"_s);
+        QVERIFY(m_panes->pane(1)->text()->isVisible());
     }
 
     void drawsDicomFrames_data()

@@ -8,6 +8,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -69,6 +70,13 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
          std::initializer_list<QWidget *>{m_progress, m_text, m_cancel, m_problem, m_saveRow})
         widget->hide();
 
+    // A saved search is usually named after its filter.
+    const auto followMask = [this] {
+        m_saved->setDisabled(isMaskOn());
+        m_saveRow->hide();
+    };
+    followMask();
+    onMaskChanged(this, followMask);
     connect(m_savedMenu, &QMenu::aboutToShow, this, &SearchBar::fillSaved);
     connect(m_cancel, &QAbstractButton::clicked, this, &SearchBar::cancelled);
     connect(m_live, &QToolButton::toggled, this, &SearchBar::liveChanged);

@@ -356,7 +356,9 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     m_treeIsFilled = m_hexIsFilled = false;
     m_hex->setData({});
     clearTables();
-    m_isDicom = (dataType == authoring::dicomTypeName && !m_isSerialized && !bytes.isEmpty())
+    // The data type's name is also on the XML that scripts see, and on a sender's status report.
+    m_isDicom = (dataType == authoring::dicomTypeName && !bytes.isEmpty()
+                 && authoring::textKindOf(bytes, {}) != TextKind::Xml)
         || authoring::hasDicomPreamble(bytes);
     m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
     m_format = m_isText ? authoring::textKindOf(bytes, dataType) : TextKind::Plain;

@@ -130,7 +130,7 @@ QString actualResponseType(const StageContent &stage)
     if (stage.httpHead && !stage.httpHead->dataType().isEmpty())
         return stage.httpHead->dataType();
     const TextKind kind = authoring::textKindOf(content.data, u"JSON"_s);
-    if (content.dataType != u"HL7V2" || kind == TextKind::Hl7)
+    if (content.dataType != u"HL7V2" || kind == TextKind::Hl7 || content.data.mid(3, 1) == "|")
         return content.dataType;
     return kind == TextKind::Json ? u"JSON"_s : kind == TextKind::Xml ? u"XML"_s : QString();
 }
