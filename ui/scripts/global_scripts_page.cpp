@@ -161,10 +161,19 @@ void GlobalScriptsPage::followWorkspace()
             targetForHistory({HistorySubject::Kind::GlobalScripts}, HistoryComparison::Editor));
     };
     if (!m_isModified)
-        take();
-    else
-        ConflictNotice::show(m_bar, tr("The global scripts were changed elsewhere."), take,
-                             compare);
+        return take();
+    const ChannelScripts own = texts();
+    if (std::ranges::any_of(globalScriptMembers, [&](auto script) {
+            return own.*script != m_saved.*script && now.*script != m_saved.*script;
+        }))
+        return ConflictNotice::show(m_bar, tr("The global scripts were changed elsewhere."), take,
+                                    compare);
+    const ChannelScripts before = std::exchange(m_saved, now);
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i) {
+        if (now.*globalScriptMembers[i] != before.*globalScriptMembers[i])
+            m_scripts->setScript(int(i), now.*globalScriptMembers[i]);
+    }
+    edited();
 }
 
 void GlobalScriptsPage::showEvent(QShowEvent *event)

@@ -209,6 +209,22 @@ private Q_SLOTS:
         QVERIFY(!engine().configuration().codeTemplateLibraries().front().isEnabledFor(u"new"_s));
     }
 
+    void editsToDifferentTemplatesCombine()
+    {
+        openWithDates();
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        QTest::keyClicks(area(), u"mine;"_s);
+        auto libraries = engine().configuration().codeTemplateLibraries();
+        libraries.front().templates.at(1).code = "theirs;";
+        QVERIFY(
+            ui::test::await(engine().configuration().saveCodeTemplateLibraries(libraries)).ok());
+        QVERIFY(waitForIdle() && m_page->isModified());
+        save();
+        libraries = engine().configuration().codeTemplateLibraries();
+        QVERIFY(libraries.front().templates.at(0).code.contains("mine;"));
+        QCOMPARE(libraries.front().templates.at(1).code, "theirs;");
+    }
+
     void namesMustDiffer()
     {
         openWithDates();

@@ -271,6 +271,23 @@ private Q_SLOTS:
         QCOMPARE(again.findChild<ScriptSet *>()->script(2), u"globalMap.put('a', 1);"_s);
     }
 
+    void editsToDifferentGlobalScriptsCombine()
+    {
+        ConfigurationService &configuration = m_workspace->engine().configuration();
+        GlobalScriptsPage page(configuration);
+        show(page);
+        page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
+        area(page)->setFocus();
+        QTest::keyClicks(area(page), u"mine;"_s);
+        ChannelScripts theirs;
+        theirs.undeploy = u"theirs;"_s;
+        QVERIFY(ui::test::await(configuration.saveGlobalScripts(theirs)).ok() && waitForIdle());
+        page.save();
+        QVERIFY(waitForIdle());
+        QCOMPARE(configuration.globalScripts().deploy, u"mine;"_s);
+        QCOMPARE(configuration.globalScripts().undeploy, u"theirs;"_s);
+    }
+
     void globalScriptsThatCameElsewhereAreTaken()
     {
         GlobalScriptsPage page(m_workspace->engine().configuration());
