@@ -35,6 +35,8 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         cli/commands/java.cpp
         cli/commands/listing.cpp
         cli/commands/message_jobs.cpp
+        cli/commands/message_queries.cpp
+        cli/commands/message_reports.cpp
         cli/commands/preview.cpp
         cli/commands/preview_options.cpp
         cli/commands/progress_line.cpp

@@ -124,6 +124,7 @@ CommandParser::CommandParser()
     commands::addImportCommands(*this);
     commands::addWorkspaceCommands(*this);
     commands::addConnectorActionCommands(*this);
+    commands::addMessageReportCommands(*this);
     commands::addMessageJobCommands(*this);
     commands::addPreviewCommands(*this);
     commands::addTestingCommands(*this);

@@ -114,7 +114,22 @@ struct OptionBuilder
             .option("--before", "TIME", "Messages received before this time")
             .option("--text", "TEXT", "Messages that contain this text")
             .field()
+            .query()
             .flag("--all", "All messages");
+    }
+
+    OptionBuilder query() const
+    {
+        return option("--query", "TEXT", "Messages that match this search of the Message Browser");
+    }
+
+    OptionBuilder searchedChannels() const
+    {
+        return option("--channel", "NAME", "Search this channel")
+            .flag("--all-channels", "Search all channels")
+            .option("--group", "NAME", "Search the channels of this group")
+            .option("--tag", "NAME", "Search the channels with this tag")
+            .query();
     }
 
     CLI::App *app;

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/search/filter_words.h"
 
 #include <QDateTime>
 
@@ -152,16 +153,24 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
         query.since = since->back();
     if (!ids->empty())
         selection.ids = *ids;
-    const bool hasFilter = query.since || !query.statuses.empty() || query.receivedFrom
+    bool hasFilter = query.since || !query.statuses.empty() || query.receivedFrom
         || query.receivedBefore || !query.contents.empty();
     // With --content, --connector chooses the content instead of filtering.
     const bool filtersByConnector = !connectors->empty() && !line.has(u"--content"_s);
+    if (line.has(u"--query"_s)) {
+        if (hasFilter || filtersByConnector)
+            return Error{ErrorCode::Invalid, u"--query can't be combined with other filters"_s};
+        // An unset shell variable must not select all messages.
+        if (splitFilter(line.value(u"--query"_s)).empty())
+            return badValue(u"--query"_s, u"a search"_s, line.value(u"--query"_s));
+        hasFilter = true;
+    }
     if (selection.ids && (hasFilter || filtersByConnector))
         return Error{ErrorCode::Invalid, u"--id can't be combined with filters"_s};
     if ((selection.ids || hasFilter) == line.has(u"--all"_s))
         return Error{ErrorCode::Invalid,
                      u"%1: say which messages (--id, --since, --status, --from, "
-                     "--before, --text, --field), or --all"_s.arg(line.command)};
+                     "--before, --text, --field, --query), or --all"_s.arg(line.command)};
     return selection;
 }
 

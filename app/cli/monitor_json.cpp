@@ -96,6 +96,23 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
     return {{u"queues"_s, rows}};
 }
 
+QJsonObject attentionJson(const UndeliveredWork &work, const std::vector<ChannelSnapshot> &channels)
+{
+    QJsonArray rows;
+    for (const ChannelSnapshot &channel : channels) {
+        const auto found = std::ranges::find(work.channels, channel.id,
+                                             &ChannelAttention::channelId);
+        if (found != work.channels.end()) {
+            rows.append(QJsonObject{{u"name"_s, channel.name},
+                                    {u"channelId"_s, channel.id},
+                                    {u"failed"_s, found->failed},
+                                    {u"warned"_s, found->warned}});
+        }
+    }
+    return {
+        {u"unresolved"_s, work.unresolved()}, {u"warned"_s, work.warned()}, {u"channels"_s, rows}};
+}
+
 QJsonObject undeliveredJson(const UndeliveredWork &work)
 {
     QJsonArray items;

@@ -22,6 +22,9 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
                        const std::vector<ChannelSnapshot> &channels);
 /// Returns the member `undelivered` of `millrace status`.
 QJsonObject undeliveredJson(const UndeliveredWork &work);
+/// Returns the unresolved failures and the messages with warnings, in all and by channel.
+QJsonObject attentionJson(const UndeliveredWork &work,
+                          const std::vector<ChannelSnapshot> &channels);
 /// Returns the output of `millrace trace`.
 QJsonObject traceJson(const MessageTrace &trace);
 /// Returns a phrase for each item of ChannelSnapshot::waitingFor.

@@ -11,9 +11,10 @@ millrace_add_module(millrace_api AUTOMOC
         folder_service.h
         history_service.h
         message_deletion.cpp
+        message_search.cpp
         message_service.h
         monitor_service.h
         storage_service.h
-        test_service.h
         test_peer_service.h
+        test_service.h
 )

@@ -23,6 +23,7 @@ bool connectorMatches(const MessageQuery &query, const ConnectorSummary &connect
     return (query.connectors.empty() || isAmong(connector.metaDataId, query.connectors))
         && (query.statuses.empty() || isAmong(connector.status, query.statuses))
         && (!query.hasError.value_or(false) || connector.errorCode != 0)
+        && (query.causes.isEmpty() || query.causes.contains(connector.cause))
         && attempts >= query.attempts.from.value_or(attempts)
         && attempts <= query.attempts.to.value_or(attempts);
 }
@@ -134,7 +135,8 @@ DeletionExtent deletionExtent(const DeleteRequest &request)
     if (!query.connectors.empty() && !isAmong(sourceMetaDataId, query.connectors))
         return Destinations;
     const bool concernsConnectors = !query.statuses.empty() || !query.attempts.isEmpty()
-        || query.hasError.value_or(false) || deletionDependsOnContent(request);
+        || query.hasError.value_or(false) || !query.causes.isEmpty()
+        || deletionDependsOnContent(request);
     return concernsConnectors ? Matches : Messages;
 }
 

@@ -5,6 +5,7 @@
 #include "engine/model/message.h"
 #include "engine/model/message_jobs.h"
 #include "engine/model/message_query.h"
+#include "engine/model/message_reports.h"
 #include "engine/model/original.h"
 #include "engine/model/pruner_settings.h"
 #include "engine/model/statistics.h"
@@ -51,7 +52,23 @@ public:
     virtual QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
                                                                int limit) = 0;
 
-    /// A job that reprocesses messages in ID order. Fails with Stopped like send().
+    /// A job that groups the errors of all matches by cause, those with most unresolved failures
+    /// first.
+    virtual QFuture<Result<std::vector<ErrorGroup>>> errorGroups(
+        const std::vector<MessageQuery> &queries) = 0;
+    /// A job that counts the values in the fields of the matches.
+    virtual QFuture<Result<FieldStatistics>> fieldStatistics(
+        const FieldStatisticsRequest &request) = 0;
+
+    /// Returns what reprocess() would do for each request with the saved version of its channel.
+    /// Changes nothing, and can be canceled.
+    virtual QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
+        const std::vector<ReprocessRequest> &requests) = 0;
+    /// A job that resolves or reopens failures, and returns how many messages it has changed. Fails
+    /// with Invalid if the note is missing.
+    virtual QFuture<Result<qint64>> resolve(const ResolveRequest &request) = 0;
+    /// A job that reprocesses messages in the order of their originals. Fails with Stopped like
+    /// send().
     virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
     /// A job that deletes messages and returns how many were affected. While the channel is
     /// running, messages that are still being processed are kept.

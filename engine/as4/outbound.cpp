@@ -140,7 +140,10 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
                      m_table.store().transfers({.state = TransferState::Failed,
                                                 .profile = profile,
                                                 .limit = std::numeric_limits<int>::max()}));
-    std::erase_if(failed, [](const Transfer &each) { return each.error == canceledTransferError; });
+    ASSIGN_OR_RETURN(const std::set<TransferId> resolved, m_table.store().resolved());
+    std::erase_if(failed, [&resolved](const Transfer &each) {
+        return each.error == canceledTransferError || resolved.contains(each.id);
+    });
     std::ranges::sort(failed, {}, &Transfer::id);
     qint64 count = 0;
     std::map<QString, Error> problems; // By profile.

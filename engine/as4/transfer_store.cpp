@@ -72,7 +72,8 @@ Result<std::vector<UndeliveredItem>> TransferStore::undelivered(SqlConnection &c
         connection.query(
             u"SELECT profile, count(*) FILTER (WHERE expires = 0), count(*) FILTER (WHERE expires "
             u"<> 0)"
-            " FROM as4_transfer WHERE expires IN (0, ?) GROUP BY profile ORDER BY profile"_s,
+            " FROM as4_transfer WHERE expires IN (0, ?) AND id NOT IN"
+            " (SELECT id FROM failed_transfer WHERE resolved_by IS NOT NULL) GROUP BY profile ORDER BY profile"_s,
             {neverExpires}));
     std::vector<UndeliveredItem> items;
     while (rows.next()) {
@@ -80,6 +81,20 @@ Result<std::vector<UndeliveredItem>> TransferStore::undelivered(SqlConnection &c
                          rows.value(1).toLongLong(), rows.value(2).toLongLong()});
     }
     return items;
+}
+
+Result<std::set<TransferId>> TransferStore::resolved() const
+{
+    std::set<TransferId> ids;
+    RETURN_IF_ERROR(m_writers.read([&ids](SqlConnection &connection) -> Result<void> {
+        ASSIGN_OR_RETURN(
+            QSqlQuery rows,
+            connection.query(u"SELECT id FROM failed_transfer WHERE resolved_by IS NOT NULL"_s));
+        while (rows.next())
+            ids.insert(rows.value(0).toLongLong());
+        return {};
+    }));
+    return ids;
 }
 
 Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
@@ -96,6 +111,15 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
                " content = excluded.content",
                record.id, qint64(record.direction), qint64(record.state), record.profile,
                record.messageKey, record.groupKey, record.expires, *content);
+    if (record.direction == Direction::Outbound && record.channelMessageId > 0) {
+        if (record.state == TransferState::Failed) {
+            write->add(
+                "INSERT INTO failed_transfer VALUES (?1, ?2, ?3, NULL) ON CONFLICT DO NOTHING",
+                record.id, record.channelId, qint64(record.channelMessageId));
+        } else {
+            write->add("DELETE FROM failed_transfer WHERE id = ?1", record.id);
+        }
+    }
     if (change.dropsFragments)
         write->add("DELETE FROM as4_fragment WHERE transfer = ?1", record.id);
     for (const auto &[number, fragment] : change.fragments) {
@@ -139,6 +163,7 @@ Result<void> TransferStore::remove(TransferId id)
     auto write = newTransferWrite();
     write->add("DELETE FROM as4_fragment WHERE transfer = ?1", id);
     write->add("DELETE FROM as4_event WHERE transfer = ?1", id);
+    write->add("DELETE FROM failed_transfer WHERE id = ?1", id);
     write->add("DELETE FROM as4_transfer WHERE id = ?1", id);
     return m_writers.wait(m_writers.submit(std::move(write)));
 }

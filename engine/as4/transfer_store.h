@@ -4,6 +4,8 @@
 #include "engine/as4/record.h"
 #include "engine/model/undelivered.h"
 
+#include <set>
+
 namespace millrace {
 class SqlConnection;
 }
@@ -31,6 +33,8 @@ public:
     Result<Pending> pending() const;
     /// Counts the unfinished and the failed transfers of each profile. Does not pause the writers.
     static Result<std::vector<UndeliveredItem>> undelivered(SqlConnection &connection);
+    /// Returns the failed transfers whose message has been sent again, or resolved by a user.
+    Result<std::set<TransferId>> resolved() const;
 
     /// Everything in `change` must have its ID. Also deletes the outbox item `sentItem`.
     Result<void> commit(const Change &change, qint64 sentItem = 0);

@@ -2,6 +2,7 @@
 #include "engine/channel/destination_chain.h"
 
 #include "engine/channel/destination_processor.h"
+#include "engine/model/skipped_destination.h"
 
 #include <QDateTime>
 
@@ -26,6 +27,15 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.sourceMap = source.sourceMap;
     message.channelMap = before.channelMap;
     message.responseMap = before.responseMap;
+    for (const SkippedDestination &skipped : skippedDestinations(source.sourceMap)) {
+        const bool isBetween = skipped.chainId == message.chainId
+            && skipped.orderId < message.orderId
+            && (before.isSource() || skipped.orderId > before.orderId);
+        if (isBetween) {
+            message.channelMap.insert(skipped.channelMap);
+            message.responseMap.insert(skipped.responseMap);
+        }
+    }
     return message;
 }
 

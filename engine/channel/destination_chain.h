@@ -17,7 +17,8 @@ struct ChainRun
     bool complete = true; ///< False if a halt or a failed commit left the message unfinished.
 };
 
-/// Creates the connector message for `destination`, with copies of the maps of `before`.
+/// Creates the connector message for `destination`, with copies of the maps of `before` and of the
+/// destinations between the two that reprocessing skips.
 ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
                                       const ConnectorMessage &source,
                                       const Destination &destination);

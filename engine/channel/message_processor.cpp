@@ -13,6 +13,7 @@
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/model/skipped_destination.h"
 
 #include <QDateTime>
 
@@ -53,6 +54,26 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
                    return outer.content.contains(token);
                });
     });
+}
+
+// Records which destinations a reprocessed message is not for, so that repairing it will not send
+// it there either.
+void recordSkippedDestinations(const CompiledChannel &compiled,
+                               const std::vector<MetaDataId> &chosen, ValueMap &sourceMap)
+{
+    const std::vector<SkippedDestination> known = skippedDestinations(sourceMap);
+    std::vector<SkippedDestination> skipped;
+    for (const auto &destination : compiled.destinations) {
+        const ChainPosition position = destination->position();
+        if (std::ranges::count(chosen, position.metaDataId) > 0)
+            continue;
+        const auto found = std::ranges::find(known, position.metaDataId,
+                                             &SkippedDestination::metaDataId);
+        skipped.push_back(found == known.end() ? SkippedDestination{position.metaDataId} : *found);
+        skipped.back().chainId = position.chainId;
+        skipped.back().orderId = position.orderId;
+    }
+    setSkippedDestinations(sourceMap, skipped);
 }
 
 } // namespace
@@ -195,6 +216,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     }
     m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(destinations));
     if (raw.reprocessing) {
+        recordSkippedDestinations(m_compiled, destinations, m_source.sourceMap);
         ASSIGN_OR_RETURN(auto others,
                          restoreAttachments(m_compiled, raw.reprocessing->messageId,
                                             m_source.sourceMap, raw.content));
@@ -226,6 +248,8 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
         batch.insertMessage(
             m_source.messageId, m_source.receivedDate,
             m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
+    if (m_reprocessing)
+        takeOverFailures(batch);
     batch.insertConnectorMessage(m_source);
     batch.storeSourceMap(m_source);
     for (Attachment &attachment : m_attachments)
@@ -245,6 +269,20 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     m_pending.submit(std::move(batch),
                      m_compiled.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
                      m_duringOutage);
+}
+
+// This is part of T1, so that after any crash exactly one message is responsible for a delivery.
+void MessageProcessor::takeOverFailures(WriteBatch &batch) const
+{
+    WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
+                                         destinationSet(), false};
+    failures.earlier.push_back(m_reprocessing->messageId);
+    if (failures.connectors.size() == m_compiled.destinations.size()) {
+        failures.connectors.push_back(sourceMetaDataId);
+        failures.includesTransfers = true;
+    }
+    std::ranges::copy(m_reprocessing->settledConnectors, std::back_inserter(failures.connectors));
+    batch.resolveFailures(std::move(failures));
 }
 
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
@@ -719,6 +757,11 @@ ConnectorMessage MessageProcessor::mergedMessage() const
 {
     ConnectorMessage merged = m_source;
     merged.connectorMap.clear();
+    for (const SkippedDestination &skipped : skippedDestinations(m_source.sourceMap)) {
+        merge(merged.channelMap, skipped.channelMap);
+        if (!m_finished)
+            merge(merged.responseMap, skipped.responseMap);
+    }
     for (const ConnectorMessage *message : destinationMessages()) {
         merge(merged.channelMap, message->channelMap);
         if (!m_finished) // By then the source has these entries, and the postprocessor's changes.

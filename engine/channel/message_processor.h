@@ -71,6 +71,7 @@ private:
     Result<void> create(RawMessage raw);
     Result<void> extractAttachments(const RawMessage &raw);
     void storeReceived(const WhenStored &whenStored = {});
+    void takeOverFailures(WriteBatch &batch) const;
     Result<void> processToTheEnd();
     void runSourceStage();
     bool runPreprocessor();

@@ -11,6 +11,8 @@ millrace_add_module(millrace_messages
     SOURCES
         document_lines.cpp
         event_export.cpp
+        field_counter.cpp
+        message_analysis.cpp
         message_archive.cpp
         message_audit.cpp
         message_files.cpp
@@ -18,4 +20,5 @@ millrace_add_module(millrace_messages
         message_jobs.cpp
         message_tracer.cpp
         prune_scheduler.cpp
+        reprocess_planner.cpp
 )

@@ -63,6 +63,8 @@ QString searchCriteria(const MessageQuery &query)
         {!query.originalId.isEmpty(), "original ID"},
         {!query.importId.isEmpty(), "import ID"},
         {query.hasError.has_value(), "error"},
+        {!query.outcomes.empty(), "outcome"},
+        {!query.causes.isEmpty() || !query.withoutCauses.isEmpty(), "cause"},
         {query.hasWarning.has_value(), "warning"},
         {query.hasAttachment.has_value(), "attachment"},
         {query.isProcessed.has_value(), "processed"},
@@ -95,6 +97,9 @@ void MessageAudit::searched(const Actor &actor, const MessageQuery &query, const
     std::vector<MessageId> ids;
     for (const MessageSummary &message : page.messages)
         ids.push_back(message.messageId);
+    // A search of all channels would otherwise leave an event for each one.
+    if (ids.empty() && query.maxMillis > 0)
+        return;
     const MessageId oldest = ids.empty() ? std::numeric_limits<MessageId>::max() : ids.back();
     const size_t hash = searchHash(query);
     Search &last = m_searches[Key(actor.userId, query.channelId)];

@@ -63,7 +63,8 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     case ContentType::PostprocessorError: return text(row.postprocessorError);
     case ContentType::ResponseError: return text(row.responseError);
     case ContentType::Warnings: return text(row.warnings.join(u'\n'));
-    case ContentType::FilteredBy: break;
+    case ContentType::FilteredBy:
+    case ContentType::ResolutionNote: break;
     }
     return std::nullopt;
 }

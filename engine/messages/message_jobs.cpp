@@ -6,7 +6,9 @@
 #include "engine/base/log.h"
 #include "engine/channel/queue/queue_addresses.h"
 #include "engine/messages/message_audit.h"
+#include "engine/messages/reprocess_planner.h"
 #include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
 #include "engine/workspace/channel_repository.h"
 
@@ -27,19 +29,33 @@ bool runs(const Channel *channel)
 }
 
 // An overwritten message keeps the old results of the destinations that were not chosen.
-bool hasEndedInError(MessageReader &reader, const ReprocessRequest &request, MessageId id)
+bool hasEndedInError(MessageReader &reader, const ChannelId &channelId, const ReprocessStep &step,
+                     MessageId id)
 {
     MessageQuery query;
-    query.channelId = request.messages.query.channelId;
+    query.channelId = channelId;
     query.since = id;
     query.before = id + 1;
     query.statuses = {MessageStatus::Error};
-    if (request.destinations) {
-        query.connectors = *request.destinations;
-        query.connectors.push_back(sourceMetaDataId);
-    }
+    query.connectors = step.destinations;
+    query.connectors.push_back(sourceMetaDataId);
     const Result<std::vector<MessageId>> found = reader.findIds(query);
     return found && !found->empty();
+}
+
+void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
+{
+    switch (step.skip) {
+    case ReprocessStep::Skip::No: ++plan.messages; break;
+    case ReprocessStep::Skip::Delivered: ++plan.delivered; break;
+    case ReprocessStep::Skip::Resolved: ++plan.resolved; break;
+    case ReprocessStep::Skip::InProgress: ++plan.inProgress; break;
+    }
+    for (const MetaDataId destination : step.destinations)
+        ++plan.sends[destination];
+    for (const MetaDataId destination : step.repeats)
+        ++plan.repeats[destination];
+    plan.lackingMaps += step.lacksMaps ? 1 : 0;
 }
 
 // Message IDs by the connectors whose messages are deleted. The source stands for all of them.
@@ -119,7 +135,6 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
     }
     control.annotate(u"criteria"_s, searchCriteria(selection.query));
     MessageQuery query = selection.query;
-    query.before.reset();
     query.limit = idsPerPage;
     while (control.checkpoint(0, 0)) {
         ASSIGN_OR_RETURN(const std::vector<MessageId> page, reader.findIds(query));
@@ -133,27 +148,85 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
     return ids;
 }
 
+Result<std::vector<ReprocessPlan>> MessageJobs::planReprocess(
+    const std::vector<ReprocessRequest> &requests, const JobControl &control)
+{
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    std::vector<ReprocessPlan> plans;
+    for (const ReprocessRequest &request : requests) {
+        ASSIGN_OR_RETURN(const ChannelConfig config,
+                         m_channels.config(request.messages.query.channelId));
+        ReprocessPlan &plan = plans.emplace_back();
+        plan.channelId = config.id;
+        const Result<std::vector<MessageId>> selected = selectMessages(*reader, request.messages,
+                                                                       control);
+        if (!selected && selected.error().code == ErrorCode::NotFound)
+            continue; // The channel has never been deployed.
+        RETURN_IF_ERROR(selected);
+        const ReprocessPlanner planner(*reader, config, request);
+        ASSIGN_OR_RETURN(const auto ids, planner.order(*selected, control.stop));
+        plan.delivered = std::ssize(*selected) - std::ssize(ids);
+        for (auto id = ids.begin(); id != ids.end() && !control.isStopped(); ++id) {
+            if (const Result<ReprocessStep> step = planner.plan(*id))
+                addToPlan(plan, *step);
+            else
+                ++plan.unreadable;
+        }
+    }
+    if (control.isStopped())
+        return Error{ErrorCode::Stopped, JobControl::reason()};
+    return plans;
+}
+
+FairSemaphore &MessageJobs::reprocessingTurn(const ChannelId &id)
+{
+    const std::lock_guard lock(m_mutex);
+    return m_reprocessingTurns.try_emplace(id, 1).first->second;
+}
+
 Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
                                           const JobControl &control)
 {
     const ChannelId &channelId = request.messages.query.channelId;
-    ASSIGN_OR_RETURN(const ChannelConfig config, m_channels.config(channelId));
+    ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(channelId));
+    const ChannelConfig config = [&] {
+        const auto deployed = m_deployments.channel(channelId);
+        return deployed ? deployed->config() : saved;
+    }();
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+    ASSIGN_OR_RETURN(const std::vector<MessageId> selected,
                      selectMessages(*reader, request.messages, control));
+    const ReprocessPlanner planner(*reader, config, request);
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(selected, control.stop));
     JobOutcome outcome;
+    outcome.skipped = std::ssize(selected) - std::ssize(ids);
+    const auto reprocessOne = [&](MessageId id) -> Result<void> {
+        // Otherwise two jobs could both find that a destination lacks the message.
+        const auto turn = reprocessingTurn(channelId).acquire(control.stop);
+        if (!turn)
+            return Error{ErrorCode::Stopped, JobControl::reason()};
+        ASSIGN_OR_RETURN(ReprocessStep step, planner.plan(id));
+        if (step.skip != ReprocessStep::Skip::No) {
+            ++outcome.skipped;
+            return {};
+        }
+        ASSIGN_OR_RETURN(DispatchResult result,
+                         m_router.reprocess(channelId, std::move(step.input)));
+        result.delivered({}); // There is no sender to reply to.
+        ++outcome.done;
+        outcome.lastMessageId = result.messageId;
+        outcome.endedInError += hasEndedInError(*reader, channelId, step, result.messageId) ? 1 : 0;
+        return {};
+    };
     for (const MessageId id : ids) {
-        if (!control.checkpoint(outcome.done + outcome.failed, qint64(ids.size()))) {
+        if (!control.checkpoint(outcome.done + outcome.failed + outcome.skipped,
+                                std::ssize(selected))) {
             outcome.abortReason = JobControl::reason();
             break;
         }
-        const Result<MessageId> ran = reprocessOne(*reader, request, id);
-        if (ran) {
-            ++outcome.done;
-            outcome.lastMessageId = *ran;
-            outcome.endedInError += hasEndedInError(*reader, request, *ran) ? 1 : 0;
+        const Result<void> ran = reprocessOne(id);
+        if (ran)
             continue;
-        }
         if (ran.error().code == ErrorCode::Stopped) {
             outcome.abortReason = ran.error().message;
             break;
@@ -169,32 +242,21 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
     return outcome;
 }
 
-Result<MessageId> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessRequest &request,
-                                            MessageId messageId)
+Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobControl &control)
 {
-    const ChannelId &channelId = request.messages.query.channelId;
-    ASSIGN_OR_RETURN(Message stored, reader.load(channelId, messageId));
-    // Damage at a destination does not matter, and reprocessing is the way to repair it.
-    if (!stored.connectorMessages.empty() && !stored.connectorMessages.front().damage.isEmpty())
-        return Error{ErrorCode::Corrupt, stored.connectorMessages.front().damage};
-    if (stored.connectorMessages.empty() || !stored.connectorMessages.front().isSource()
-        || !stored.connectorMessages.front().raw)
-        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
-    ConnectorMessage &source = stored.connectorMessages.front();
-    const bool overwrites = request.target == ReprocessRequest::Target::Overwrite;
-
-    RawMessage raw;
-    raw.content = std::move(source.raw->data);
-    raw.sourceMap = std::move(source.sourceMap);
-    raw.sourceMap.remove(MapKey::destinationSet);
-    raw.sourceMap.insert(MapKey::reprocessed, true);
-    raw.sourceMap.insert(MapKey::replaced, overwrites);
-    raw.destinationIds = request.destinations;
-    raw.reprocessing = Reprocessing{
-        messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
-    ASSIGN_OR_RETURN(DispatchResult result, m_router.reprocess(channelId, std::move(raw)));
-    result.delivered({}); // There is no sender to reply to.
-    return result.messageId;
+    const bool resolves = request.action == ResolveRequest::Action::Resolve;
+    const QString note = request.note.trimmed();
+    if (resolves && note.isEmpty())
+        return Error{ErrorCode::Invalid, u"A note must say how the failure was resolved"_s};
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+                     selectMessages(*m_store.openReader(), request.messages, control));
+    if (control.isStopped())
+        return Error{ErrorCode::Stopped, JobControl::reason()};
+    ASSIGN_OR_RETURN(const qint64 count,
+                     m_store.resolveFailures(request.messages.query.channelId, ids,
+                                             resolves ? std::optional(note) : std::nullopt));
+    control.setCount(count);
+    return count;
 }
 
 Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,

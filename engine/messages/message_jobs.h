@@ -14,6 +14,7 @@ namespace millrace {
 
 class ChannelDeployer;
 class ChannelRepository;
+class DeploymentRegistry;
 class MessageRouter;
 
 /// Lets a long-running job report progress and detect cancellation.
@@ -45,7 +46,7 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
                                               const MessageSelection &selection,
                                               const JobControl &control);
 
-/// Reprocesses and deletes stored messages in bulk.
+/// Reprocesses, resolves and deletes stored messages in bulk.
 ///
 /// Methods block until they finish or `control` stops them; completed work is not undone. They fail
 /// with NotFound for an unknown channel, or with Io. Thread-safe.
@@ -53,14 +54,21 @@ class MessageJobs
 {
 public:
     /// The arguments must outlive this object.
-    MessageJobs(const ChannelRepository &channels, ChannelDeployer &deployer, MessageRouter &router,
-                MessageStore &store)
-        : m_channels(channels), m_deployer(deployer), m_router(router), m_store(store)
+    MessageJobs(const ChannelRepository &channels, const DeploymentRegistry &deployments,
+                ChannelDeployer &deployer, MessageRouter &router, MessageStore &store)
+        : m_channels(channels), m_deployments(deployments), m_deployer(deployer), m_router(router),
+          m_store(store)
     {}
 
-    /// Reprocesses messages one at a time in ID order, recording those that fail. Ends early if the
-    /// channel stops, and fails with Stopped if that happens before the first message.
+    /// See MessageService::planReprocess().
+    Result<std::vector<ReprocessPlan>> planReprocess(const std::vector<ReprocessRequest> &requests,
+                                                     const JobControl &control);
+    /// Reprocesses messages one at a time in the order of their originals, recording those that
+    /// fail. Ends early if the channel stops, and fails with Stopped if that happens before the
+    /// first message.
     Result<JobOutcome> reprocess(const ReprocessRequest &request, const JobControl &control);
+    /// See MessageService::resolve().
+    Result<qint64> resolve(const ResolveRequest &request, const JobControl &control);
     /// Deletes messages. While the channel is running, unprocessed ones are kept.
     Result<RemovalCounts> deleteMessages(const DeleteRequest &request, const JobControl &control);
     /// Deletes all messages of a channel. If it is running, fails with Invalid or restarts it, as
@@ -73,15 +81,16 @@ public:
                                       const JobControl &control);
 
 private:
-    /// Returns the ID of the resulting message.
-    Result<MessageId> reprocessOne(MessageReader &reader, const ReprocessRequest &request,
-                                   MessageId messageId);
+    FairSemaphore &reprocessingTurn(const ChannelId &id);
 
     const ChannelRepository &m_channels;
+    const DeploymentRegistry &m_deployments;
     ChannelDeployer &m_deployer;
     MessageRouter &m_router;
     MessageStore &m_store;
     FairSemaphore m_deletions{2}; ///< Limits concurrent deletions over all channels.
+    std::mutex m_mutex;
+    std::map<ChannelId, FairSemaphore> m_reprocessingTurns; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -61,6 +61,9 @@ private:
         for (MessageSummary &summary : page->messages) {
             summary.metaData.clear();
             summary.note = errorCategory(summary.note);
+            summary.resolutionNote.clear();
+            for (ConnectorSummary &connector : summary.connectors)
+                connector.error = errorCategory(connector.error);
             found.insert(found.begin(), {channel.id, channel.name, std::move(summary)});
         }
         return found;

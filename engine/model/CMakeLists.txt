@@ -22,6 +22,7 @@ millrace_add_module(millrace_model
         message.cpp
         message_document.cpp
         message_json.cpp
+        message_outcome.cpp
         message_status.cpp
         multi_map.cpp
         outline.cpp
@@ -31,6 +32,7 @@ millrace_add_module(millrace_model
         response_xml.cpp
         script_elements.cpp
         script_text.cpp
+        skipped_destination.cpp
         source_location.cpp
         sql_date_value.cpp
         storage_settings.cpp

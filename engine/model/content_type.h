@@ -23,6 +23,7 @@ enum class ContentType {
     SourceMap = 15,
     FilteredBy = 16, ///< Holds ConnectorMessage::filteredBy. Neither searched nor exported.
     Warnings = 17, ///< Holds ConnectorMessage::warnings, one per line.
+    ResolutionNote = 18, ///< Holds MessageSummary::resolutionNote. Not exported.
 };
 
 } // namespace millrace

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include "engine/base/ids.h"
+#include "engine/model/source_location.h"
 
 namespace millrace {
 
@@ -12,5 +13,10 @@ QString errorSummary(const QString &error);
 /// Returns the start of an errorSummary() that names the stage and the exception class and quotes
 /// nothing, such as "Transformer error: TypeError". It may be empty. Thread-safe.
 QString errorCategory(const QString &summary);
+
+/// Returns eight hexadecimal digits that are the same for errors with the same cause: those at one
+/// connector that have the same category and script line or, without a line, whose errorSummary()
+/// differs only in numbers, paths and quoted text. Thread-safe.
+QString errorCause(const QString &summary, MetaDataId connector, const SourceLocation &location);
 
 } // namespace millrace

@@ -10,6 +10,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_origin.h"
+#include "engine/model/message_outcome.h"
 #include "engine/model/message_status.h"
 #include "engine/model/response.h"
 #include "engine/model/value.h"
@@ -55,6 +56,11 @@ struct Reprocessing
     MessageId messageId = 0;
     enum class Target { NewMessage, Overwrite };
     Target target = Target::NewMessage;
+    /// The result resolves the failures of the stored message, and of these copies of it, at the
+    /// destinations that it goes to.
+    std::vector<MessageId> copies = {};
+    /// Further connectors whose failures it resolves.
+    std::vector<MetaDataId> settledConnectors = {};
 };
 
 struct MessageTrail;
@@ -165,6 +171,7 @@ struct ConnectorMessage
     /// every mode that stores errors. A warning must not quote the message, except for a file name
     /// after `warningFileLabel`.
     QStringList warnings = {};
+    ResolvedBy resolvedBy = {}; ///< For the status ERROR. Stored, but not exported.
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const
@@ -230,7 +237,12 @@ struct Message
     std::optional<MessageId> importId; ///< The ID in the file that it was imported from.
     std::vector<ConnectorMessage> connectorMessages; ///< Sorted by metadata ID.
     std::vector<AttachmentInfo> attachments;
+    std::vector<FailedTransfer> failedTransfers = {};
 
+    MessageOutcome outcome() const
+    {
+        return outcomeOf(connectorMessages, processed, failedTransfers);
+    }
     /// Returns the first ConnectorMessage::damage, or an empty string if the message is intact.
     QString damage() const
     {
@@ -249,6 +261,7 @@ inline const QString batchId = u"batchId"_s;
 inline const QString batchSequenceId = u"batchSequenceId"_s;
 inline const QString batchComplete = u"batchComplete"_s;
 inline const QString reprocessed = u"reprocessed"_s;
+inline const QString skippedDestinations = u"skippedDestinations"_s;
 inline const QString replaced = u"replaced"_s;
 inline const QString postprocessor = u"Postprocessor"_s;
 inline const QString alertId = u"alertId"_s; ///< Set on messages created by an alert.

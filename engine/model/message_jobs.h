@@ -11,6 +11,8 @@
 
 #include <QStringList>
 
+#include <map>
+
 namespace millrace {
 
 /// Processes stored messages again from their raw content.
@@ -20,6 +22,40 @@ struct ReprocessRequest
     std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
     enum class Target { NewMessages, Overwrite };
     Target target = Target::NewMessages;
+    /// Which of the `destinations` get a message.
+    enum class Recipients {
+        All,
+        /// Those that have neither sent nor queued the message or a reprocessed copy of it. Each
+        /// original then goes once, however many of its copies are selected.
+        Undelivered,
+    };
+    Recipients recipients = Recipients::All;
+};
+
+/// What a ReprocessRequest would do now, in numbers of messages.
+struct ReprocessPlan
+{
+    ChannelId channelId;
+    qint64 messages = 0; ///< Those that would be reprocessed.
+    std::map<MetaDataId, qint64> sends; ///< By destination, before filters apply.
+    std::map<MetaDataId, qint64> repeats; ///< The `sends` that the destination has had before.
+    /// Those of `messages` for which a later destination of a chain would not see the response and
+    /// maps of a skipped one, because they are not stored.
+    qint64 lackingMaps = 0;
+    // These are left out.
+    qint64 delivered = 0; ///< Every chosen destination has them, or another copy goes instead.
+    qint64 resolved = 0;
+    qint64 inProgress = 0;
+    qint64 unreadable = 0; ///< Their raw content is missing or damaged.
+};
+
+/// Marks the failures of messages as resolved by the user, or takes that back.
+struct ResolveRequest
+{
+    MessageSelection messages;
+    enum class Action { Resolve, Reopen };
+    Action action = Action::Resolve;
+    QString note = {}; ///< Required for Resolve.
 };
 
 /// Deletes messages, or some of their connector messages.
@@ -94,6 +130,7 @@ struct JobOutcome
     /// For reprocessing: how many of the `done` messages had an error again.
     qint64 endedInError = 0;
     MessageId lastMessageId = 0; ///< For reprocessing: the last resulting message, or zero.
+    qint64 skipped = 0; ///< For reprocessing: how many messages were left out on purpose.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

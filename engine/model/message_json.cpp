@@ -129,6 +129,7 @@ QJsonObject messageToJson(const Message &message)
     return {
         {u"messageId"_s, message.messageId},
         {u"processed"_s, message.processed},
+        {u"outcome"_s, outcomeName(message.outcome())},
         {u"receivedDate"_s, timestampToJson(message.receivedDate)},
         {u"originalId"_s, optionalId(message.originalId)},
         {u"importId"_s, optionalId(message.importId)},

@@ -9,6 +9,7 @@
 #include "engine/base/ids.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message_origin.h"
+#include "engine/model/message_outcome.h"
 #include "engine/model/message_status.h"
 #include "engine/model/source_location.h"
 #include "engine/model/value.h"
@@ -99,6 +100,12 @@ struct MessageQuery
     /// Only the messages that were routed here from this message, by any of its connectors.
     std::optional<MessageOrigin> routedFrom = {};
     std::optional<bool> hasWarning = {};
+    std::vector<MessageOutcome> outcomes = {}; ///< The message has one of these.
+    /// Some connector message has an error with one of these causes; see errorCause().
+    QStringList causes = {};
+    QStringList withoutCauses = {};
+    /// If positive, a search stops after about this many milliseconds; see MessagePage::stoppedAt.
+    int maxMillis = 0;
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
@@ -121,6 +128,10 @@ struct ConnectorSummary
     Timestamp receivedDate = 0;
     std::vector<SourceLocation> filteredBy = {}; ///< See ConnectorMessage::filteredBy.
     QStringList warnings = {}; ///< See ConnectorMessage::warnings.
+    ResolvedBy resolvedBy = {}; ///< For the status ERROR.
+    QString error = {}; ///< The errorSummary() of its first error, if any.
+    QString cause = {}; ///< The errorCause() of that error.
+    SourceLocation errorLocation = {};
 };
 
 /// A message without its contents: one row of the Message Browser.
@@ -135,6 +146,10 @@ struct MessageSummary
     std::vector<ConnectorSummary> connectors; ///< Sorted by metadata ID.
     std::optional<MessageId> originalId = {}; ///< The message that this one was reprocessed from.
     std::optional<MessageOrigin> origin = {}; ///< Set if another channel routed it here.
+    std::vector<FailedTransfer> failedTransfers = {};
+    QString resolutionNote = {}; ///< What the user who resolved its failures has written.
+
+    MessageOutcome outcome() const { return outcomeOf(connectors, processed, failedTransfers); }
 };
 
 /// One page of search results.
@@ -144,6 +159,9 @@ struct MessagePage
     bool more = false; ///< Whether older messages match too.
     MessageId newestId = 0; ///< The channel's highest ID when the search began.
     MessageId lowestId = 0; ///< The lowest ID that the date range allows, or zero.
+    /// If MessageQuery::maxMillis ended the search, the `before` that continues it. Otherwise zero.
+    MessageId stoppedAt = 0;
+    Timestamp stoppedAtDate = 0; ///< When the newest message below `stoppedAt` was received.
 };
 
 inline bool MessageQuery::isSearch() const
@@ -160,11 +178,12 @@ inline bool MessageQuery::isSearch() const
     return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
         || !attempts.isEmpty() || !originalId.isEmpty() || !importId.isEmpty() || hasError
         || hasWarning || hasAttachment || isProcessed.value_or(false) || !contents.empty()
-        || !columns.empty();
+        || !columns.empty() || !causes.isEmpty() || !withoutCauses.isEmpty()
+        || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
 }
 
 /// The messages that a job works on: `ids` if set, or else all that match `query`, ignoring its
-/// `before` and `limit`.
+/// `limit`.
 struct MessageSelection
 {
     MessageQuery query; ///< Always supplies the channel.

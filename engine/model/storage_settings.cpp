@@ -74,6 +74,7 @@ bool StorageSettings::stores(ContentType type, bool isSource) const
     case ContentType::SourceMap: return storeSourceMap;
     case ContentType::FilteredBy:
     case ContentType::Warnings:
+    case ContentType::ResolutionNote:
     case ContentType::ProcessingError:
     case ContentType::PostprocessorError:
     case ContentType::ResponseError: return enabled;

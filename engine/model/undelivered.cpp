@@ -34,4 +34,20 @@ qint64 UndeliveredWork::failed() const
     return sum;
 }
 
+qint64 UndeliveredWork::unresolved() const
+{
+    qint64 sum = failed();
+    for (const ChannelAttention &channel : channels)
+        sum += channel.failed - channel.failedInTransfer;
+    return sum;
+}
+
+qint64 UndeliveredWork::warned() const
+{
+    qint64 sum = 0;
+    for (const ChannelAttention &channel : channels)
+        sum += channel.warned;
+    return sum;
+}
+
 } // namespace millrace

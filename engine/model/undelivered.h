@@ -38,16 +38,33 @@ struct UndeliveredItem
     bool operator==(const UndeliveredItem &) const = default;
 };
 
+/// The stored messages of one channel that need attention.
+struct ChannelAttention
+{
+    ChannelId channelId;
+    qint64 failed = 0; ///< Those with the outcome Failed.
+    /// Those of `failed` that only an AS4 transfer has failed, which an UndeliveredItem counts too.
+    qint64 failedInTransfer = 0;
+    qint64 warned = 0; ///< Those that have a warning.
+
+    bool operator==(const ChannelAttention &) const = default;
+};
+
 /// Everything undelivered in a workspace.
 struct UndeliveredWork
 {
     std::vector<UndeliveredItem> items = {}; ///< None is empty.
     /// Why the database could not be read. Some items are then the last known ones.
     QString problem = {};
+    std::vector<ChannelAttention> channels = {}; ///< None is empty.
 
     /// These return the sums over all items.
     qint64 waiting() const;
     qint64 failed() const;
+    /// Returns the number of failures of the items and the channels together.
+    qint64 unresolved() const;
+    /// Returns the number of messages that have a warning.
+    qint64 warned() const;
     bool operator==(const UndeliveredWork &) const = default;
 };
 

@@ -260,6 +260,24 @@ public:
     {
         return call(__func__, id, since, limit);
     }
+    QFuture<Result<std::vector<ErrorGroup>>> errorGroups(
+        const std::vector<MessageQuery> &queries) override
+    {
+        return call(__func__, queries);
+    }
+    QFuture<Result<FieldStatistics>> fieldStatistics(const FieldStatisticsRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
+        const std::vector<ReprocessRequest> &requests) override
+    {
+        return call(__func__, requests);
+    }
+    QFuture<Result<qint64>> resolve(const ResolveRequest &request) override
+    {
+        return call(__func__, request);
+    }
     QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override
     {
         return call(__func__, request);

@@ -210,6 +210,10 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("loadMessage", &MessageService::loadMessage);
     messages.add("attachment", &MessageService::attachment);
     messages.add("messageIds", &MessageService::messageIds);
+    messages.add("errorGroups", &MessageService::errorGroups);
+    messages.add("fieldStatistics", &MessageService::fieldStatistics);
+    messages.add("planReprocess", &MessageService::planReprocess);
+    messages.add("resolve", &MessageService::resolve);
     messages.add("reprocess", &MessageService::reprocess, Status);
     messages.add("deleteMessages", &MessageService::deleteMessages, Status);
     messages.add("deleteAllMessages", &MessageService::deleteAllMessages, Status);

@@ -210,7 +210,7 @@ ENUM(ContentCondition::Kind, Text, Pattern);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
-     ResponseError, SourceMap, FilteredBy, Warnings);
+     ResponseError, SourceMap, FilteredBy, Warnings, ResolutionNote);
 ENUM(Breakpoint::Kind, Line, Exception);
 ENUM(DebugStep, Continue, Into, Over, Out);
 ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
@@ -242,6 +242,7 @@ ENUM(InitialState, Started, Paused, Stopped);
 ENUM(JavaChoice::Reason, None, Setting, Libraries, Class, Driver);
 ENUM(JavaMode, Automatic, BuiltIn, Jvm);
 ENUM(LogLevel, Debug, Info, Warning, Error);
+ENUM(MessageOutcome, Filtered, Delivered, Resolved, Waiting, Failed);
 ENUM(MessageStatus, Received, Filtered, Transformed, Sent, Queued, Error, Pending);
 ENUM(MetaDataColumnType, String, Number, Boolean, Timestamp);
 ENUM(PreviewMaps, Copied, Empty);
@@ -260,6 +261,8 @@ ENUM(publisher::Receipt::Route, Broker, OutboundStore);
 ENUM(publisher::StorageType, Guaranteed, Volatile);
 ENUM(Reprocessing::Target, NewMessage, Overwrite);
 ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
+ENUM(ReprocessRequest::Recipients, All, Undelivered);
+ENUM(ResolveRequest::Action, Resolve, Reopen);
 ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
 ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
@@ -320,36 +323,51 @@ STRUCT(SourceLocation, context, kind, index, name, line);
 STRUCT(Response, status, message, statusMessage, error, check, errorLocation, retry);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
-STRUCT(Reprocessing, messageId, target);
+STRUCT(Reprocessing, messageId, target, copies, settledConnectors);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
        outputDurability, duringOutage, origin, attachments, inputId, error);
+STRUCT(FailedTransfer, id, resolvedBy);
 STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
-       errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings);
+       errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
+       cause, errorLocation);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
-       originalId, origin);
-STRUCT(MessagePage, messages, more, newestId, lowestId);
+       originalId, origin, failedTransfers, resolutionNote);
+STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ContentCondition, text, kind, types, wanted, field);
 STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
-       isProcessed, contents, columns, limit, routedFrom, hasWarning);
+       isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
+       withoutCauses, maxMillis);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,
        transformed, encoded, sent, response, responseDataType, responseTransformed,
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
-       damage, filteredBy, deferredTransformed, deferredSent, warnings);
+       damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
-       connectorMessages, attachments);
+       connectorMessages, attachments, failedTransfers);
 STRUCT(MessageFailure, messageId, reason);
-STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId);
+STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped);
 STRUCT(MessageSelection, query, ids);
-STRUCT(ReprocessRequest, messages, destinations, target);
+STRUCT(ReprocessRequest, messages, destinations, target, recipients);
+STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, delivered, resolved,
+       inProgress, unreadable);
+STRUCT(ResolveRequest, messages, action, note);
+STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
+       unresolved, first, last);
+STRUCT(FieldStatisticsRequest, queries, maxMessages);
+STRUCT(ValueCount, value, messages);
+STRUCT(FieldStatistic, path, filled, minLength, maxLength, maxRepetitions, distinctValues,
+       hasUncountedValues, frequentValues);
+STRUCT(MessageTypeStatistics, name, path, messages, fields);
+STRUCT(VolumeInterval, start, end, messages, errors);
+STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume);
 STRUCT(DeleteRequest, messages, connectors);
 STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
 STRUCT(ExportRequest::SingleContent, type, connector, fileName);
@@ -395,7 +413,8 @@ STRUCT(ScriptFile, channel, location, templateId, path);
 STRUCT(PendingChange, name, before, after);
 STRUCT(DeploymentReview, fileDifferences, imports, changes);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
-STRUCT(UndeliveredWork, items, problem);
+STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned);
+STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
        nextAttempt);
 STRUCT(SharedMapState, channelId, values);

@@ -4,4 +4,7 @@ millrace_add_module(millrace_search
         millrace_model
     SOURCES
         field_search.cpp
+        filter_time.cpp
+        filter_words.cpp
+        message_filter.cpp
 )

@@ -41,14 +41,14 @@ QString hl7ValueAt(QByteArrayView content, const FieldRange &range)
         : QString::fromUtf8(text);
 }
 
+} // namespace
+
 QString withoutJsonEscapes(const QString &text)
 {
     return text.contains(u'\\')
         ? QJsonDocument::fromJson("[\"" + text.toUtf8() + "\"]").array().at(0).toString(text)
         : text;
 }
-
-} // namespace
 
 qsizetype FieldSelector::pathLength(const QString &text)
 {

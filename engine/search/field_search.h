@@ -53,6 +53,8 @@ private:
     QString m_attribute;
 };
 
+/// Decodes a JSON name or string of an Outline.
+QString withoutJsonEscapes(const QString &text);
 /// Returns the expression that the values of a condition with a field must match.
 QRegularExpression fieldValuePattern(const ContentCondition &condition);
 /// Returns the contents that a search by field reads. Sent is not among them, because it is stored

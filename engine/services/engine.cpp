@@ -290,7 +290,7 @@ struct Engine::Components
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
-    MessageJobs jobs{repository, deployer, router, *store};
+    MessageJobs jobs{repository, deployments, deployer, router, *store};
     MessageFiles messageFiles{repository,     deployments, *store,
                               store->spool(), archiveKeys, reservedFiles};
     MessageAudit audit{events};

@@ -2,6 +2,7 @@
 #include "engine/services/local_message_service.h"
 
 #include "engine/base/literals.h"
+#include "engine/messages/message_analysis.h"
 #include "engine/messages/message_audit.h"
 #include "engine/messages/message_files.h"
 #include "engine/messages/message_jobs.h"
@@ -87,6 +88,42 @@ QFuture<Result<std::vector<MessageId>>> LocalMessageService::messageIds(const Ch
             audit.viewed(actor, id, *ids);
         return ids;
     });
+}
+
+QFuture<Result<std::vector<ErrorGroup>>> LocalMessageService::errorGroups(
+    const std::vector<MessageQuery> &queries)
+{
+    return m_runner.job(u"Message Analysis Thread"_s, {u"View errors by cause"_s},
+                        [this, queries](const JobControl &control) {
+                            return groupErrors(*m_store.openReader(), queries, control);
+                        });
+}
+
+QFuture<Result<FieldStatistics>> LocalMessageService::fieldStatistics(
+    const FieldStatisticsRequest &request)
+{
+    return m_runner.job(u"Message Analysis Thread"_s, {u"View field statistics"_s},
+                        [this, request](const JobControl &control) {
+                            return countFields(*m_store.openReader(), request, control);
+                        });
+}
+
+QFuture<Result<std::vector<ReprocessPlan>>> LocalMessageService::planReprocess(
+    const std::vector<ReprocessRequest> &requests)
+{
+    return m_runner.runCancelable(std::nullopt, [this, requests](std::stop_token stop) {
+        return m_jobs.planReprocess(requests, JobControl{std::move(stop)});
+    });
+}
+
+QFuture<Result<qint64>> LocalMessageService::resolve(const ResolveRequest &request)
+{
+    const bool resolves = request.action == ResolveRequest::Action::Resolve;
+    return m_runner.job(
+        u"Message Resolve Thread"_s,
+        channelAudit(resolves ? u"Resolve failed messages"_s : u"Reopen failed messages"_s,
+                     request.messages.query.channelId),
+        [this, request](const JobControl &control) { return m_jobs.resolve(request, control); });
 }
 
 QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessRequest &request)

@@ -34,6 +34,13 @@ public:
                                            const QString &attachmentId) override;
     QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
                                                        int limit) override;
+    QFuture<Result<std::vector<ErrorGroup>>> errorGroups(
+        const std::vector<MessageQuery> &queries) override;
+    QFuture<Result<FieldStatistics>> fieldStatistics(
+        const FieldStatisticsRequest &request) override;
+    QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
+        const std::vector<ReprocessRequest> &requests) override;
+    QFuture<Result<qint64>> resolve(const ResolveRequest &request) override;
     QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override;
     QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override;
     QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override;

@@ -21,6 +21,7 @@ millrace_add_module(millrace_store UNITY_PER_FOLDER
         data_pruner.cpp
         database_claim.cpp
         disk_reserve.cpp
+        failures.cpp
         journal/journal.cpp
         journal/journal_applier.cpp
         journal/journal_record.cpp

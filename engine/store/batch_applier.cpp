@@ -2,6 +2,7 @@
 #include "engine/store/batch_applier.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/failures.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/search/search_index.h"
 #include "engine/store/spool/spooled_attachments.h"
@@ -231,6 +232,11 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
         return Error{ErrorCode::NotFound,
                      u"message %1 is gone, or still being processed"_s.arg(operation.messageId)};
     return {};
+}
+
+Result<void> BatchApplier::run(const WriteBatch::ResolveFailures &operation)
+{
+    return resolveByMessage(m_connection, m_local, m_tables->channelId, operation);
 }
 
 Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operation)

@@ -5,6 +5,7 @@
 #include "engine/model/content_type.h"
 #include "engine/model/error_text.h"
 #include "engine/store/content_codec.h"
+#include "engine/store/failures.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/spool/spooled_attachments.h"
 
@@ -46,19 +47,15 @@ Error damagedAttachment(const QString &id, const Error &cause)
 
 using Summaries = std::map<MessageId, MessageSummary>;
 
-std::optional<qint64> optionalNumber(const QVariant &value)
-{
-    return value.isNull() ? std::nullopt : std::optional(value.toLongLong());
-}
-
 Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    ASSIGN_OR_RETURN(QSqlQuery connectors,
-                     channel.connection.query(
-                         u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
-                         "send_attempts, error_code, send_date,"
-                         " response_date, received_date FROM d_mm%1 WHERE message_id IN (%2) ORDER "
-                         "BY message_id, id"_s.arg(QString::number(channel.local), ids)));
+    ASSIGN_OR_RETURN(
+        QSqlQuery connectors,
+        channel.connection.query(
+            u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
+            "send_attempts, error_code, send_date,"
+            " response_date, received_date, resolved_by FROM d_mm%1 WHERE message_id IN (%2) ORDER "
+            "BY message_id, id"_s.arg(QString::number(channel.local), ids)));
     while (connectors.next()) {
         const auto row = rows.find(connectors.value(0).toLongLong());
         if (row == rows.end()) // removed since its id was found
@@ -74,6 +71,7 @@ Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summa
         connector.sendDate = connectors.value(8).toLongLong();
         connector.responseDate = connectors.value(9).toLongLong();
         connector.receivedDate = connectors.value(10).toLongLong();
+        connector.resolvedBy = optionalNumber(connectors.value(11));
         row->second.connectors.push_back(std::move(connector));
     }
     return {};
@@ -114,29 +112,43 @@ Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
                              QString::number(channel.local), ids.join(u','), contentColumns)));
     while (errors.next()) {
         const auto row = rows.find(errors.value(0).toLongLong());
-        if (row == rows.end() || !row->second.note.isEmpty())
+        if (row == rows.end())
+            continue;
+        MessageSummary &message = row->second;
+        const auto owner = std::ranges::find(message.connectors, errors.value(1).toInt(),
+                                             &ConnectorSummary::metaDataId);
+        if (owner == message.connectors.end() || !owner->cause.isEmpty())
             continue;
         const Result<QByteArray> content = contentOf(channel, errors);
-        row->second.note = content ? errorSummary(QString::fromUtf8(*content))
-                                   : damageText(content.error());
+        owner->error = content ? errorSummary(QString::fromUtf8(*content))
+                               : damageText(content.error());
+        owner->errorLocation = SourceLocation::fromStored(errors.value(3).toString());
+        owner->cause = errorCause(owner->error, owner->metaDataId, owner->errorLocation);
+        if (message.note.isEmpty())
+            message.note = owner->error;
     }
     return {};
 }
 
-Result<void> addRulesAndWarnings(const ChannelRows &channel, const QString &ids, Summaries &rows)
+// Adds the filter rules, the warnings and the resolution note.
+Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
     ASSIGN_OR_RETURN(
         QSqlQuery found,
         channel.connection.query(
-            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4, %5)"_s.arg(
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4)"_s.arg(
                 contentColumns, QString::number(channel.local), ids,
-                QString::number(int(ContentType::FilteredBy)),
-                QString::number(int(ContentType::Warnings)))));
+                sqlList(std::array{ContentType::FilteredBy, ContentType::Warnings,
+                                   ContentType::ResolutionNote}))));
     while (found.next()) {
         const auto row = rows.find(found.value(0).toLongLong());
         const Result<QByteArray> content = contentOf(channel, found);
         if (row == rows.end() || !content)
             continue;
+        if (ContentType(found.value(2).toInt()) == ContentType::ResolutionNote) {
+            row->second.resolutionNote = QString::fromUtf8(*content);
+            continue;
+        }
         for (ConnectorSummary &connector : row->second.connectors) {
             if (connector.metaDataId != found.value(1).toInt())
                 continue;
@@ -147,15 +159,6 @@ Result<void> addRulesAndWarnings(const ChannelRows &channel, const QString &ids,
         }
     }
     return {};
-}
-
-template<typename Numbers>
-QString sqlList(const Numbers &numbers)
-{
-    QStringList list;
-    for (const auto number : numbers)
-        list += QString::number(qint64(number));
-    return list.join(u',');
 }
 
 using Messages = std::map<MessageId, Message>;
@@ -187,10 +190,11 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
         channel.connection.query(
-            u"SELECT %1 FROM d_mm%2 c WHERE c.message_id IN (%3) ORDER BY c.message_id, c.id"_s.arg(
-                connectorMessageColumns, QString::number(channel.local), ids)));
+            u"SELECT %1, c.resolved_by FROM d_mm%2 c WHERE c.message_id IN (%3) ORDER BY c.message_id, c.id"_s
+                .arg(connectorMessageColumns, QString::number(channel.local), ids)));
     while (rows.next()) {
         ConnectorMessage connector = connectorMessageOf(rows);
+        connector.resolvedBy = optionalNumber(rows.value(10));
         connector.channelId = channel.id;
         connector.channelName = name;
         if (const auto message = messages.find(connector.messageId); message != messages.end())
@@ -311,6 +315,8 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
     if (messages.empty())
         return noSuchMessage(channel, messageId);
     Message &message = messages.begin()->second;
+    ASSIGN_OR_RETURN(auto transfers, failedTransfers(channel, id));
+    message.failedTransfers = transfers[messageId];
     Result<void> loaded = loadConnectorMessages(channel, id, messages);
     if (loaded)
         loaded = loadContents(channel, id, {}, messages);
@@ -376,14 +382,16 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     RETURN_IF_ERROR(addConnectors(channel, ids, rows));
     // A damaged page of content must not hide the list. load() reports it for each message.
     for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows),
-                                      addRulesAndWarnings(channel, ids, rows)}) {
+                                      addRemarks(channel, ids, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }
     ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(ids));
+    ASSIGN_OR_RETURN(auto transfers, failedTransfers(channel, ids));
 
     std::vector<MessageSummary> result;
     for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
+        row->second.failedTransfers = transfers[row->first];
         if (const auto found = columns.find({row->first, sourceMetaDataId});
             found != columns.end() && found->second)
             row->second.metaData = *found->second;

@@ -250,6 +250,12 @@ Result<void> MemoryMessageStore::clearStatistics(const ClearStatisticsRequest &)
     return notInPreview();
 }
 
+Result<qint64> MemoryMessageStore::resolveFailures(const ChannelId &, std::span<const MessageId>,
+                                                   const std::optional<QString> &)
+{
+    return notInPreview();
+}
+
 Result<MessageId> MemoryMessageStore::nextMessageId(const ChannelId &)
 {
     const std::lock_guard lock(m_mutex);

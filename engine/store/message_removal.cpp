@@ -2,6 +2,7 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/message_rows.h"
 #include "engine/store/search/search_index.h"
 
 #include <QVariant>
@@ -10,22 +11,13 @@ namespace millrace {
 
 namespace {
 
-template<typename Numbers>
-QString listOf(const Numbers &numbers)
-{
-    QStringList texts;
-    for (const auto number : numbers)
-        texts += QString::number(number);
-    return texts.join(u',');
-}
-
 Result<std::vector<MessageId>> removableIds(SqlConnection &connection, LocalChannelId local,
                                             const MessageRemoval &removal,
                                             std::span<const MessageId> ids)
 {
     ASSIGN_OR_RETURN(QSqlQuery rows,
                      connection.query(u"SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)"_s.arg(
-                                          QString::number(local), listOf(ids))
+                                          QString::number(local), sqlList(ids))
                                       + removableCondition(local, removal)));
     std::vector<MessageId> found;
     while (rows.next())
@@ -90,9 +82,9 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
     if (removable.empty())
         return slice;
 
-    const QString messages = u"message_id IN (%1)"_s.arg(listOf(removable));
+    const QString messages = u"message_id IN (%1)"_s.arg(sqlList(removable));
     const bool someConnectors = removal.part == Part::ConnectorMessages;
-    const QString connectors = someConnectors ? u" IN (%1)"_s.arg(listOf(removal.connectors))
+    const QString connectors = someConnectors ? u" IN (%1)"_s.arg(sqlList(removal.connectors))
                                               : QString();
     const QString byOwner = someConnectors ? messages + u" AND metadata_id"_s + connectors
                                            : messages;
@@ -115,7 +107,7 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
         {"d_mcm", byOwner, removal.part != Part::Contents},
         {"d_mc", byOwner, true},
         {"d_mm", byId, removal.part != Part::Contents},
-        {"d_m", u"id IN (%1)"_s.arg(listOf(removable)), removal.part == Part::Messages},
+        {"d_m", u"id IN (%1)"_s.arg(sqlList(removable)), removal.part == Part::Messages},
     };
     for (const Step &step : steps) {
         if (!step.isWanted)
@@ -152,7 +144,7 @@ QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clear
     if (!clearing.connectors)
         rows += "metadata_id IS NOT NULL";
     else if (!clearing.connectors->empty())
-        rows += "metadata_id IN (" + listOf(*clearing.connectors).toLatin1() + ")";
+        rows += "metadata_id IN (" + sqlList(*clearing.connectors).toLatin1() + ")";
     if (zeroes.isEmpty() || rows.isEmpty())
         return {};
     return "UPDATE d_ms" + QByteArray::number(local) + " SET " + zeroes.join(", ") + " WHERE "

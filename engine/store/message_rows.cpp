@@ -103,6 +103,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ChannelMap: return placeMap(owner.channelMap);
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
+    case ContentType::ResolutionNote: break;
     case ContentType::FilteredBy: owner.filteredBy = rulesFromStored(content); break;
     case ContentType::Warnings: owner.warnings = QString::fromUtf8(content).split(u'\n'); break;
     case ContentType::ProcessingError:

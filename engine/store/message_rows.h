@@ -12,6 +12,7 @@
 #include "engine/store/channel_rows.h"
 
 #include <QSqlQuery>
+#include <QVariant>
 
 namespace millrace {
 
@@ -22,6 +23,22 @@ inline const QString connectorMessageColumns =
     " c.response_date"_s;
 /// Reads a row that starts with connectorMessageColumns. Content and maps stay empty.
 ConnectorMessage connectorMessageOf(const QSqlQuery &row);
+
+/// Returns a column that can be NULL.
+inline std::optional<qint64> optionalNumber(const QVariant &value)
+{
+    return value.isNull() ? std::nullopt : std::optional(value.toLongLong());
+}
+
+/// Returns numbers or enumerators as a list for SQL, such as "7,5,4".
+template<typename Numbers>
+QString sqlList(const Numbers &numbers)
+{
+    QStringList list;
+    for (const auto number : numbers)
+        list += QString::number(qint64(number));
+    return list.join(u',');
+}
 
 /// Converts a stored status letter. An unknown letter gives ERROR.
 MessageStatus statusOf(const QVariant &letter);

@@ -172,6 +172,12 @@ public:
     /// not undo the earlier ones. Skips unknown IDs. Of the statistics, only Queued changes. Fails
     /// with NotFound for an unknown channel.
     virtual Result<RemovalCounts> removeMessages(const MessageRemoval &removal) = 0;
+    /// Marks the unresolved failures of these messages as resolved by the user, with `note`.
+    /// Without a note, takes that back. Returns the number of messages changed. Uses short
+    /// transactions and fails like removeMessages().
+    virtual Result<qint64> resolveFailures(const ChannelId &channelId,
+                                           std::span<const MessageId> ids,
+                                           const std::optional<QString> &note) = 0;
 
     /// Allocates a message ID in memory. Fails with NotFound if the channel is not open.
     virtual Result<MessageId> nextMessageId(const ChannelId &channelId) = 0;

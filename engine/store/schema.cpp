@@ -51,7 +51,7 @@ CREATE INDEX IF NOT EXISTS d_m@_open ON d_m@ (processed) WHERE processed = FALSE
 CREATE TABLE IF NOT EXISTS d_mm@ (message_id BIGINT NOT NULL, id INT NOT NULL, server_id VARCHAR(36) NOT NULL,
     received_date BIGINT NOT NULL, status CHAR(1) NOT NULL, connector_name TEXT, send_attempts INT NOT NULL DEFAULT 0,
     send_date BIGINT, response_date BIGINT, error_code INT NOT NULL DEFAULT 0, chain_id INT NOT NULL, order_id INT NOT NULL,
-    PRIMARY KEY (message_id, id)) CLUSTERED;
+    resolved_by BIGINT, PRIMARY KEY (message_id, id)) CLUSTERED;
 CREATE INDEX IF NOT EXISTS d_mm@_status ON d_mm@ (status, message_id) WHERE status IN ('E', 'F', 'P', 'Q');
 CREATE INDEX IF NOT EXISTS d_mm@_queue ON d_mm@ (id, status, server_id, message_id) WHERE status IN ('P', 'Q');
 CREATE TABLE IF NOT EXISTS d_mc@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, content_type INT NOT NULL,
@@ -75,6 +75,13 @@ INSERT INTO d_msq@ (id) SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM d_msq@);
 // Separate from channelTables, which alterToVersion2() runs before these columns exist.
 constexpr const char *originIndex = R"sql(
 CREATE INDEX IF NOT EXISTS d_m@_origin ON d_m@ (origin_message_id, origin_channel_id) WHERE origin_message_id IS NOT NULL;
+)sql";
+
+// Added in version 7.
+constexpr const char *outcomeIndexes = R"sql(
+CREATE INDEX IF NOT EXISTS d_m@_original ON d_m@ (original_id) WHERE original_id IS NOT NULL;
+CREATE INDEX IF NOT EXISTS d_mm@_failed ON d_mm@ (message_id) WHERE status = 'E' AND resolved_by IS NULL;
+CREATE INDEX IF NOT EXISTS d_mc@_warned ON d_mc@ (message_id) WHERE content_type = 17;
 )sql";
 
 constexpr const char *workspaceTables = R"sql(
@@ -142,6 +149,21 @@ CREATE TABLE IF NOT EXISTS journal_position (position BIGINT NOT NULL);
 INSERT INTO journal_position (position) SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM journal_position);
 CREATE TABLE IF NOT EXISTS journal_rejected (id KEY PRIMARY KEY, local_channel_id BIGINT NOT NULL, content BYTES NOT NULL);
 CREATE TABLE IF NOT EXISTS indexed_channels (local_channel_id KEY PRIMARY KEY);
+)sql";
+
+// Links the failed outbound AS4 transfers, whose own rows are encrypted, to their messages.
+constexpr const char *version7Tables = R"sql(
+CREATE TABLE IF NOT EXISTS failed_transfer (id KEY PRIMARY KEY, channel_id VARCHAR(36) NOT NULL, message_id BIGINT NOT NULL,
+    resolved_by BIGINT);
+CREATE INDEX IF NOT EXISTS failed_transfer_message ON failed_transfer (channel_id, message_id);
+)sql";
+
+// A copy has taken over a failure if it reached that connector, or failed at its own source.
+constexpr const char *earlierRepairs = R"sql(
+UPDATE d_mm@ SET resolved_by = (SELECT max(m.id) FROM d_m@ m JOIN d_mm@ x ON x.message_id = m.id
+    WHERE m.original_id = d_mm@.message_id AND m.import_id IS NULL
+    AND (x.id = d_mm@.id OR (x.id = 0 AND x.status = 'E')))
+WHERE status = 'E' AND message_id IN (SELECT original_id FROM d_m@ WHERE original_id IS NOT NULL);
 )sql";
 
 // The changes from version 1 to version 2, for the workspace and for each channel.
@@ -298,10 +320,10 @@ Result<int> storedVersion(SqlConnection &connection)
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
     const SqlDialect &dialect = connection.dialect();
-    RETURN_IF_ERROR(
-        connection.execute(withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
-                           + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
-                           + withTypes(version6Tables, dialect)));
+    RETURN_IF_ERROR(connection.execute(
+        withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
+        + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
+        + withTypes(version6Tables, dialect) + withTypes(version7Tables, dialect)));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -351,6 +373,26 @@ Result<void> alterToVersion6(SqlConnection &connection)
                               + "UPDATE schema_version SET version = 6;");
 }
 
+Result<void> alterToVersion7(SqlConnection &connection)
+{
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    for (const auto &[id, local] : channels) {
+        RETURN_IF_ERROR(
+            connection.execute(QByteArray("ALTER TABLE d_mm@ ADD COLUMN resolved_by BIGINT;")
+                                   .append(outcomeIndexes)
+                                   .replace('@', QByteArray::number(local))));
+        RETURN_IF_ERROR(resolveEarlierRepairs(connection, local));
+        RETURN_IF_ERROR(rebuildSearchIndex(connection, local)); // It gains the short words.
+    }
+    return connection.execute(withTypes(version7Tables, connection.dialect())
+                              + "UPDATE schema_version SET version = 7;");
+}
+
+Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local)
+{
+    return connection.execute(QByteArray(earlierRepairs).replace('@', QByteArray::number(local)));
+}
+
 Result<QString> storedKeyId(SqlConnection &connection)
 {
     ASSIGN_OR_RETURN(QSqlQuery row, connection.query(u"SELECT key_id FROM schema_version"_s));
@@ -362,7 +404,8 @@ QStringList workspaceTableNames(int version)
     return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable)
         + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList())
         + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList())
-        + (version >= 6 ? tablesCreatedBy(version6Tables) : QStringList());
+        + (version >= 6 ? tablesCreatedBy(version6Tables) : QStringList())
+        + (version >= 7 ? tablesCreatedBy(version7Tables) : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)
@@ -405,7 +448,7 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
         if (!inserted)
             return inserted.error();
     }
-    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex;
+    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes;
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

@@ -6,7 +6,7 @@
 ///
 /// Each channel has a local number N and these tables:
 /// - d_mN: messages
-/// - d_mmN: connector messages
+/// - d_mmN: connector messages; resolved_by holds a ResolvedBy
 /// - d_mcN: content, maps and errors; for an error, data_type holds its SourceLocation
 /// - d_mcmN: custom metadata, in one column each or together in millrace_encrypted
 /// - d_maN: attachments
@@ -32,7 +32,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 6;
+inline constexpr int currentVersion = 7;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -51,6 +51,10 @@ Result<void> alterToVersion4(SqlConnection &connection);
 Result<void> alterToVersion5(SqlConnection &connection);
 /// Adds the tables of the journal, and the list of search indexes, to those of version 5.
 Result<void> alterToVersion6(SqlConnection &connection);
+/// Adds the resolution of failures to the tables of version 6.
+Result<void> alterToVersion7(SqlConnection &connection);
+/// Resolves the failures of a channel that were reprocessed before version 7.
+Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 

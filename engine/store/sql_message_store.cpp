@@ -10,6 +10,7 @@
 #include "engine/store/batch_handler.h"
 #include "engine/store/database_claim.h"
 #include "engine/store/disk_reserve.h"
+#include "engine/store/failures.h"
 #include "engine/store/journal/journal.h"
 #include "engine/store/journal/journal_applier.h"
 #include "engine/store/journal/log_damage.h"
@@ -479,6 +480,8 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
         RETURN_IF_ERROR(Schema::removeChannelNumber(connection, channelId));
         RETURN_IF_ERROR(
             connection.query(u"DELETE FROM batch_position WHERE channel_id = ?"_s, {channelId}));
+        RETURN_IF_ERROR(
+            connection.query(u"DELETE FROM failed_transfer WHERE channel_id = ?"_s, {channelId}));
         const Result<void> committed = transaction.commit();
         m_writers->requestIdleWork();
         m_attachments->reviewChannel(channelId);
@@ -553,6 +556,32 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                              removal.channelId, removed.error().message)};
     }
     return counts;
+}
+
+Result<qint64> SqlMessageStore::resolveFailures(const ChannelId &channelId,
+                                                std::span<const MessageId> ids,
+                                                const std::optional<QString> &note)
+{
+    constexpr size_t messagesPerSlice = 200;
+    RETURN_IF_ERROR(m_writers->checkWritable());
+    qint64 count = 0;
+    for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
+        const auto slice = ids.subspan(start, std::min(messagesPerSlice, ids.size() - start));
+        const auto resolveSlice = [&](SqlConnection &connection) -> Result<void> {
+            SqlTransaction transaction(connection);
+            RETURN_IF_ERROR(transaction.begin());
+            ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
+            if (!local.has_value())
+                return noSuchChannel(channelId);
+            ASSIGN_OR_RETURN(
+                const qint64 changed,
+                resolveByUser({connection, m_codec, channelId, *local, {}}, slice, note));
+            count += changed;
+            return transaction.commit();
+        };
+        RETURN_IF_ERROR(changeChannels(resolveSlice));
+    }
+    return count;
 }
 
 // The outcome of a failed commit can be unknown. So batches begin to mark their changes before the

@@ -178,6 +178,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion5(connection);
     if (state && version >= 1 && version <= 5)
         state = Schema::alterToVersion6(connection);
+    if (state && version >= 1 && version <= 6)
+        state = Schema::alterToVersion7(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

@@ -112,6 +112,14 @@ void WriteBatch::reopenMessage(MessageId messageId,
     m_operations.push_back(ReopenMessage{messageId, destinations, {}});
 }
 
+void WriteBatch::resolveFailures(ResolveFailures operation)
+{
+    if (!m_settings.enabled)
+        return;
+    m_reads = true;
+    m_operations.push_back(std::move(operation));
+}
+
 void WriteBatch::importMessage(const Message &message, const std::vector<Attachment> &attachments,
                                MessageId importId, const ChannelId &importChannelId)
 {

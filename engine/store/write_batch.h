@@ -75,6 +75,15 @@ public:
     /// missing or unprocessed.
     void reopenMessage(MessageId messageId,
                        const std::optional<std::vector<MetaDataId>> &destinations);
+    /// Marks unresolved failures as resolved by the message `messageId`.
+    struct ResolveFailures
+    {
+        MessageId messageId;
+        std::vector<MessageId> earlier; ///< The messages that have failed. Not empty.
+        std::vector<MetaDataId> connectors;
+        bool includesTransfers;
+    };
+    void resolveFailures(ResolveFailures operation);
     /// Inserts an exported message as processed, without counting it. Unfinished connector messages
     /// become ERROR. The storage mode applies to content only. `importId` and `importChannelId`
     /// record its origin.
@@ -262,7 +271,7 @@ public:
         std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent,
                      DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
                      MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment,
-                     StoreBatchPosition, RemoveBatchPosition>;
+                     StoreBatchPosition, RemoveBatchPosition, ResolveFailures>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

@@ -266,3 +266,42 @@ def check_archive(workspace, seen):
             - workspace.archived(channel)
         ):
             yield Rule.ARCHIVE, f"the messages {sorted(missing)} of {channel.name} are in neither the database nor the archive"
+
+
+def check_outcomes(workspace, channel):
+    """Applies before any repair, when every ERROR is unresolved."""
+    rows = workspace.messages(channel)
+    for row in rows.values():
+        statuses = row.statuses.values()
+        expected = "failed" if "ERROR" in statuses else "delivered" if "SENT" in statuses else "filtered"
+        if row.outcome != expected:
+            yield Rule.OUTCOME, f"{row.id}: {row.outcome} in {channel.name}, with {row.statuses}"
+    failed = [number for number, row in rows.items() if row.outcome == "failed"]
+    counts = workspace.status()["attention"]["channels"]
+    count = sum(each["failed"] for each in counts if each["name"] == channel.name)
+    if (found := workspace.failed_ids(channel)) != failed or count != len(failed):
+        yield Rule.OUTCOME, f"{channel.name} has failed {failed}, finds {found} and counts {count}"
+
+
+def check_repairs(workspace, channel):
+    """Repairs twice. Most failures recur, so the second run selects originals and their copies."""
+    for _ in range(2):
+        before = workspace.messages(channel)
+        failed = [number for number, row in before.items() if row.outcome == "failed"]
+        if not failed or channel.mode is Mode.METADATA:
+            return
+        workspace.repair(channel)
+        after = workspace.messages(channel)
+        copies = [row for number, row in after.items() if number not in before]
+        if [row.original for row in copies] != failed:
+            yield Rule.REPAIR, f"{channel.name} repaired {[c.original for c in copies]}, not {failed}"
+        for row in copies:
+            if after[row.original].outcome != "resolved":
+                yield Rule.OUTCOME, f"{row.id} is {after[row.original].outcome} after its repair"
+            earlier = row
+            while earlier := after.get(earlier.original):
+                for number in row.statuses:
+                    if earlier.statuses.get(number) in ("SENT", "QUEUED"):
+                        yield Rule.REPAIR, f"{row.id} went to {channel.name}{number} again"
+        if not all(row.is_finished for row in copies):
+            return

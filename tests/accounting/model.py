@@ -46,6 +46,8 @@ class Rule(Enum):
     COUNTERS = "Counters and metrics agree with the messages"
     LOSS = "No message is lost"
     CONTENT = "A peer gets exactly the intended bytes"
+    OUTCOME = "An outcome agrees with the statuses, the searches and the counts"
+    REPAIR = "A repair sends each failure once, and only where it is missing"
     REPEAT = "Only a fault repeats a message"
     ORDER = "Messages keep their order"
     PROGRESS = "The engine carries on after a fault"

@@ -48,6 +48,11 @@ class Trial:
         self._expect_soon(checks.check_leftovers)
         if self.scenario.prunes:
             self.findings += checks.check_archive(self.workspace, self.seen)
+        # A repair sends messages to later channels, so those are checked first.
+        for channel in self.channels:
+            if channel.mode is not Mode.DISABLED and not self.findings:
+                self._expect_soon(checks.check_outcomes, channel)
+                self.findings += checks.check_repairs(self.workspace, channel)
 
     def _play(self, round_):
         injector = INJECTORS[round_.fault](self.workspace, round_)

@@ -24,6 +24,7 @@ class StoredMessage:
 
     def __init__(self, document):
         self.is_processed = document["processed"]
+        self.outcome, self.original = document["outcome"], document["originalId"]
         self.connectors = {each["metaDataId"]: each for each in document["connectorMessages"]}
         self.statuses = {number: each["status"] for number, each in self.connectors.items()}
         if raw := self.connectors[0]["content"]["raw"]:
@@ -173,6 +174,15 @@ class Workspace(contextlib.ExitStack):
         return {
             each["messageId"]: StoredMessage(each) for each in self.engine.messages(channel.name)
         }
+
+    def failed_ids(self, channel):
+        found = self.run("messages", "--channel", channel.name, "--query", "outcome:failed")
+        return [json.loads(line)["messageId"] for line in found.splitlines()]
+
+    def repair(self, channel):
+        """Reprocesses the failures. The command fails for those whose content is not stored."""
+        with contextlib.suppress(RuntimeError):
+            self.run("reprocess", "--channel", channel.name, "--status", "ERROR")
 
     def status(self):
         return json.loads(self.run("status"))

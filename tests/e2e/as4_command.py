@@ -151,6 +151,30 @@ def failed_transfers_are_resubmitted_in_order(box):
 
 
 @check
+def a_failed_transfer_is_the_outcome_of_its_message(box):
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, SPLIT, "push", action="Wrong")
+    serve(sender, receiver)
+    digests = {}
+    for _ in range(3):
+        drop(sender, digests, 10)
+    until(lambda: len(sender.transfers("state=failed")) == 3, "the failures")
+
+    def failed():
+        return sender.lines("messages", "--all-channels", "--query", "outcome:failed")
+
+    def unresolved():
+        return json.loads(sender.run("status"))["attention"]["unresolved"]
+
+    expect(([each["outcome"] for each in failed()], unresolved()), (["failed"] * 3, 3))
+    connect(sender, receiver, SPLIT, "push")
+    sender.run("reprocess", "--channel", failed()[0]["channel"], "--id", "1", "--resend")
+    expect((len(failed()), unresolved()), (2, 2))
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 2}])
+    expect((failed(), unresolved()), ([], 0))
+
+
+@check
 def what_the_channel_cannot_store_is_not_acknowledged(box):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push")

@@ -97,7 +97,7 @@ def text_survives_queue_restart_and_reprocessing(box):
     box.serve(box.channel("id", settings={"deployScript": f"$g('id', '{token[-37:-1]}');"}))
     for name, content in expected.items():
         box.wait_for(name, queued=0)
-        run(box, "reprocess", name, "--id", "1")
+        run(box, "reprocess", name, "--id", "1", "--resend")
         box.wait_for(name, queued=0)
         expect([output(box, name + number) for number in "12"], [content] * 2)
         expect(outcomes(box, name), [("SENT", int(name != "entire"))] * 2)
@@ -148,7 +148,7 @@ def any_id_is_valid_along_the_route(box):
     )
     for name in "writer", "script":
         box.send(name, GUESSES.encode())
-    run(box, "reprocess", "end", "--all")
+    run(box, "reprocess", "end", "--all", "--resend")
     expect([output(box, f"end{n}") for n in range(1, 5)], [GUESSES + "CHOSENOWN"] * 4)
 
 

@@ -140,7 +140,7 @@ def events_say_who_did_what(w):
     for _ in range(3):
         w.evaluate(f"'{MARK}'")
     w.on_channel("messages")
-    w.on_channel("reprocess", "--id", 2)
+    w.on_channel("reprocess", "--id", 2, "--resend")
     w.on_channel("delete-messages", "--id", 1, "--id", 3)
     w.output("settings", "--set", "scriptSeconds=7")
     w.engine.stop()

@@ -17,6 +17,11 @@ public:
         return m_real.openChannel(id, columns);
     }
     Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
+    Result<qint64> resolveFailures(const ChannelId &channelId, std::span<const MessageId> ids,
+                                   const std::optional<QString> &note) override
+    {
+        return m_real.resolveFailures(channelId, ids, note);
+    }
     Result<MessageId> nextMessageId(const ChannelId &id) override
     {
         return m_real.nextMessageId(id);

@@ -57,7 +57,8 @@ QString contentLabel(ContentType type)
     case ContentType::ResponseError: return MessageTextTr::tr("Response error");
     case ContentType::SourceMap: return MessageTextTr::tr("Source map");
     case ContentType::Warnings: return MessageTextTr::tr("Warnings");
-    case ContentType::FilteredBy: break;
+    case ContentType::FilteredBy:
+    case ContentType::ResolutionNote: break;
     }
     return {};
 }

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/messages/filter/filter_time.h"
+#include "engine/search/filter_time.h"
 #include "ui/monitor/event_model.h"
 #include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"

@@ -79,6 +79,7 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         ASSIGN_OR_RETURN(const auto problem, awaitResult(services.monitor.storageProblem()));
         json = statusJson(services.channels.snapshots());
         json.insert(u"undelivered"_s, undeliveredJson(work));
+        json.insert(u"attention"_s, attentionJson(work, services.channels.snapshots()));
         if (!problem.isEmpty())
             json.insert(u"storageProblem"_s, problem);
     }

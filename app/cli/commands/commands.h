@@ -17,6 +17,7 @@ void addImportCommands(CommandList &list);
 void addWorkspaceCommands(CommandList &list);
 void addConnectorActionCommands(CommandList &list);
 void addMessageJobCommands(CommandList &list);
+void addMessageReportCommands(CommandList &list);
 void addPreviewCommands(CommandList &list);
 void addTestingCommands(CommandList &list);
 void addFhirCommands(CommandList &list);

@@ -2,6 +2,7 @@
 // Bulk operations on stored messages.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/message_queries.h"
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/message_selection.h"
 #include "engine/api/message_deletion.h"
@@ -32,10 +33,34 @@ QJsonObject jobJson(const JobOutcome &outcome)
     for (const MessageFailure &failure : outcome.failures)
         failures.append(
             QJsonObject{{u"messageId"_s, failure.messageId}, {u"reason"_s, failure.reason}});
-    return {{u"done"_s, outcome.done},
-            {u"failed"_s, outcome.failed},
-            {u"failures"_s, failures},
-            {u"endedBecause"_s, outcome.abortReason}};
+    return {{u"done"_s, outcome.done},       {u"failed"_s, outcome.failed},
+            {u"skipped"_s, outcome.skipped}, {u"endedInError"_s, outcome.endedInError},
+            {u"failures"_s, failures},       {u"endedBecause"_s, outcome.abortReason}};
+}
+
+QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
+{
+    QJsonArray destinations;
+    for (const auto &[id, count] : plan.sends) {
+        destinations.append(
+            QJsonObject{{u"metaDataId"_s, id},
+                        {u"messages"_s, count},
+                        {u"repeated"_s, plan.repeats.contains(id) ? plan.repeats.at(id) : 0}});
+    }
+    return {{u"messages"_s, plan.messages},
+            {u"destinations"_s, destinations},
+            {u"lackingMaps"_s, plan.lackingMaps},
+            {u"skipped"_s,
+             QJsonObject{{u"delivered"_s, plan.delivered},
+                         {u"resolved"_s, plan.resolved},
+                         {u"inProgress"_s, plan.inProgress},
+                         {u"unreadable"_s, plan.unreadable}}}};
+}
+
+// Only a search needs the definitions of the channels.
+rpc::Subscription subscriptionForSelection(const CommandLine &line)
+{
+    return line.has(u"--query"_s) ? rpc::Subscription::Everything : rpc::Subscription::Status;
 }
 
 QJsonObject dryRunJson(const DeleteRequest &request, const ConnectorCounts &counts)
@@ -115,15 +140,54 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
-    ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    const bool onlyPlans = line.has(u"--dry-run"_s);
+    ASSIGN_OR_RETURN(
+        const EngineServices services,
+        engine.open(onlyPlans ? Need::Read : Need::RunningEngine, subscriptionForSelection(line)));
     using enum ReprocessRequest::Target;
-    ReprocessRequest request{*selection, unlessEmpty(*destinations),
-                             line.has(u"--overwrite"_s) ? Overwrite : NewMessages};
-    request.messages.query.channelId = channel;
+    using enum ReprocessRequest::Recipients;
+    ReprocessRequest request{{},
+                             unlessEmpty(*destinations),
+                             line.has(u"--overwrite"_s) ? Overwrite : NewMessages,
+                             line.has(u"--resend"_s) ? All : Undelivered};
+    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
+    if (request.recipients == All && !onlyPlans)
+        return finishJob(services.messages.reprocess(request));
+    ASSIGN_OR_RETURN(const auto plans, awaitResult(services.messages.planReprocess({request})));
+    const ReprocessPlan &plan = plans.front();
+    if (onlyPlans) {
+        printJson(reprocessPlanJson(plan));
+        return ExitCode::Done;
+    }
+    if (plan.lackingMaps > 0) {
+        printError(
+            u"warning: for %1 messages, later destinations of a chain will not see the "
+            "responses and maps of skipped ones, which are not stored"_s.arg(plan.lackingMaps),
+            LogLevel::Warning);
+    }
+    if (plan.messages == 0 && plan.delivered + plan.resolved > 0) {
+        printError(u"warning: these messages are already delivered or resolved; --resend sends "
+                   "them again"_s,
+                   LogLevel::Warning);
+    }
     return finishJob(services.messages.reprocess(request));
+}
+
+Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
+{
+    const auto selection = messageSelection(line);
+    if (!selection)
+        return misused(selection.error());
+    using enum ResolveRequest::Action;
+    ResolveRequest request{{}, line.has(u"--reopen"_s) ? Reopen : Resolve, line.value(u"--note"_s)};
+    if (request.action == Resolve && request.note.trimmed().isEmpty())
+        return misused({ErrorCode::Invalid, u"resolve needs --note TEXT or --reopen"_s});
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, subscriptionForSelection(line)));
+    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
+    ASSIGN_OR_RETURN(const qint64 count, awaitResult(services.messages.resolve(request)));
+    printJson({{u"done"_s, count}});
+    return ExitCode::Done;
 }
 
 Result<ExitCode> readdress(const CommandLine &line, EngineAccess &engine)
@@ -160,11 +224,10 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
     if (all && line.has(u"--connector"_s))
         return misused({ErrorCode::Invalid, u"--connector does not go with --all"_s});
     ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::Write, rpc::Subscription::Status));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
-    DeleteRequest request{*selection, unlessEmpty(*destinations)};
-    request.messages.query.channelId = channel;
+                     engine.open(Need::Write, subscriptionForSelection(line)));
+    DeleteRequest request{{}, unlessEmpty(*destinations)};
+    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
+    const ChannelId channel = request.messages.query.channelId;
     // A running channel keeps its unfinished messages, and so must one whose engine is down.
     if (!engine.isAttached() && !all && !request.messages.query.isProcessed)
         request.messages.query.isProcessed = true;
@@ -234,7 +297,6 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     if (!selection)
         return misused(selection.error());
     ExportRequest request;
-    request.messages = *selection;
     const auto path = enginePath(line, line.files.first());
     if (!path)
         return misused(path.error());
@@ -254,9 +316,7 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
-    request.messages.query.channelId = channel;
+    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     const auto written = resultWithProgress("Exporting", services.messages.exportMessages(request));
     if (!written)
         return failed(written.error());
@@ -271,7 +331,14 @@ void addMessageJobCommands(CommandList &list)
     list.add(Topic::Message, "reprocess", reprocess, "Reprocess stored messages")
         .selection()
         .destinations()
-        .flag("--overwrite", "Replace the messages instead of adding new ones");
+        .flag("--overwrite", "Replace the messages instead of adding new ones")
+        .flag("--resend", "Also send to destinations that have sent or queued the message")
+        .flag("--dry-run", "Only say what would go where");
+    list.add(Topic::Message, "resolve", resolveMessages, "Mark failed messages as resolved")
+        .selection()
+        .option("--note", "TEXT", "How the failure was resolved")
+        .flag("--reopen", "Mark them as failed again")
+        .exclusive("--note", "--reopen");
     list.add(Topic::Message, "delete-messages", deleteMessages, "Delete stored messages")
         .selection()
         .destinations()

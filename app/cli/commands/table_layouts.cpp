@@ -40,13 +40,27 @@ const std::vector<CommandTables> &commandTables()
             {"STORAGE PROBLEM", "storageProblem"}},
             "channels", "connectors"}, {{
             {"UNDELIVERED", "name"}, {"STORE", "store"}, {"WAITING", "waiting", Number},
-            {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isDestinationQueue}}},
+            {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isDestinationQueue}, {{
+            {"NEEDS ATTENTION", "name"}, {"FAILED", "failed", Number},
+            {"WITH WARNINGS", "warned", Number}}, "attention.channels"}}},
         {"queues", "", {{{
             {"CHANNEL", "channel"}, {"ID", "metaDataId", Number}, {"CONNECTOR", "connectorName"},
             {"STATE", "state"}, {"QUEUED", "queued", Number},
             {"OLDEST", "oldestReceivedDate", Time}, {"ATTEMPTS", "attempts", Number},
             {"NEXT ATTEMPT", "nextAttempt", Time}, {"LAST ERROR", "lastError"}}, "queues"}}},
         {"messages", "--id", {}},
+        {"messages", "--all-channels --group --tag", {{{
+            {"RECEIVED", "receivedDate", Time}, {"CHANNEL", "channel"}, {"ID", "messageId", Number},
+            {"OUTCOME", "outcome"}}}}},
+        {"errors", "", {{{
+            {"COUNT", "count", Number}, {"UNRESOLVED", "unresolved", Number}, {"CAUSE", "cause"},
+            {"CHANNEL", "channel"}, {"CONNECTOR", "connectorName"}, {"WHERE", "location"},
+            {"LAST", "last", Time}, {"ERROR", "error"}}}}},
+        {"fields", "", {{{
+            {"TYPE", "type"}, {"FIELD", "path"}, {"MESSAGES", "messages", Number},
+            {"FILLED", "filled", Number}, {"MIN", "minLength", Number},
+            {"MAX", "maxLength", Number}, {"REPEATS", "maxRepetitions", Number},
+            {"VALUES", "distinctValues", Number}, {"MOST FREQUENT", "mostFrequent"}}, "fields"}}},
         {"messages", "", {{{
             {"ID", "messageId", Number}, {"CONNECTOR", "connectorName"}, {"STATUS", "status"},
             {"RECEIVED", "receivedDate", Time}, {"RAW", "content.raw.text"}},

@@ -4,11 +4,15 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
+#include "app/cli/commands/message_queries.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
+#include "engine/api/message_search.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
 #include "engine/services/engine.h"
+
+#include <QEventLoop>
 
 #include <limits>
 
@@ -17,11 +21,17 @@ namespace millrace::commands {
 namespace {
 
 Result<void> printMessage(const EngineAccess &engine, const EngineServices &services,
-                          const ChannelId &channel, MessageId id, Listing &listing)
+                          const ChannelId &channel, MessageId id, Listing &listing,
+                          const QString &channelName = {})
 {
     ASSIGN_OR_RETURN(const auto message, services.messages.loadMessage(channel, id).result());
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
-    listing.print(messageToJson(message));
+    QJsonObject json = messageToJson(message);
+    if (!channelName.isEmpty()) {
+        json.insert(u"channel"_s, channelName);
+        json.insert(u"channelId"_s, channel);
+    }
+    listing.print(json);
     if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
     return {};
@@ -40,31 +50,76 @@ Result<std::vector<MessageId>> matchingIds(const EngineServices &services, Messa
     }
 }
 
+// A message that was removed concurrently is not an error, and a damaged one ends nothing.
+Result<void> countIfDamaged(const Result<void> &printed, qint64 &damaged)
+{
+    if (printed || printed.error().code == ErrorCode::NotFound)
+        return {};
+    if (printed.error().code != ErrorCode::Corrupt)
+        return printed;
+    printError(printed.error().message);
+    ++damaged;
+    return {};
+}
+
+Result<void> failIfDamaged(qint64 damaged)
+{
+    return damaged == 0 ? Result<void>()
+                        : Error{ErrorCode::Corrupt, u"damaged messages: %1"_s.arg(damaged)};
+}
+
+// Prints the matches of several channels, newest first.
+Result<void> printNewestFirst(const EngineAccess &engine, const EngineServices &services,
+                              const std::vector<MessageQuery> &queries, Listing &listing)
+{
+    constexpr size_t messagesPerStep = 200;
+    QHash<ChannelId, QString> names;
+    for (const ChannelSnapshot &channel : services.channels.snapshots())
+        names.insert(channel.id, channel.name);
+    MessageSearch search(services.messages, queries);
+    QEventLoop loop;
+    Result<void> searched;
+    QObject::connect(&search, &MessageSearch::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&search, &MessageSearch::failed, &loop,
+                     [&](const QString &id, const Error &error) {
+                         searched = Error{error.code, names.value(id) + u": "_s + error.message};
+                     });
+    qint64 damaged = 0;
+    do {
+        search.fetch(messagesPerStep);
+        if (search.isRunning())
+            loop.exec();
+        if (search.isRunning())
+            return Error{ErrorCode::Stopped, u"the command was interrupted"_s};
+        const size_t count = std::min(messagesPerStep, search.matches().size());
+        for (const auto &[id, message] : std::span(search.matches()).first(count)) {
+            RETURN_IF_ERROR(countIfDamaged(
+                printMessage(engine, services, id, message.messageId, listing, names.value(id)),
+                damaged));
+        }
+        search.discard(count);
+    } while (!search.isComplete() || !search.matches().empty());
+    return searched ? failIfDamaged(damaged) : searched;
+}
+
+enum class Listed { All, Matches };
+
 // Prints messages in ascending order, one page at a time to bound memory use.
 Result<void> printMessages(const EngineAccess &engine, const EngineServices &services,
-                           MessageQuery query, Listing &listing)
+                           MessageQuery query, Listed listed, Listing &listing)
 {
     const ChannelId &channel = query.channelId;
     for (qint64 damaged = 0;;) {
-        const auto ids = query.isSearch()
+        const auto ids = listed == Listed::Matches
             ? matchingIds(services, query)
             : services.messages.messageIds(channel, *query.since, 1000).result();
         if (!ids)
             return ids.error();
-        for (const MessageId id : *ids) {
-            const auto printed = printMessage(engine, services, channel, id, listing);
-            // A message that was removed concurrently is not an error.
-            if (printed || printed.error().code == ErrorCode::NotFound)
-                continue;
-            if (printed.error().code != ErrorCode::Corrupt)
-                return printed;
-            printError(printed.error().message);
-            ++damaged;
-        }
-        if (ids->empty() && damaged > 0)
-            return Error{ErrorCode::Corrupt, u"damaged messages: %1"_s.arg(damaged)};
+        for (const MessageId id : *ids)
+            RETURN_IF_ERROR(
+                countIfDamaged(printMessage(engine, services, channel, id, listing), damaged));
         if (ids->empty())
-            return {};
+            return failIfDamaged(damaged);
         query.since = ids->back() + 1;
     }
 }
@@ -77,9 +132,11 @@ Result<MessageId> messageIdOption(const CommandLine &line, const QString &option
 
 Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    if (const Result<void> named = checkSearchedChannels(line); !named)
+        return misused(named.error());
+    const bool hasOneChannel = line.has(u"--channel"_s);
+    if (!hasOneChannel && (line.has(u"--id"_s) || line.has(u"--since"_s)))
+        return misused({ErrorCode::Invalid, u"--id and --since go with --channel"_s});
     const auto id = messageIdOption(line, u"--id"_s, 0);
     const auto since = messageIdOption(line, u"--since"_s, 1);
     if (!id || !since)
@@ -87,15 +144,25 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
     const auto fields = fieldConditions(line);
     if (!fields)
         return misused(fields.error());
-    MessageQuery query;
-    query.channelId = channel;
-    query.since = *since;
-    query.contents = *fields;
-    if (line.has(u"--warnings"_s))
-        query.hasWarning = true;
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(std::vector<MessageQuery> queries, searchQueries(line, services));
+    for (MessageQuery &query : queries) {
+        query.since = std::max(*since, query.since.value_or(0));
+        std::ranges::copy(*fields, std::back_inserter(query.contents));
+        if (line.has(u"--warnings"_s))
+            query.hasWarning = true;
+    }
     Listing listing(line);
-    const auto printed = line.has(u"--id"_s) ? printMessage(engine, services, channel, *id, listing)
-                                             : printMessages(engine, services, query, listing);
+    Result<void> printed;
+    if (!hasOneChannel || queries.empty()) {
+        printed = printNewestFirst(engine, services, queries, listing);
+    } else if (line.has(u"--id"_s)) {
+        printed = printMessage(engine, services, queries.front().channelId, *id, listing);
+    } else {
+        const bool filters = line.has(u"--query"_s) || queries.front().isSearch();
+        printed = printMessages(engine, services, queries.front(),
+                                filters ? Listed::Matches : Listed::All, listing);
+    }
     return printed ? ExitCode::Done : failed(printed.error());
 }
 
@@ -161,13 +228,14 @@ void addWorkspaceCommands(CommandList &list)
         .channel()
         .ignoreFiles();
     list.add(Topic::Message, "messages", messages, "Print stored messages")
-        .channel()
+        .searchedChannels()
         .option("--id", "N", "Only the message with this ID")
         .option("--since", "N", "Start at this ID")
         .field()
         .flag("--warnings", "Only messages that have a warning")
         .exclusive("--id", "--warnings")
         .exclusive("--id", "--since")
+        .exclusive("--id", "--query")
         .exclusive("--id", "--field");
     list.add(Topic::Message, "trace", trace, "Print the path of a message through all channels")
         .channel()

@@ -10,6 +10,7 @@
 #include "engine/publisher/document_store.h"
 #include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/runtime/monitoring/status_reporter.h"
+#include "engine/store/failures.h"
 #include "engine/store/sql_message_store.h"
 
 #include <algorithm>
@@ -61,6 +62,9 @@ public:
             connected ? publisher::DocumentStore::undelivered(*m_connection) : connected.error());
         add(u"as4"_s,
             connected ? as4::TransferStore::undelivered(*m_connection) : connected.error());
+        if (const Result<void> counted = connected ? updateAttention() : connected; !counted)
+            work.problem = counted.error().message;
+        work.channels = m_attention;
         return work;
     }
 
@@ -72,9 +76,26 @@ private:
         if (m_connection && m_connection->execute("SELECT 1"))
             return {};
         m_reader.reset();
+        m_countedVersion.reset();
         ASSIGN_OR_RETURN(auto opened,
                          SqlConnection::open(m_store.database(), DatabaseAccess::ReadOnly));
         m_connection = std::move(opened);
+        return {};
+    }
+
+    // This takes a query for each channel, which an idle workspace is spared.
+    Result<void> updateAttention()
+    {
+        (void)m_store.applyJournal(); // If this fails, the count is only a little behind.
+        std::optional<qint64> version;
+        if (m_connection->isSqlite()) {
+            ASSIGN_OR_RETURN(QSqlQuery row, m_connection->query(u"PRAGMA data_version"_s));
+            version = row.next() ? std::optional(row.value(0).toLongLong()) : std::nullopt;
+        }
+        if (version && version == m_countedVersion)
+            return {};
+        ASSIGN_OR_RETURN(m_attention, countAttention(*m_connection));
+        m_countedVersion = version;
         return {};
     }
 
@@ -153,6 +174,8 @@ private:
     std::unique_ptr<SqlConnection> m_connection;
     std::unique_ptr<MessageReader> m_reader;
     std::map<QString, Items> m_lastKnown;
+    std::vector<ChannelAttention> m_attention;
+    std::optional<qint64> m_countedVersion; // Of the SQLite database, when m_attention was read.
 };
 
 QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()

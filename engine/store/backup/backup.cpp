@@ -83,6 +83,8 @@ private:
                 state = copyChannel(id, local);
             if (state && version >= oldestIndexedVersion)
                 state = enableIndexLikeSource(local);
+            if (state && version < 7)
+                state = Schema::resolveEarlierRepairs(m_target, local);
         }
         if (state)
             state = m_target.execute("UPDATE schema_version SET version = "

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <compare>
+#include <cstring>
 
 namespace millrace {
 
@@ -20,6 +21,33 @@ namespace {
 bool isAscii(const QString &text)
 {
     return std::all_of(text.begin(), text.end(), [](QChar c) { return c.unicode() < 128; });
+}
+
+// Finds `lower`, which is ASCII in lower case, without copying the content. It skips from one
+// occurrence of the rarest letter to the next, because memchr() is far faster than any loop.
+bool containsIgnoringCase(const QByteArray &content, const QByteArray &lower)
+{
+    static constexpr QByteArrayView byRarity("qzjxkwyfgbuvlhdcmpnsrtoiae");
+    const auto rarest = std::ranges::find_if(byRarity,
+                                             [&lower](char c) { return lower.contains(c); });
+    if (rarest == byRarity.end())
+        return memmem(content.constData(), size_t(content.size()), lower.constData(),
+                      size_t(lower.size()));
+    if (content.size() < lower.size())
+        return false;
+    const qsizetype offset = lower.indexOf(*rarest);
+    const char *const end = content.constData() + content.size() - lower.size() + offset + 1;
+    const auto isSame = [](char wanted, char c) {
+        return wanted == (c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+    };
+    for (const int letter : {int(*rarest), *rarest - 'a' + 'A'}) {
+        for (const char *at = content.constData() + offset;
+             (at = static_cast<const char *>(std::memchr(at, letter, size_t(end - at)))); ++at) {
+            if (std::equal(lower.begin(), lower.end(), at - offset, isSame))
+                return true;
+        }
+    }
+    return false;
 }
 
 QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison comparison,
@@ -237,7 +265,7 @@ Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &cont
         return isFound(pattern, condition.text, QString::fromUtf8(content));
     return lower.isEmpty()
         ? QString::fromUtf8(content).contains(condition.text, Qt::CaseInsensitive)
-        : content.toLower().contains(lower);
+        : containsIgnoringCase(content, lower);
 }
 
 Result<bool> MessageMatcher::Column::isMet(const Value &value) const
@@ -265,15 +293,11 @@ Result<bool> MessageMatcher::Column::isMet(const Value &value) const
 
 Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)
 {
-    // Encoded content is often the same as Raw, and the same at each connector.
-    const bool recurs = type == ContentType::Raw || type == ContentType::Encoded;
     for (size_t i = 0; i < m_found.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
         const std::vector<ContentType> &types = text.condition.types;
         if (m_found[i]
             || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
-            continue;
-        if (recurs && std::exchange(m_lastScanned[i], content) == content)
             continue;
         ASSIGN_OR_RETURN(const bool found, text.isIn(type, content));
         m_found[i] = found;

@@ -42,8 +42,7 @@ public:
     {
     public:
         explicit ContentScan(const MessageMatcher &matcher)
-            : m_matcher(matcher), m_found(matcher.m_contents.size(), false),
-              m_lastScanned(matcher.m_contents.size())
+            : m_matcher(matcher), m_found(matcher.m_contents.size(), false)
         {}
         /// Scans one uncompressed row. Fails like columnsMatch().
         Result<void> take(ContentType type, const QByteArray &content);
@@ -54,7 +53,6 @@ public:
     private:
         const MessageMatcher &m_matcher;
         std::vector<bool> m_found;
-        std::vector<std::optional<QByteArray>> m_lastScanned;
     };
 
 private:

@@ -3,12 +3,15 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/store/failures.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
 #include "engine/store/search/message_matcher.h"
 #include "engine/store/search/search_index.h"
+
+#include <QDeadlineTimer>
 
 #include <algorithm>
 #include <limits>
@@ -17,7 +20,8 @@ namespace millrace::SearchQueries {
 
 namespace {
 
-constexpr int searchSlice = 64; // Candidates fetched per query when a matcher filters them.
+constexpr int searchSlice = 256; // Candidates fetched per query when a matcher filters them.
+constexpr MessageId idsPerTimedStep = 20'000; // A query cannot be ended at the time limit.
 
 QString statusList(const std::vector<MessageStatus> &statuses)
 {
@@ -48,6 +52,11 @@ bool areAllOf(std::initializer_list<MessageStatus> some, const std::vector<Messa
 void addRange(QStringList &clauses, QVariantList &values, const QString &column,
               const NumberRange &range)
 {
+    if (range.from && range.from == range.to) { // An index then also gives the order.
+        clauses += column + u" = ?"_s;
+        values += *range.from;
+        return;
+    }
     if (range.from) {
         clauses += column + u" >= ?"_s;
         values += *range.from;
@@ -85,6 +94,8 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
             where);
     };
     const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
+    if (!query.causes.isEmpty())
+        add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, true);
     if (query.hasAttachment)
         add("d_ma", {}, *query.hasAttachment);
     if (query.hasWarning)
@@ -262,6 +273,8 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
     QStringList ofMessage = messageClauses(channel.local, query, values);
     ASSIGN_OR_RETURN(const QStringList ofColumns, columnClauses(channel, query, matcher, values));
     ofMessage += ofColumns;
+    if (!query.outcomes.empty())
+        ofMessage += outcomeClause(channel, query.outcomes);
     if (!ofMessage.isEmpty()) {
         const QString clauses = ofMessage.join(u" AND "_s);
         sql += hasIndex
@@ -274,21 +287,69 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
     return channel.idList(sql, values);
 }
 
-Result<bool> contentsMatch(const ChannelRows &channel, MessageId messageId,
-                           const MessageMatcher &matcher)
+// Scans the content of all `ids` with one query, and keeps those that match.
+Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatcher &matcher,
+                                  std::vector<MessageId> &ids)
 {
-    ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        channel.connection.query(
-            u"SELECT %1 FROM d_mc%2 x WHERE message_id = ?"_s.arg(contentColumns).arg(channel.local)
+    constexpr int rowsPerFetch = 64;
+    std::map<MessageId, MessageMatcher::ContentScan> scans;
+    std::map<MessageId, Error> problems;
+    for (const MessageId id : ids)
+        scans.try_emplace(id, matcher);
+    const auto take = [&](const QSqlQuery &row) {
+        const MessageId id = row.value(0).toLongLong();
+        MessageMatcher::ContentScan &scan = scans.at(id);
+        if (scan.isDecided() || problems.contains(id))
+            return Result<void>();
+        const Result<QByteArray> content = contentOf(channel, row);
+        const Result<void> taken = content ? scan.take(ContentType(row.value(2).toInt()), *content)
+                                           : content.error();
+        if (!taken)
+            problems.emplace(id, taken.error());
+        return Result<void>();
+    };
+    Result<void> scanned;
+    {
+        SqlTransaction snapshot(channel.connection);
+        RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+        scanned = channel.connection.scan(
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)"_s.arg(
+                contentColumns, QString::number(channel.local), sqlList(ids))
                 + matcher.contentClause(),
-            {messageId}));
-    MessageMatcher::ContentScan scan(matcher);
-    while (!scan.isDecided() && rows.next()) {
-        ASSIGN_OR_RETURN(const QByteArray content, contentOf(channel, rows));
-        RETURN_IF_ERROR(scan.take(ContentType(rows.value(2).toInt()), content));
+            rowsPerFetch, take);
     }
-    return scan.matches();
+    return filterIds(channel, ids, [&](MessageId id) -> Result<bool> {
+        // A damaged page must affect only the messages that are on it.
+        if (!scanned && scanned.error().code == ErrorCode::Corrupt && scans.size() > 1) {
+            std::vector<MessageId> single{id};
+            RETURN_IF_ERROR(keepMatchingContents(channel, matcher, single));
+            return !single.empty();
+        }
+        RETURN_IF_ERROR(scanned);
+        if (const auto problem = problems.find(id); problem != problems.end())
+            return problem->second;
+        return scans.at(id).matches();
+    });
+}
+
+Result<void> keepMatchingCauses(const ChannelRows &channel, const MessageQuery &query,
+                                std::vector<MessageId> &ids)
+{
+    ASSIGN_OR_RETURN(const auto messages, LoadQueries::summaries(channel, ids));
+    const auto hasAny = [&query](const MessageSummary &message, const QStringList &causes) {
+        return std::ranges::any_of(message.connectors, [&](const ConnectorSummary &connector) {
+            return causes.contains(connector.cause)
+                && (query.connectors.empty()
+                    || std::ranges::count(query.connectors, connector.metaDataId) > 0);
+        });
+    };
+    ids.clear();
+    for (const MessageSummary &message : messages) {
+        if ((query.causes.isEmpty() || hasAny(message, query.causes))
+            && !hasAny(message, query.withoutCauses))
+            ids.push_back(message.messageId);
+    }
+    return {};
 }
 
 Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matcher,
@@ -311,32 +372,47 @@ Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matc
         };
         RETURN_IF_ERROR(filterIds(channel, ids, columnsMatch));
     }
-    return matcher.readsContents()
-        ? filterIds(channel, ids, [&](MessageId id) { return contentsMatch(channel, id, matcher); })
-        : Result<void>();
+    return matcher.readsContents() && !ids.empty() ? keepMatchingContents(channel, matcher, ids)
+                                                   : Result<void>();
 }
 
-// Appends the newest matches until `found` has `limit` of them.
-Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
-                        const MessageMatcher &matcher, size_t limit, std::vector<MessageId> &found)
+// The state of one search.
+struct Matches
 {
-    const size_t slice = matcher.readsContents() || matcher.readsColumns() ? size_t(searchSlice)
-                                                                           : limit;
-    for (bool atEnd = false; !atEnd && found.size() < limit;) {
+    size_t limit = 0;
+    QDeadlineTimer deadline = QDeadlineTimer::Forever;
+    std::vector<MessageId> ids = {}; // Newest first.
+    MessageId stoppedAt = 0; // See MessagePage.
+
+    bool isAtEnd() const { return ids.size() >= limit || stoppedAt > 0; }
+};
+
+// Appends the newest matches of `query` until `found` is at its end.
+Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
+                        const MessageMatcher &matcher, Matches &found)
+{
+    const bool readsCauses = !query.causes.isEmpty() || !query.withoutCauses.isEmpty();
+    const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses;
+    const size_t slice = filters ? size_t(searchSlice) : found.limit;
+    while (!found.isAtEnd()) {
         ASSIGN_OR_RETURN(std::vector<MessageId> ids,
                          candidates(channel, query, matcher, int(slice)));
-        atEnd = ids.size() < slice;
-        if (!ids.empty())
-            query.before = ids.back();
+        const bool isLast = ids.size() < slice;
+        query.before = isLast ? query.since.value_or(0) : ids.back();
         RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
-        found.insert(found.end(), ids.begin(),
-                     ids.begin() + std::ptrdiff_t(std::min(ids.size(), limit - found.size())));
+        if (readsCauses)
+            RETURN_IF_ERROR(keepMatchingCauses(channel, query, ids));
+        ids.resize(std::min(ids.size(), found.limit - found.ids.size()));
+        found.ids.insert(found.ids.end(), ids.begin(), ids.end());
+        if (!found.isAtEnd() && found.deadline.hasExpired())
+            found.stoppedAt = *query.before;
+        if (isLast)
+            break;
     }
     return {};
 }
 
-Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery query,
-                                        size_t limit)
+Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &found)
 {
     const Result<qint64> lastEncrypted = query.columns.empty()
         ? Result<qint64>(0)
@@ -353,24 +429,35 @@ Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery
     constexpr MessageId unlimited = std::numeric_limits<MessageId>::max() / 2;
     IdRange rest{std::max<MessageId>(0, query.since.value_or(0)),
                  std::clamp<MessageId>(query.before.value_or(unlimited), 0, unlimited) - 1};
-    std::vector<MessageId> found;
-    while (found.size() < limit) {
+    const bool isTimed = !found.deadline.isForever();
+    if (isTimed) {
+        ASSIGN_OR_RETURN(const qint64 lowest,
+                         channel.number(u"SELECT min(id) FROM d_m%1"_s.arg(channel.local)));
+        rest.lowest = std::max(rest.lowest, lowest);
+    }
+    while (!found.isAtEnd()) {
         const std::vector<IdRange> ranges = SearchIndex::candidates(channel, query, rest);
         if (ranges.empty())
             break;
-        for (const IdRange &range : ranges) {
-            // A needless bound could make the database prefer the primary key to a better index.
-            if (range.lowest > 0)
-                query.since = range.lowest;
-            else
-                query.since.reset();
-            if (range.highest + 1 < unlimited)
-                query.before = range.highest + 1;
-            RETURN_IF_ERROR(addMatches(channel, query, *matcher, limit, found));
+        for (IdRange range : ranges) {
+            while (range.highest >= range.lowest && !found.isAtEnd()) {
+                const MessageId lowest = isTimed
+                    ? std::max(range.lowest, range.highest - idsPerTimedStep)
+                    : range.lowest;
+                // A needless bound could make the database prefer the primary key to a better
+                // index.
+                query.since = lowest > 0 ? std::optional(lowest) : std::nullopt;
+                if (range.highest + 1 < unlimited)
+                    query.before = range.highest + 1;
+                RETURN_IF_ERROR(addMatches(channel, query, *matcher, found));
+                range.highest = lowest - 1;
+            }
         }
         rest.highest = ranges.back().lowest - 1;
     }
-    return found;
+    if (found.stoppedAt <= rest.lowest)
+        found.stoppedAt = 0;
+    return {};
 }
 
 } // namespace
@@ -387,11 +474,24 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
     if (!bounded)
         return page;
     const size_t limit = size_t(std::max(1, query.limit));
-    ASSIGN_OR_RETURN(std::vector<MessageId> found, foundIds(channel, query, limit + 1));
-    page.more = found.size() > limit;
+    Matches found{limit + 1};
+    if (query.maxMillis > 0 && query.isSearch() && query.ids.empty()) {
+        found.deadline.setRemainingTime(query.maxMillis, Qt::PreciseTimer);
+        query.before = std::min(query.before.value_or(page.newestId + 1), page.newestId + 1);
+    }
+    RETURN_IF_ERROR(search(channel, query, found));
+    page.more = found.ids.size() > limit;
     if (page.more)
-        found.pop_back();
-    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, found);
+        found.ids.pop_back();
+    if (found.stoppedAt > 0) {
+        page.stoppedAt = found.stoppedAt;
+        ASSIGN_OR_RETURN(
+            page.stoppedAtDate,
+            channel.number(u"SELECT max(received_date) FROM d_m%1 WHERE id = (SELECT max(id) FROM "
+                           "d_m%1 WHERE id < %2)"_s.arg(channel.local)
+                               .arg(found.stoppedAt)));
+    }
+    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, found.ids);
     if (!rows)
         return rows.error();
     page.messages = std::move(rows).value();
@@ -403,8 +503,10 @@ Result<std::vector<MessageId>> findIds(const ChannelRows &channel, const Message
     MessageQuery query = wanted;
     MessageId lowestId = 0;
     ASSIGN_OR_RETURN(const bool bounded, boundByDates(channel, query, lowestId));
-    return bounded ? foundIds(channel, query, size_t(std::max(1, query.limit)))
-                   : std::vector<MessageId>();
+    Matches found{size_t(std::max(1, query.limit))};
+    if (bounded)
+        RETURN_IF_ERROR(search(channel, query, found));
+    return found.ids;
 }
 
 Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,

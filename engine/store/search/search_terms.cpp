@@ -19,6 +19,9 @@ namespace {
 // A piece is a run of this many bytes of text. Shorter ones would not tell patient IDs apart.
 constexpr int pieceBytes = 6;
 constexpr quint64 pieceMask = (quint64(1) << 8 * pieceBytes) - 1;
+// Names can be shorter than that, so each run of this many letters is a piece too.
+constexpr int wordPieceBytes = 4;
+constexpr quint64 wordPieceMask = (quint64(1) << 8 * wordPieceBytes) - 1;
 // The numbers above pieceMask are not text.
 constexpr quint64 incompleteMarker = pieceMask + 1;
 constexpr quint64 escapesMarker = pieceMask + 2;
@@ -26,7 +29,7 @@ constexpr quint64 wholeValueBit = quint64(1) << 63;
 
 // Embedded documents would make the index larger than the content.
 constexpr qsizetype maxPiecesPerGroup = 100'000;
-constexpr qsizetype maxPiecesPerQuery = 24;
+constexpr qsizetype maxPiecesPerQuery = 32;
 
 // No piece spans a delimiter, so a value has the same pieces in ER7, XML and JSON.
 bool isPartOfPiece(uchar c)
@@ -39,10 +42,14 @@ void forEachPiece(const QByteArray &folded, const Visit &visit)
 {
     quint64 piece = 0;
     qsizetype length = 0;
+    qsizetype letters = 0;
     for (const char c : folded) {
         piece = (piece << 8 | uchar(c)) & pieceMask;
         length = isPartOfPiece(uchar(c)) ? length + 1 : 0;
         if (length >= pieceBytes && !visit(piece))
+            return;
+        letters = uchar(c) >= 0x80 || (c >= 'a' && c <= 'z') ? letters + 1 : 0;
+        if (letters >= wordPieceBytes && !visit(piece & wordPieceMask))
             return;
     }
 }

@@ -71,6 +71,8 @@ private:
         QVERIFY_OK((*connection)
                        ->execute("DROP TABLE broker_interest;"
                                  "DROP INDEX d_m1_origin;"
+                                 "DROP INDEX d_mm1_failed;"
+                                 "ALTER TABLE d_mm1 DROP COLUMN resolved_by;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_channel_id;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_message_id;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_metadata_id;"

@@ -2,13 +2,13 @@
 // Tests the message table without an engine: keyset paging, live updates, sparse summaries and
 // filtering.
 #include "engine/base/literals.h"
+#include "engine/search/message_filter.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/filter/filter_line.h"
-#include "ui/messages/filter/message_filter.h"
 #include "ui/theme/tokens.h"
 
 #include <QAbstractItemModelTester>

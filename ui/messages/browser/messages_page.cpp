@@ -2,12 +2,12 @@
 #include "ui/messages/browser/messages_page.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/message_filter.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/script_target.h"
 #include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/filter/message_filter.h"
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/icons.h"
 

@@ -9,9 +9,6 @@ millrace_add_module(millrace_ui_messages_filter AUTOMOC
     SOURCES
         filter_completion.cpp
         filter_line.cpp
-        filter_time.cpp
-        filter_words.cpp
-        message_filter.cpp
         saved_searches.cpp
         search_bar.cpp
 )

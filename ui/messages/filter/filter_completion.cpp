@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/message_status.h"
-#include "ui/messages/filter/filter_words.h"
-#include "ui/messages/filter/message_filter.h"
+#include "engine/search/filter_words.h"
+#include "engine/search/message_filter.h"
 
 #include <QCoreApplication>
 #include <QDate>
@@ -25,7 +25,7 @@ std::vector<FilterChoice> words(const ChannelConfig &channel, bool isNegated)
     std::vector<FilterChoice> choices;
     for (const FilterKeyword &word : filterKeywords()) {
         const bool takesNot = word.key == FilterKey::Status || word.key == FilterKey::Has
-            || word.key == FilterKey::Content;
+            || word.key == FilterKey::Content || word.key == FilterKey::Outcome;
         if (!isNegated || takesNot)
             choices.push_back({word.word() + QLatin1Char(':'), word.helpText()});
     }
@@ -47,6 +47,10 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
     case FilterKey::Status:
         for (const MessageStatus status : allMessageStatuses)
             choices.push_back({statusName(status).toLower(), QString(QLatin1Char(char(status)))});
+        break;
+    case FilterKey::Outcome:
+        for (const MessageOutcome outcome : allMessageOutcomes)
+            choices.push_back({outcomeName(outcome), {}});
         break;
     case FilterKey::Connector:
         choices.push_back({u"Source"_s, {}});
@@ -129,7 +133,7 @@ FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
         if (keyword) {
             result.choices = valuesOfWord(*keyword, channel);
             const bool isList = keyword->key == FilterKey::Status
-                || keyword->key == FilterKey::Connector;
+                || keyword->key == FilterKey::Connector || keyword->key == FilterKey::Outcome;
             if (const qsizetype comma = before.lastIndexOf(QLatin1Char(','));
                 isList && comma >= result.start)
                 result.start = int(comma) + 1;

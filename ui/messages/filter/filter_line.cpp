@@ -2,7 +2,7 @@
 #include "ui/messages/filter/filter_line.h"
 
 #include "engine/base/literals.h"
-#include "ui/messages/filter/filter_words.h"
+#include "engine/search/filter_words.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"

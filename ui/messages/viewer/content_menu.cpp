@@ -3,10 +3,10 @@
 
 #include "engine/authoring/indentation.h"
 #include "engine/base/literals.h"
+#include "engine/search/filter_words.h"
+#include "engine/search/message_filter.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/filter/filter_words.h"
-#include "ui/messages/filter/message_filter.h"
 #include "ui/messages/viewer/patient_mask.h"
 
 #include <QApplication>

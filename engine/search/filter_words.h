@@ -11,7 +11,7 @@
 
 #include <vector>
 
-namespace millrace::ui {
+namespace millrace {
 
 /// The message property that a keyword tests.
 enum class FilterKey {
@@ -26,6 +26,8 @@ enum class FilterKey {
     Attempts,
     Has,
     Processed,
+    Outcome,
+    Cause,
     Content
 };
 
@@ -87,4 +89,4 @@ QString quotedFilterValue(const QString &value);
 /// operator. A term without a value, such as "connector:", only removes the existing one.
 QString withFilterTerms(const QString &line, const QString &terms);
 
-} // namespace millrace::ui
+} // namespace millrace

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/messages/filter/filter_time.h"
+#include "engine/search/filter_time.h"
 
 #include "engine/base/literals.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-namespace millrace::ui {
+namespace millrace {
 
 namespace {
 
@@ -99,4 +99,4 @@ QString timeSpanExamples()
         "today, yesterday, 2026-11-30, \"2026-11-30 10:15\", 10:15, or an age such as 30m, 2h, 7d");
 }
 
-} // namespace millrace::ui
+} // namespace millrace

@@ -11,7 +11,7 @@
 
 #include <optional>
 
-namespace millrace::ui {
+namespace millrace {
 
 /// The half-open interval that an expression covers, such as a whole day or minute. For an instant
 /// such as "2h", `end` equals `start`.
@@ -30,4 +30,4 @@ std::optional<TimeSpan> readTimeSpan(const QString &text, const QDateTime &now);
 /// Returns examples of the accepted forms, for error messages.
 QString timeSpanExamples();
 
-} // namespace millrace::ui
+} // namespace millrace

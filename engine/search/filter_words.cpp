@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/messages/filter/filter_words.h"
+#include "engine/search/filter_words.h"
 
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <iterator>
 
-namespace millrace::ui {
+namespace millrace {
 
 namespace {
 
@@ -100,6 +100,14 @@ const std::vector<FilterKeyword> &filterKeywords()
          FilterKey::Status,
          {},
          QT_TRANSLATE_NOOP("MessageFilter", "status of any connector")},
+        {"outcome",
+         FilterKey::Outcome,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "what has become of the message")},
+        {"cause",
+         FilterKey::Cause,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "key of a group in Errors by cause")},
         {"connector",
          FilterKey::Connector,
          {},
@@ -160,6 +168,10 @@ const std::vector<FilterKeyword> &filterKeywords()
          FilterKey::Content,
          {Warnings},
          QT_TRANSLATE_NOOP("MessageFilter", "in the warnings")},
+        {"note",
+         FilterKey::Content,
+         {ResolutionNote},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the note that resolved a failure")},
         {"map",
          FilterKey::Content,
          {ConnectorMap, ChannelMap, ResponseMap, SourceMap},
@@ -258,4 +270,4 @@ QString withFilterTerms(const QString &line, const QString &terms)
     return parts.join(QLatin1Char(' '));
 }
 
-} // namespace millrace::ui
+} // namespace millrace

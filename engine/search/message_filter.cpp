@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/messages/filter/message_filter.h"
+#include "engine/search/message_filter.h"
 
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/search/filter_time.h"
+#include "engine/search/filter_words.h"
 #include "engine/search/search_pattern.h"
-#include "ui/messages/filter/filter_time.h"
-#include "ui/messages/filter/filter_words.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 #include <QRegularExpression>
+#include <QSet>
 #include <QStringList>
 
 #include <algorithm>
 
-namespace millrace::ui {
+namespace millrace {
 
 namespace {
 
@@ -77,7 +78,7 @@ private:
     {
         using enum FilterKey;
         const bool takesNot = word.key == Status || word.key == Has || word.key == Processed
-            || word.key == Content;
+            || word.key == Content || word.key == Outcome || word.key == Cause;
         if (m_term->isNegated && !takesNot)
             return MessageFilterTr::tr(
                        "“-” negates status:, has:, processed:, columns and text, but not %1:")
@@ -95,6 +96,8 @@ private:
                 : MessageFilterTr::tr("%1 takes a colon, as in %1:").arg(word.word());
         switch (word.key) {
         case Status: return readStatuses();
+        case Outcome: return readOutcomes();
+        case Cause: return readCauses();
         case Connector: return readConnectors();
         case After:
         case Before:
@@ -126,6 +129,36 @@ private:
                     .arg(name);
             addOnce(m_term->isNegated ? m_query.withoutStatuses : m_query.statuses, *status);
         }
+        return {};
+    }
+
+    QString readOutcomes()
+    {
+        std::vector<MessageOutcome> named;
+        for (const QString &name : value().split(u',')) {
+            const std::optional<MessageOutcome> outcome = outcomeFromName(name);
+            if (!outcome)
+                return MessageFilterTr::tr(
+                    "outcome: expects failed, waiting, resolved, delivered or filtered");
+            named.push_back(*outcome);
+        }
+        std::vector<MessageOutcome> &outcomes = m_query.outcomes;
+        if (outcomes.empty())
+            outcomes.assign(allMessageOutcomes.begin(), allMessageOutcomes.end());
+        std::erase_if(outcomes, [&](MessageOutcome outcome) {
+            return (std::ranges::count(named, outcome) > 0) == m_term->isNegated;
+        });
+        return outcomes.empty() ? MessageFilterTr::tr("No outcome matches all of these terms")
+                                : QString();
+    }
+
+    QString readCauses()
+    {
+        static const QRegularExpression keys(u"^[0-9a-f]{8}(,[0-9a-f]{8})*$"_s);
+        if (!keys.match(value()).hasMatch())
+            return MessageFilterTr::tr("cause: expects the key of a group in Errors by cause; use "
+                                       "error: to search for text");
+        (m_term->isNegated ? m_query.withoutCauses : m_query.causes) += value().split(u',');
         return {};
     }
 
@@ -548,6 +581,44 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
     return filter;
 }
 
+ChannelConfig combinedChannel(const std::vector<ChannelConfig> &channels)
+{
+    ChannelConfig combined;
+    QSet<QString> columns;
+    QSet<std::pair<MetaDataId, QString>> destinations;
+    for (const ChannelConfig &channel : channels) {
+        for (const MetaDataColumn &column : channel.metaDataColumns) {
+            if (!columns.contains(column.name.toUpper()))
+                combined.metaDataColumns.push_back(column);
+            columns.insert(column.name.toUpper());
+        }
+        for (const ConnectorConfig &destination : channel.destinations) {
+            if (!destinations.contains({destination.metaDataId, destination.name}))
+                combined.destinations.push_back(destination);
+            destinations.insert({destination.metaDataId, destination.name});
+        }
+    }
+    return combined;
+}
+
+Result<std::vector<MessageQuery>> channelQueries(const QString &line,
+                                                 const std::vector<ChannelConfig> &channels)
+{
+    const QDateTime now = QDateTime::currentDateTime();
+    const ChannelConfig combined = combinedChannel(channels);
+    if (const QString problem = parseMessageFilter(line, combined, now).problem();
+        !problem.isEmpty())
+        return Error{ErrorCode::Invalid, problem};
+    std::vector<MessageQuery> queries;
+    for (ChannelConfig channel : channels) {
+        // The first column of a name counts. One that the channel lacks has no values there.
+        std::ranges::copy(combined.metaDataColumns, std::back_inserter(channel.metaDataColumns));
+        if (const MessageFilter filter = parseMessageFilter(line, channel, now); filter.isValid())
+            queries.push_back(filter.query(channel.id));
+    }
+    return queries;
+}
+
 QString columnKey(const QString &column)
 {
     QString key = column;
@@ -599,11 +670,35 @@ QString columnTerm(const MetaDataColumn &column, const Value &value, Wanted want
         text = QDateTime::fromMSecsSinceEpoch(date->time).toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s);
     else if (const double *number = value.get<double>())
         text = QString::number(*number, 'g', QLocale::FloatingPointShortest);
-    const bool isExact = text.contains(QLatin1Char('*'))
-        && wanted == Wanted::Present; // no wildcard
-    const QString op = wanted == Wanted::Absent ? u"!="_s : isExact ? u"=="_s : u"="_s;
-    return columnKey(column.name).toLower() + op
-        + (text.isEmpty() ? QString() : quotedFilterValue(text));
+    const QString key = columnKey(column.name).toLower();
+    if (text.isEmpty())
+        return key + (wanted == Wanted::Absent ? u"!="_s : u"="_s);
+    // Only == takes an asterisk literally, and a value that begins with = needs it too.
+    if (text.contains(u'*') || text.startsWith(u'='))
+        return (wanted == Wanted::Absent ? u"-"_s : QString()) + key + u"=="_s
+            + quotedFilterValue(text);
+    return key + (wanted == Wanted::Absent ? u"!="_s : u"="_s) + quotedFilterValue(text);
+}
+
+QString fieldTerm(const QString &path, const QString &value)
+{
+    return path + u"=="_s + quotedFilterValue(value);
+}
+
+QString causeTerm(const QString &cause, Wanted wanted)
+{
+    return (wanted == Wanted::Absent ? u"-cause:"_s : u"cause:"_s) + cause;
+}
+
+QString outcomeTerm(MessageOutcome outcome, Wanted wanted)
+{
+    return (wanted == Wanted::Absent ? u"-outcome:"_s : u"outcome:"_s) + outcomeName(outcome);
+}
+
+QString timeTerm(const QString &word, Timestamp time)
+{
+    return u"%1:\"%2\""_s.arg(
+        word, QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s));
 }
 
 QString contentTerm(const QString &word, const QString &text, Wanted wanted)
@@ -617,4 +712,4 @@ QString contentTerm(const QString &word, const QString &text, Wanted wanted)
         + quotedFilterValue(line.left(longestTerm));
 }
 
-} // namespace millrace::ui
+} // namespace millrace

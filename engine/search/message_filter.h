@@ -6,6 +6,7 @@
 /// Matching ignores case unless noted. The functions are thread-safe.
 ///
 /// - `status:E,Q`, `status:error`: a connector has one of these statuses.
+/// - `outcome:failed,waiting`: see MessageOutcome. `cause:1a2b3c4d`: see errorCause().
 /// - `connector:"D2 Lab",3`: limits the other terms to these connectors.
 /// - `after:2h`, `before:2026-11-30`, `on:today`: the received date (see filter_time.h).
 /// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
@@ -27,7 +28,7 @@
 
 #include <vector>
 
-namespace millrace::ui {
+namespace millrace {
 
 /// A range of the filter text, for highlighting and error marks.
 struct FilterWord
@@ -58,6 +59,14 @@ struct MessageFilter
 MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &channel,
                                  const QDateTime &now = QDateTime::currentDateTime());
 
+/// Returns a channel that has the metadata columns and the destinations of all `channels`, for
+/// checking and completing a filter that searches them together.
+ChannelConfig combinedChannel(const std::vector<ChannelConfig> &channels);
+/// Returns the queries that search `channels` for `line`. A channel is left out if it lacks a
+/// connector that the filter names. Fails with Invalid if the filter is.
+Result<std::vector<MessageQuery>> channelQueries(const QString &line,
+                                                 const std::vector<ChannelConfig> &channels);
+
 /// Returns the filter key for a metadata column. Characters not allowed in keys become underscores.
 QString columnKey(const QString &column);
 
@@ -71,7 +80,15 @@ QString connectorTerm(MetaDataId connector, const QString &name);
 QString connectorTerm(MetaDataId connector, const ChannelConfig &channel);
 /// Returns a term such as `mrn="a b"`, or `mrn!="a b"` for Wanted::Absent.
 QString columnTerm(const MetaDataColumn &column, const Value &value, Wanted wanted);
+/// Returns a term such as `PID-8==F`. `value` must not be empty.
+QString fieldTerm(const QString &path, const QString &value);
+/// Returns a term such as `cause:1a2b3c4d`.
+QString causeTerm(const QString &cause, Wanted wanted);
+/// Returns a term such as `outcome:failed`.
+QString outcomeTerm(MessageOutcome outcome, Wanted wanted);
+/// Returns a term such as `after:"2026-11-30 10:15:00.000"` for the keyword `word`.
+QString timeTerm(const QString &word, Timestamp time);
 /// Returns a term such as `raw:"a b"` for the keyword `word` and the first line of `text`.
 QString contentTerm(const QString &word, const QString &text, Wanted wanted);
 
-} // namespace millrace::ui
+} // namespace millrace

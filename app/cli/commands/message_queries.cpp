@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/message_queries.h"
+
+#include "engine/base/literals.h"
+#include "engine/search/message_filter.h"
+
+namespace millrace::commands {
+
+namespace {
+
+template<typename Collection>
+Result<std::vector<ChannelId>> membersOfNamed(const std::vector<Collection> &all,
+                                              const QString &kind, const QString &name)
+{
+    const auto found = std::ranges::find(all, name, &Collection::name);
+    if (found == all.end())
+        return Error{ErrorCode::NotFound, u"there is no %1 \"%2\""_s.arg(kind, name)};
+    return std::vector<ChannelId>(found->channels.begin(), found->channels.end());
+}
+
+Result<std::vector<ChannelId>> searchedChannelIds(const CommandLine &line,
+                                                  const EngineServices &services)
+{
+    if (line.has(u"--group"_s))
+        return membersOfNamed(services.configuration.channelGroups(), u"group"_s,
+                              line.value(u"--group"_s));
+    if (line.has(u"--tag"_s))
+        return membersOfNamed(services.configuration.channelTags(), u"tag"_s,
+                              line.value(u"--tag"_s));
+    std::vector<ChannelId> ids;
+    if (line.has(u"--all-channels"_s)) {
+        for (const ChannelSnapshot &channel : services.channels.snapshots())
+            ids.push_back(channel.id);
+        return ids;
+    }
+    ASSIGN_OR_RETURN(ids.emplace_back(),
+                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    return ids;
+}
+
+} // namespace
+
+Result<void> checkSearchedChannels(const CommandLine &line)
+{
+    const std::array options{u"--channel"_s, u"--all-channels"_s, u"--group"_s, u"--tag"_s};
+    if (std::ranges::count_if(options, [&line](const QString &name) { return line.has(name); })
+        == 1)
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"%1 needs one of --channel NAME, --all-channels, --group NAME and --tag NAME"_s.arg(
+            line.command)};
+}
+
+Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
+                                                const EngineServices &services)
+{
+    ASSIGN_OR_RETURN(const std::vector<ChannelId> ids, searchedChannelIds(line, services));
+    std::vector<ChannelConfig> channels;
+    for (const ChannelId &id : ids) {
+        // Only a search needs the definition, and a group can name a channel that is gone.
+        if (!line.has(u"--query"_s) && line.has(u"--channel"_s))
+            channels.emplace_back().id = id;
+        else if (const Result<ChannelConfig> channel = services.channels.channelConfig(id))
+            channels.push_back(*channel);
+    }
+    const auto queries = channelQueries(line.value(u"--query"_s), channels);
+    if (!queries)
+        return Error{ErrorCode::Invalid, u"--query: "_s + queries.error().message};
+    return queries;
+}
+
+Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
+                                        MessageSelection selection)
+{
+    ASSIGN_OR_RETURN(const std::vector<MessageQuery> queries, searchQueries(line, services));
+    if (queries.empty())
+        return Error{ErrorCode::NotFound, u"the channel's definition can't be read"_s};
+    if (line.has(u"--query"_s))
+        selection.query = queries.front();
+    selection.query.channelId = queries.front().channelId;
+    return selection;
+}
+
+} // namespace millrace::commands

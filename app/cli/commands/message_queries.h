@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Turns the options that name channels, and `--query`, into queries. The functions fail with
+/// NotFound for an unknown name, and with Invalid for a bad search.
+
+#include "app/cli/commands/engine_access.h"
+#include "engine/model/message_query.h"
+
+namespace millrace::commands {
+
+/// Fails unless exactly one of `--channel`, `--all-channels`, `--group` and `--tag` is given.
+Result<void> checkSearchedChannels(const CommandLine &line);
+/// Returns a query for each channel that those options name.
+Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
+                                                const EngineServices &services);
+/// Adds `--channel` and `--query` to the result of messageSelection().
+Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
+                                        MessageSelection selection);
+
+} // namespace millrace::commands

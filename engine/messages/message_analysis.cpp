@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/message_analysis.h"
+
+#include "engine/messages/field_counter.h"
+#include "engine/messages/message_audit.h"
+
+#include <QDateTime>
+
+namespace millrace {
+
+namespace {
+
+void annotateSearch(const std::vector<MessageQuery> &queries, const JobControl &control)
+{
+    QStringList ids;
+    for (const MessageQuery &query : queries)
+        ids += query.channelId;
+    control.annotate(ids.size() == 1 ? u"channelId"_s : u"channelIds"_s, ids.join(u','));
+    if (!queries.empty())
+        control.annotate(u"criteria"_s, searchCriteria(queries.front()));
+}
+
+// Calls `visit` with each match, newest first, until it returns false or `proceed` does.
+Result<void> forEachMatch(MessageReader &reader, MessageQuery query,
+                          const std::function<bool()> &proceed,
+                          const std::function<bool(const MessageSummary &)> &visit)
+{
+    query.limit = 500;
+    query.maxMillis = 200;
+    while (proceed()) {
+        const Result<MessagePage> page = reader.find(query);
+        if (!page && page.error().code == ErrorCode::NotFound)
+            return {};
+        RETURN_IF_ERROR(page);
+        if (!std::ranges::all_of(page->messages, visit) || (!page->more && page->stoppedAt == 0))
+            return {};
+        query.before = page->more ? page->messages.back().messageId : page->stoppedAt;
+    }
+    return Error{ErrorCode::Stopped, JobControl::reason()};
+}
+
+struct CountedMessage
+{
+    Timestamp receivedDate = 0;
+    const ChannelId *channelId = nullptr;
+    MessageId id = 0;
+    bool hasError = false;
+};
+
+// Divides the time into intervals that begin on the clock's round times.
+std::vector<VolumeInterval> volumeOf(const std::vector<CountedMessage> &newestFirst)
+{
+    constexpr qint64 maxIntervals = 60;
+    constexpr qint64 minute = 60'000, hour = 60 * minute, day = 24 * hour;
+    if (newestFirst.empty())
+        return {};
+    const Timestamp first = newestFirst.back().receivedDate;
+    const Timestamp last = newestFirst.front().receivedDate;
+    qint64 length = ((last - first) / maxIntervals / day + 1) * day;
+    for (const qint64 shorter :
+         {6 * hour, hour, 15 * minute, 5 * minute, minute, minute / 6, minute / 60}) {
+        if ((last - first) / shorter < maxIntervals)
+            length = shorter;
+    }
+    const qint64 offset = QDateTime::fromMSecsSinceEpoch(first).offsetFromUtc() * 1000LL;
+    const Timestamp start = first - ((first + offset) % length + length) % length;
+    std::vector<VolumeInterval> volume;
+    for (Timestamp at = start; at <= last; at += length)
+        volume.push_back({at, at + length});
+    for (const CountedMessage &message : newestFirst) {
+        VolumeInterval &interval = volume[size_t((message.receivedDate - start) / length)];
+        ++interval.messages;
+        interval.errors += message.hasError ? 1 : 0;
+    }
+    return volume;
+}
+
+// Returns the newest `count` matches of all queries, newest first.
+Result<std::vector<CountedMessage>> newestMatches(MessageReader &reader,
+                                                  const std::vector<MessageQuery> &queries,
+                                                  size_t count, const JobControl &control)
+{
+    std::vector<CountedMessage> found;
+    for (const MessageQuery &query : queries) {
+        const Timestamp oldest = found.size() == count ? found.back().receivedDate : 0;
+        size_t added = 0;
+        const auto add = [&](const MessageSummary &message) {
+            const bool hasError = std::ranges::count(message.connectors, MessageStatus::Error,
+                                                     &ConnectorSummary::status)
+                > 0;
+            found.push_back({message.receivedDate, &query.channelId, message.messageId, hasError});
+            return ++added < count && message.receivedDate >= oldest;
+        };
+        RETURN_IF_ERROR(forEachMatch(reader, query, [&] { return control.checkpoint(0, 0); }, add));
+        std::ranges::stable_sort(found, std::greater(), &CountedMessage::receivedDate);
+        found.resize(std::min(found.size(), count));
+    }
+    return found;
+}
+
+} // namespace
+
+Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
+                                            const std::vector<MessageQuery> &queries,
+                                            const JobControl &control)
+{
+    annotateSearch(queries, control);
+    std::vector<ErrorGroup> result;
+    for (size_t at = 0; at < queries.size(); ++at) {
+        MessageQuery query = queries[at];
+        if (!query.hasError.value_or(true))
+            continue;
+        // With these, hasError would have to apply to the same connector message.
+        if (query.statuses.empty() && query.attempts.isEmpty())
+            query.hasError = true;
+        std::map<QString, ErrorGroup> groups;
+        const auto add = [&](const MessageSummary &message) {
+            for (const ConnectorSummary &connector : message.connectors) {
+                if (connector.cause.isEmpty()
+                    || (!query.connectors.empty()
+                        && std::ranges::count(query.connectors, connector.metaDataId) == 0))
+                    continue;
+                ErrorGroup &group = groups[connector.cause];
+                const Timestamp time = connector.receivedDate;
+                if (group.count++ == 0) {
+                    group = {query.channelId,
+                             connector.cause,
+                             connector.metaDataId,
+                             connector.connectorName,
+                             connector.errorLocation,
+                             connector.error,
+                             message.messageId,
+                             1,
+                             0,
+                             time,
+                             time};
+                }
+                group.unresolved += connector.status == MessageStatus::Error
+                    && !connector.resolvedBy;
+                group.first = std::min(group.first, time);
+                group.last = std::max(group.last, time);
+            }
+            return true;
+        };
+        const auto proceed = [&] { return control.checkpoint(qint64(at), std::ssize(queries)); };
+        RETURN_IF_ERROR(forEachMatch(reader, query, proceed, add));
+        for (const auto &[cause, group] : groups)
+            result.push_back(group);
+    }
+    std::ranges::stable_sort(result, std::greater(), [](const ErrorGroup &group) {
+        return std::tuple(group.unresolved, group.count, group.last);
+    });
+    return result;
+}
+
+Result<FieldStatistics> countFields(MessageReader &reader, const FieldStatisticsRequest &request,
+                                    const JobControl &control)
+{
+    using enum ContentType;
+    static constexpr std::array allButRaw{
+        ProcessedRaw,      Transformed,  Encoded,    Sent,        Response, ResponseTransformed,
+        ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, SourceMap};
+    constexpr size_t messagesPerBatch = 100;
+    constexpr qint64 bytesPerBatch = 8 << 20;
+    annotateSearch(request.queries, control);
+    const auto limit = size_t(std::max(1, request.maxMessages));
+    ASSIGN_OR_RETURN(std::vector<CountedMessage> messages,
+                     newestMatches(reader, request.queries, limit + 1, control));
+    FieldStatistics statistics;
+    statistics.hasMore = messages.size() > limit;
+    messages.resize(std::min(messages.size(), limit));
+    statistics.volume = volumeOf(messages);
+
+    std::map<ChannelId, std::vector<MessageId>> byChannel;
+    for (const CountedMessage &message : messages)
+        byChannel[*message.channelId].push_back(message.id);
+    FieldCounter counter;
+    for (const auto &[channelId, ids] : byChannel) {
+        for (std::span<const MessageId> rest(ids); !rest.empty();) {
+            if (!control.checkpoint(statistics.messages, std::ssize(messages)))
+                return Error{ErrorCode::Stopped, JobControl::reason()};
+            ASSIGN_OR_RETURN(const auto batch,
+                             reader.loadBatch(channelId,
+                                              rest.first(std::min(rest.size(), messagesPerBatch)),
+                                              allButRaw, bytesPerBatch));
+            for (const Result<Message> &message : batch) {
+                const ConnectorMessage *source = message && !message->connectorMessages.empty()
+                    ? &message->connectorMessages.front()
+                    : nullptr;
+                ++statistics.messages;
+                if (!source || !source->raw || !counter.add(source->raw->data))
+                    ++statistics.unreadable;
+            }
+            rest = rest.subspan(batch.size());
+        }
+    }
+    control.setCount(statistics.messages);
+    statistics.types = counter.statistics();
+    return statistics;
+}
+
+} // namespace millrace

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Jobs that sum up the messages that match a search. They block, and fail with the reader's
+/// errors, or with Stopped if `control` ends them. A channel that was never deployed has no
+/// messages.
+
+#include "engine/messages/message_jobs.h"
+#include "engine/model/message_reports.h"
+
+namespace millrace {
+
+/// See MessageService::errorGroups().
+Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
+                                            const std::vector<MessageQuery> &queries,
+                                            const JobControl &control);
+/// See MessageService::fieldStatistics().
+Result<FieldStatistics> countFields(MessageReader &reader, const FieldStatisticsRequest &request,
+                                    const JobControl &control);
+
+} // namespace millrace
