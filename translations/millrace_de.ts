@@ -255,6 +255,69 @@
     </message>
 </context>
 <context>
+    <name>FilterPicker</name>
+    <message>
+        <source>Received between</source>
+        <translation>Empfangen zwischen</translation>
+    </message>
+    <message>
+        <source>&amp;From</source>
+        <translation>&amp;Ab</translation>
+    </message>
+    <message>
+        <source>&amp;Before</source>
+        <translation>Vo&amp;r</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>Jederzeit</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Letzte Stunde</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Heute</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Gestern</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Letzte 30 Tage</translation>
+    </message>
+    <message>
+        <source>Choose dates…</source>
+        <translation>Zeitraum wählen…</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Any outcome</source>
+        <translation>Jedes Ergebnis</translation>
+    </message>
+    <message>
+        <source>With warnings</source>
+        <translation>Mit Warnungen</translation>
+    </message>
+    <message>
+        <source>Status of a connector</source>
+        <translation>Status eines Konnektors</translation>
+    </message>
+</context>
+<context>
     <name>FormGroups</name>
     <message>
         <source>Queue and response</source>
@@ -599,6 +662,38 @@
         <source>has: expects error, warning or attachment</source>
         <translation>has: erwartet error, warning oder attachment</translation>
     </message>
+    <message>
+        <source>what has become of the message</source>
+        <translation>was aus der Nachricht geworden ist</translation>
+    </message>
+    <message>
+        <source>key of a group in Errors by cause</source>
+        <translation>Schlüssel einer Gruppe aus „Fehler nach Ursache“</translation>
+    </message>
+    <message>
+        <source>search only this channel</source>
+        <translation>nur diesen Kanal durchsuchen</translation>
+    </message>
+    <message>
+        <source>in the note that resolved a failure</source>
+        <translation>in der Notiz, die einen Fehlschlag erledigt hat</translation>
+    </message>
+    <message>
+        <source>outcome: expects failed, waiting, resolved, delivered or filtered</source>
+        <translation>outcome: erwartet failed, waiting, resolved, delivered oder filtered</translation>
+    </message>
+    <message>
+        <source>No outcome matches all of these terms</source>
+        <translation>Kein Ergebnis passt zu all diesen Begriffen</translation>
+    </message>
+    <message>
+        <source>“%1” is not among the channels that are searched</source>
+        <translation>„%1“ gehört nicht zu den durchsuchten Kanälen</translation>
+    </message>
+    <message>
+        <source>cause: expects the key of a group in Errors by cause; use error: to search for text</source>
+        <translation>cause: erwartet den Schlüssel einer Gruppe aus „Fehler nach Ursache“; error: sucht nach Text</translation>
+    </message>
 </context>
 <context>
     <name>MessageText</name>
@@ -729,6 +824,42 @@
     <message>
         <source>Warning: %1</source>
         <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>Filtered</source>
+        <translation>Gefiltert</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Resolved by a user</source>
+        <translation>Von einem Benutzer erledigt</translation>
+    </message>
+    <message>
+        <source>Reprocessed as %1</source>
+        <translation>Neu verarbeitet als %1</translation>
+    </message>
+    <message>
+        <source>AS4 transfer %1 failed</source>
+        <translation>AS4-Übertragung %1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>failed, and was resolved</source>
+        <translation>fehlgeschlagen und erledigt</translation>
     </message>
 </context>
 <context>
@@ -4206,6 +4337,53 @@
     <message>
         <source>Error</source>
         <translation>Fehler</translation>
+    </message>
+</context>
+<context>
+    <name>ReprocessPlan</name>
+    <message>
+        <source>%1 to “%2”</source>
+        <translation>%1 an „%2“</translation>
+    </message>
+    <message>
+        <source>and to %1 more destinations</source>
+        <translation>und an %1 weitere Ziele</translation>
+    </message>
+    <message>
+        <source>%1 already sent or queued</source>
+        <translation>%1 bereits gesendet oder in der Warteschlange</translation>
+    </message>
+    <message>
+        <source>%1 resolved</source>
+        <translation>%1 erledigt</translation>
+    </message>
+    <message>
+        <source>%1 still being processed</source>
+        <translation>%1 noch in Verarbeitung</translation>
+    </message>
+    <message>
+        <source>%1 without readable raw content</source>
+        <translation>%1 ohne lesbaren Rohinhalt</translation>
+    </message>
+    <message>
+        <source>Sends nothing.</source>
+        <translation>Sendet nichts.</translation>
+    </message>
+    <message>
+        <source>Sends %1, in the original order.</source>
+        <translation>Sendet %1, in der ursprünglichen Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Ausgelassen: %1.</translation>
+    </message>
+    <message>
+        <source>Deliveries that will be repeated: %1.</source>
+        <translation>Zustellungen, die wiederholt werden: %1.</translation>
+    </message>
+    <message>
+        <source>Later destinations of a chain will not see the responses and maps of skipped ones, which are not stored. Messages affected: %1.</source>
+        <translation>Spätere Ziele einer Kette sehen die Antworten und Maps übersprungener Ziele nicht, da diese nicht gespeichert sind. Betroffene Nachrichten: %1.</translation>
     </message>
 </context>
 <context>
@@ -8759,6 +8937,14 @@
         <source>The Log and Connections panes give the reason.</source>
         <translation>Die Bereiche „Log“ und „Verbindungen“ nennen den Grund.</translation>
     </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Stored messages: %1 failed and not resolved, %2 with warnings</source>
+        <translation>Gespeicherte Nachrichten: %1 fehlgeschlagen und nicht erledigt, %2 mit Warnungen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardPage</name>
@@ -8845,6 +9031,26 @@
     <message>
         <source>Undelivered: %1 waiting, %2 failed</source>
         <translation>Nicht zugestellt: %1 wartend, %2 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 failed and not resolved</source>
+        <translation>%1 fehlgeschlagen und nicht erledigt</translation>
+    </message>
+    <message>
+        <source>Show failed</source>
+        <translation>Fehlgeschlagene zeigen</translation>
+    </message>
+    <message>
+        <source>%1 with warnings</source>
+        <translation>%1 mit Warnungen</translation>
+    </message>
+    <message>
+        <source>Show warnings</source>
+        <translation>Warnungen zeigen</translation>
+    </message>
+    <message>
+        <source>Messages: %1</source>
+        <translation>Nachrichten: %1</translation>
     </message>
 </context>
 <context>
@@ -9604,6 +9810,45 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ErrorGroupsView</name>
+    <message>
+        <source>Errors by cause</source>
+        <translation>Fehler nach Ursache</translation>
+    </message>
+    <message>
+        <source>Unresolved</source>
+        <translation>Offen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Konnektor</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Ort</translation>
+    </message>
+    <message>
+        <source>First</source>
+        <translation>Zuerst</translation>
+    </message>
+    <message>
+        <source>Last</source>
+        <translation>Zuletzt</translation>
+    </message>
+    <message>
+        <source>Newest error</source>
+        <translation>Neuester Fehler</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::EventModel</name>
     <message>
         <source>Error</source>
@@ -9837,6 +10082,89 @@
     <message>
         <source>Drag a variable into a field, or double-click to insert it at the cursor</source>
         <translation>In ein Feld ziehen oder doppelklicken, um sie an der Schreibmarke einzufügen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::FieldsView</name>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>Felder</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Filled</source>
+        <translation>Gefüllt</translation>
+    </message>
+    <message>
+        <source>Length</source>
+        <translation>Länge</translation>
+    </message>
+    <message>
+        <source>Repetitions</source>
+        <translation>Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Most frequent</source>
+        <translation>Am häufigsten</translation>
+    </message>
+    <message>
+        <source>Frequent values</source>
+        <translation>Häufige Werte</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Frequent value</source>
+        <translation>Häufiger Wert</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>Bedeutung</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <translation>Nachrichtentyp</translation>
+    </message>
+    <message>
+        <source>No type</source>
+        <translation>Kein Typ</translation>
+    </message>
+    <message>
+        <source>Raw content of the newest matches: %1.</source>
+        <translation>Rohinhalt der neuesten Treffer: %1.</translation>
+    </message>
+    <message>
+        <source>Raw content of all matches: %1.</source>
+        <translation>Rohinhalt aller Treffer: %1.</translation>
+    </message>
+    <message>
+        <source>Not stored, or not HL7 v2, XML or JSON: %1.</source>
+        <translation>Nicht gespeichert oder weder HL7 v2 noch XML oder JSON: %1.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>(no value)</source>
+        <translation>(kein Wert)</translation>
     </message>
 </context>
 <context>
@@ -10851,10 +11179,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>“%1”</source>
-        <translation>„%1“</translation>
-    </message>
-    <message>
         <source>Reprocess %1</source>
         <translation>%1 neu verarbeiten</translation>
     </message>
@@ -10865,18 +11189,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Each message is reprocessed under its existing ID. Its previous results are permanently replaced.</source>
         <translation>Die Rohdaten laufen unter derselben Nummer erneut durch den Kanal; was bisher daraus wurde, wird unwiederbringlich ersetzt.</translation>
-    </message>
-    <message>
-        <source>Each message is reprocessed as a new message linked to the original. The originals are not changed.</source>
-        <translation>Die Rohdaten laufen als neue Nachricht mit Verweis auf das Original erneut durch den Kanal; die Originale bleiben.</translation>
-    </message>
-    <message>
-        <source>Sends to %1.</source>
-        <translation>Weiter geht es an %1.</translation>
-    </message>
-    <message>
-        <source>The channel is not started: deploy it first.</source>
-        <translation>Der Kanal ist nicht gestartet: Er muss erst bereitgestellt werden.</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -10943,17 +11255,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>%1 ist ein Ordner: Eine Datei wird gebraucht.</translation>
     </message>
     <message>
-        <source>all destinations</source>
-        <translation>alle Ziele</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n destinations</source>
-        <translation>
-            <numerusform>%n Ziel</numerusform>
-            <numerusform>%n Ziele</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Include credentials from HTTP headers</source>
         <translation>Zugangsdaten aus HTTP-Headern einschließen</translation>
     </message>
@@ -10964,10 +11265,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Deploy the saved version first</source>
         <translation>Zuerst die gespeicherte Version bereitstellen</translation>
-    </message>
-    <message>
-        <source>Channel</source>
-        <translation>Kanal</translation>
     </message>
     <message>
         <source>Archive</source>
@@ -11000,10 +11297,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>The channel has changed since it was deployed. It is deployed and started again, so new messages get the changes too.</source>
         <translation>Der Kanal wurde seit der Bereitstellung geändert. Er wird neu bereitgestellt und gestartet; die Änderungen gelten dann auch für neue Nachrichten.</translation>
-    </message>
-    <message>
-        <source>The version that was deployed earlier runs, without the saved changes.</source>
-        <translation>Es läuft die früher bereitgestellte Version, ohne die gespeicherten Änderungen.</translation>
     </message>
     <message>
         <source>Writes one file per message into the archive, which is not encrypted.</source>
@@ -11068,6 +11361,82 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Counting undelivered messages…</source>
         <translation>Nicht zugestellte Nachrichten werden gezählt…</translation>
+    </message>
+    <message>
+        <source>Resolve failures</source>
+        <translation>Fehlschläge erledigen</translation>
+    </message>
+    <message>
+        <source>All messages of these channels</source>
+        <translation>Alle Nachrichten dieser Kanäle</translation>
+    </message>
+    <message>
+        <source>All that failed this way</source>
+        <translation>Alle mit diesem Fehler</translation>
+    </message>
+    <message>
+        <source>Also send to destinations that have already sent or queued it</source>
+        <translation>Auch an Ziele senden, die sie schon gesendet oder eingereiht haben</translation>
+    </message>
+    <message>
+        <source>Mark as</source>
+        <translation>Markieren als</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Failed again</source>
+        <translation>Wieder fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Notiz</translation>
+    </message>
+    <message>
+        <source>How it was resolved, such as “Sent by fax”</source>
+        <translation>Wie es erledigt wurde, etwa „Per Fax gesendet“</translation>
+    </message>
+    <message>
+        <source>all that failed this way</source>
+        <translation>alle mit diesem Fehler</translation>
+    </message>
+    <message>
+        <source>Save and deploy the changes first</source>
+        <translation>Zuerst die Änderungen speichern und bereitstellen</translation>
+    </message>
+    <message>
+        <source>Save, deploy and reprocess %1</source>
+        <translation>Speichern, bereitstellen und %1 neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>Finding out what would go where…</source>
+        <translation>Es wird ermittelt, was wohin gesendet würde…</translation>
+    </message>
+    <message>
+        <source>“%1” is not started: deploy it first.</source>
+        <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
+    </message>
+    <message>
+        <source>The version that was deployed earlier runs, without the changes.</source>
+        <translation>Es läuft die zuvor bereitgestellte Version, ohne die Änderungen.</translation>
+    </message>
+    <message>
+        <source>Resolve %1</source>
+        <translation>%1 erledigen</translation>
+    </message>
+    <message>
+        <source>Reopen %1</source>
+        <translation>%1 wieder öffnen</translation>
+    </message>
+    <message>
+        <source>Nothing is sent. These failures are no longer counted, and reprocessing leaves them out. Statuses and statistics stay as they are.</source>
+        <translation>Es wird nichts gesendet. Diese Fehlschläge werden nicht mehr gezählt und beim Neuverarbeiten ausgelassen. Status und Statistiken bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Failures that a user has resolved count as failed again.</source>
+        <translation>Von Benutzern erledigte Fehlschläge zählen wieder als fehlgeschlagen.</translation>
     </message>
 </context>
 <context>
@@ -11361,6 +11730,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Not available for the current page or selection</source>
         <translation>Für diese Seite oder Auswahl nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>Search the messages of all channels</source>
+        <translation>Die Nachrichten aller Kanäle durchsuchen</translation>
     </message>
 </context>
 <context>
@@ -12384,6 +12757,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>%1 deleted, entirely or for the matching destinations.</source>
         <translation>%1 gelöscht, ganz oder für die passenden Ziele.</translation>
     </message>
+    <message>
+        <source>Close a failure with a note, without sending anything</source>
+        <translation>Einen Fehlschlag mit einer Notiz abschließen, ohne etwas zu senden</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
+    </message>
+    <message>
+        <source>%1 resolved.</source>
+        <translation>%1 erledigt.</translation>
+    </message>
+    <message>
+        <source>%1 reopened.</source>
+        <translation>%1 wieder geöffnet.</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Ausgelassen: %1.</translation>
+    </message>
+    <message>
+        <source>Mark as resolved…</source>
+        <translation>Als erledigt markieren…</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -12509,6 +12906,50 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Table columns</source>
         <translation>Tabellenspalten</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Liste</translation>
+    </message>
+    <message>
+        <source>List the messages that match</source>
+        <translation>Die passenden Nachrichten auflisten</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Group their errors by cause</source>
+        <translation>Ihre Fehler nach Ursache gruppieren</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>Felder</translation>
+    </message>
+    <message>
+        <source>Show statistics of their fields</source>
+        <translation>Statistik ihrer Felder zeigen</translation>
+    </message>
+    <message>
+        <source>List of messages</source>
+        <translation>Liste der Nachrichten</translation>
+    </message>
+    <message>
+        <source>Errors by cause</source>
+        <translation>Fehler nach Ursache</translation>
+    </message>
+    <message>
+        <source>Field statistics</source>
+        <translation>Feldstatistik</translation>
+    </message>
+    <message>
+        <source>Search all channels</source>
+        <translation>Alle Kanäle durchsuchen</translation>
+    </message>
+    <message>
+        <source>None of these messages has an error.</source>
+        <translation>Keine dieser Nachrichten hat einen Fehler.</translation>
     </message>
 </context>
 <context>
@@ -12659,6 +13100,61 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::MessageListModel</name>
+    <message>
+        <source>Reprocessed from %1</source>
+        <translation>Neu verarbeitet aus %1</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Destinations by chain</source>
+        <translation>Ziele nach Kette</translation>
+    </message>
+    <message>
+        <source>Time from receipt to the last response</source>
+        <translation>Vom Empfang bis zur letzten Antwort</translation>
+    </message>
+    <message>
+        <source>Size of the raw message in bytes</source>
+        <translation>Bytes der Rohdaten</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Id</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Empfangen</translation>
+    </message>
+    <message>
+        <source>Destinations</source>
+        <translation>Ziele</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Notiz</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::MessagePanes</name>
     <message>
         <source>“%1”, 1 character</source>
@@ -12722,57 +13218,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show the whole path</source>
         <translation>Den ganzen Weg anzeigen</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::MessageTableModel</name>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Time from receipt to the last response</source>
-        <translation>Vom Empfang bis zur letzten Antwort</translation>
-    </message>
-    <message>
-        <source>Size of the raw message in bytes</source>
-        <translation>Bytes der Rohdaten</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>Received</source>
-        <translation>Empfangen</translation>
-    </message>
-    <message>
-        <source>Destinations by chain</source>
-        <translation>Ziele nach Kette</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Größe</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>Notiz</translation>
-    </message>
-    <message>
-        <source>Reprocessed from %1</source>
-        <translation>Neu verarbeitet aus %1</translation>
-    </message>
-    <message>
-        <source>Reprocessed as %1</source>
-        <translation>Neu verarbeitet als %1</translation>
-    </message>
-    <message>
-        <source>Destinations</source>
-        <translation>Ziele</translation>
     </message>
 </context>
 <context>
@@ -12857,6 +13302,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Open rule %1 of %2</source>
         <translation>Regel %1 von %2 öffnen</translation>
     </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageTrees</name>
@@ -12894,6 +13343,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 · Messages</source>
         <translation>%1 · Nachrichten</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Messages of all channels</source>
+        <translation>Nachrichten aller Kanäle</translation>
     </message>
 </context>
 <context>
@@ -13179,6 +13636,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Settings</source>
         <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -15537,6 +15998,29 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SearchScopeButton</name>
+    <message>
+        <source>Channels to search</source>
+        <translation>Zu durchsuchende Kanäle</translation>
+    </message>
+    <message>
+        <source>All channels</source>
+        <translation>Alle Kanäle</translation>
+    </message>
+    <message>
+        <source>Selected channels</source>
+        <translation>Ausgewählte Kanäle</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>Gruppe %1</translation>
+    </message>
+    <message>
+        <source>Tag %1</source>
+        <translation>Tag %1</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SendDialog</name>
     <message>
         <source>Send line breaks as CR, as HL7 v2 requires</source>
@@ -16480,28 +16964,28 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 in Warteschlange</translation>
     </message>
     <message>
-        <source>1 error</source>
-        <translation>1 Fehler</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 Fehler</translation>
-    </message>
-    <message>
-        <source>Show the messages with errors</source>
-        <translation>Die Nachrichten mit Fehlern zeigen</translation>
-    </message>
-    <message>
-        <source>Dead messages, parked documents and failed AS4 transfers</source>
-        <translation>Unzustellbare Nachrichten, zurückgestellte Dokumente und fehlgeschlagene AS4-Übertragungen</translation>
-    </message>
-    <message>
         <source>%1 queued (outdated)</source>
         <translation>%1 eingereiht (veraltet)</translation>
     </message>
     <message>
         <source>%1 failed</source>
         <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Unresolved failures, including dead messages, parked documents and AS4 transfers</source>
+        <translation>Nicht erledigte Fehlschläge, auch unzustellbare Nachrichten, geparkte Dokumente und AS4-Übertragungen</translation>
+    </message>
+    <message>
+        <source>Show the messages with warnings</source>
+        <translation>Die Nachrichten mit Warnungen zeigen</translation>
+    </message>
+    <message>
+        <source>%1 with warnings</source>
+        <translation>%1 mit Warnungen</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -18158,10 +18642,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Alle fehlgeschlagenen Übertragungen von %1 erneut einreichen?</translation>
     </message>
     <message>
-        <source>They are sent in their original order and keep their message IDs. Canceled transfers are left out.</source>
-        <translation>Sie werden in der ursprünglichen Reihenfolge gesendet und behalten ihre Nachrichten-IDs. Abgebrochene Übertragungen sind ausgenommen.</translation>
-    </message>
-    <message>
         <source>Resubmit all</source>
         <translation>Alle erneut einreichen</translation>
     </message>
@@ -18172,6 +18652,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The channel has not received this message, and the partner will not send it again. Its payload is deleted, so the message is lost.</source>
         <translation>Der Kanal hat diese Nachricht nicht erhalten, und der Partner sendet sie nicht erneut. Ihre Nutzdaten werden gelöscht, sodass die Nachricht verloren ist.</translation>
+    </message>
+    <message>
+        <source>They are sent in their original order and keep their message IDs. Canceled transfers are left out, and so are those whose message was sent again or resolved.</source>
+        <translation>Sie werden in der ursprünglichen Reihenfolge gesendet und behalten ihre Nachrichten-IDs. Abgebrochene Übertragungen werden ausgelassen, ebenso solche, deren Nachricht erneut gesendet oder erledigt wurde.</translation>
+    </message>
+    <message>
+        <source>Transfers resubmitted: %1</source>
+        <translation>Erneut eingereichte Übertragungen: %1</translation>
     </message>
 </context>
 <context>
@@ -18257,6 +18745,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::VolumeChart</name>
+    <message>
+        <source>Messages and errors over time</source>
+        <translation>Nachrichten und Fehler im Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>Messages over time, with errors in red. Highest bar: %1</source>
+        <translation>Nachrichten im Zeitverlauf, Fehler in Rot. Höchster Balken: %1</translation>
+    </message>
+    <message>
+        <source>%1 to %2 · Messages: %3 · With errors: %4</source>
+        <translation>%1 bis %2 · Nachrichten: %3 · Mit Fehlern: %4</translation>
     </message>
 </context>
 <context>

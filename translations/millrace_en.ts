@@ -176,16 +176,6 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::JobPanel</name>
-    <message numerus="yes">
-        <source>%n destinations</source>
-        <translation>
-            <numerusform>%n destination</numerusform>
-            <numerusform>%n destinations</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::MappingDialog</name>
     <message numerus="yes">
         <source>%n codes are translated.</source>

@@ -144,6 +144,7 @@ QJsonObject traceJson(const MessageTrace &trace)
         QJsonObject row{{u"channel"_s, message.channelName},
                         {u"channelId"_s, message.channelId},
                         {u"messageId"_s, message.summary.messageId},
+                        {u"outcome"_s, outcomeName(message.summary.outcome())},
                         {u"connectors"_s, connectors}};
         if (message.sender >= 0) {
             row.insert(u"sender"_s, message.sender);

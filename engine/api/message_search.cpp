@@ -11,7 +11,7 @@ namespace {
 
 constexpr int millisPerRound = 200;
 constexpr int maxMatchesPerPage = 200;
-constexpr size_t maxReloadedMatches = 1000;
+constexpr size_t maxReloadedMatches = 400;
 constexpr size_t maxSpareMatches = 2000;
 // The newest messages may still change and start to match.
 constexpr MessageId recheckedMessages = 100;
@@ -206,9 +206,11 @@ void MessageSearch::reloadMatches(Cursor &cursor)
     const auto take = [this, &cursor, ids = query.ids](const Result<MessagePage> &page) {
         const ChannelId &id = cursor.query.channelId;
         if (page && !ids.empty()) {
-            const std::set<MessageId> asked(ids.begin(), ids.end());
+            std::set<MessageId> gone(ids.begin(), ids.end());
+            for (const MessageSummary &message : page->messages)
+                gone.erase(message.messageId);
             std::erase_if(m_matches, [&](const Match &match) {
-                return match.channelId == id && asked.contains(match.message.messageId);
+                return match.channelId == id && gone.contains(match.message.messageId);
             });
             merge(id, page->messages);
             dropFarMatches();

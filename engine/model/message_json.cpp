@@ -126,7 +126,7 @@ QJsonObject messageToJson(const Message &message)
         attachments.append(QJsonObject{
             {u"id"_s, attachment.id}, {u"type"_s, attachment.type}, {u"size"_s, attachment.size}});
     }
-    return {
+    QJsonObject json{
         {u"messageId"_s, message.messageId},
         {u"processed"_s, message.processed},
         {u"outcome"_s, outcomeName(message.outcome())},
@@ -136,6 +136,12 @@ QJsonObject messageToJson(const Message &message)
         {u"connectorMessages"_s, connectorMessages},
         {u"attachments"_s, attachments},
     };
+    QJsonArray transfers;
+    for (const FailedTransfer &transfer : message.failedTransfers)
+        transfers.append(transfer.id);
+    if (!transfers.isEmpty())
+        json.insert(u"failedTransfers"_s, transfers);
+    return json;
 }
 
 } // namespace millrace

@@ -10,19 +10,19 @@ namespace millrace {
 
 namespace {
 
-TimeSpan between(const QDateTime &start, const QDateTime &end)
+FilterTimeSpan between(const QDateTime &start, const QDateTime &end)
 {
     return {start.toMSecsSinceEpoch(), end.toMSecsSinceEpoch()};
 }
 
-TimeSpan dayOf(QDate date)
+FilterTimeSpan dayOf(QDate date)
 {
     return between(date.startOfDay(), date.addDays(1).startOfDay());
 }
 
 // The span matches the precision: a minute for "10:15", a second for "10:15:30", a millisecond with
 // a fraction.
-std::optional<TimeSpan> timeOn(QDate date, const QString &text)
+std::optional<FilterTimeSpan> timeOn(QDate date, const QString &text)
 {
     struct Form
     {
@@ -33,13 +33,13 @@ std::optional<TimeSpan> timeOn(QDate date, const QString &text)
         const QTime time = QTime::fromString(text, QLatin1String(form.format));
         if (time.isValid()) {
             const Timestamp start = QDateTime(date, time).toMSecsSinceEpoch();
-            return TimeSpan{start, start + form.millis};
+            return FilterTimeSpan{start, start + form.millis};
         }
     }
     return std::nullopt;
 }
 
-std::optional<TimeSpan> dateOf(const QString &text)
+std::optional<FilterTimeSpan> dateOf(const QString &text)
 {
     if (const QDate day = QDate::fromString(text, u"yyyy-M-d"_s); day.isValid())
         return dayOf(day);
@@ -51,7 +51,7 @@ std::optional<TimeSpan> dateOf(const QString &text)
 }
 
 // Parses a relative time such as "2h".
-std::optional<TimeSpan> agoOf(const QString &text, const QDateTime &now)
+std::optional<FilterTimeSpan> agoOf(const QString &text, const QDateTime &now)
 {
     static const QRegularExpression form(u"^(\\d{1,6})([smhdw])$"_s);
     const QRegularExpressionMatch match = form.match(text);
@@ -70,7 +70,7 @@ std::optional<TimeSpan> agoOf(const QString &text, const QDateTime &now)
 
 } // namespace
 
-std::optional<TimeSpan> readTimeSpan(const QString &written, const QDateTime &now)
+std::optional<FilterTimeSpan> readTimeSpan(const QString &written, const QDateTime &now)
 {
     const QString text = written.trimmed().toLower();
     if (text == QLatin1String("today"))

@@ -28,6 +28,7 @@ enum class FilterKey {
     Processed,
     Outcome,
     Cause,
+    Channel,
     Content
 };
 

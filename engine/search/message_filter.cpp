@@ -97,6 +97,7 @@ private:
         switch (word.key) {
         case Status: return readStatuses();
         case Outcome: return readOutcomes();
+        case Channel: return readChannel();
         case Cause: return readCauses();
         case Connector: return readConnectors();
         case After:
@@ -150,6 +151,14 @@ private:
         });
         return outcomes.empty() ? MessageFilterTr::tr("No outcome matches all of these terms")
                                 : QString();
+    }
+
+    // A combinedChannel() has no ID, and stands for any name.
+    QString readChannel() const
+    {
+        if (m_channel.id.isEmpty() || m_channel.name.compare(value(), Qt::CaseInsensitive) == 0)
+            return {};
+        return MessageFilterTr::tr("“%1” is not among the channels that are searched").arg(value());
     }
 
     QString readCauses()
@@ -606,16 +615,21 @@ Result<std::vector<MessageQuery>> channelQueries(const QString &line,
 {
     const QDateTime now = QDateTime::currentDateTime();
     const ChannelConfig combined = combinedChannel(channels);
-    if (const QString problem = parseMessageFilter(line, combined, now).problem();
-        !problem.isEmpty())
+    QString problem = parseMessageFilter(line, combined, now).problem();
+    if (!problem.isEmpty())
         return Error{ErrorCode::Invalid, problem};
     std::vector<MessageQuery> queries;
     for (ChannelConfig channel : channels) {
         // The first column of a name counts. One that the channel lacks has no values there.
         std::ranges::copy(combined.metaDataColumns, std::back_inserter(channel.metaDataColumns));
-        if (const MessageFilter filter = parseMessageFilter(line, channel, now); filter.isValid())
+        const MessageFilter filter = parseMessageFilter(line, channel, now);
+        if (filter.isValid())
             queries.push_back(filter.query(channel.id));
+        else
+            problem = filter.problem();
     }
+    if (queries.empty() && !channels.empty())
+        return Error{ErrorCode::Invalid, problem};
     return queries;
 }
 
@@ -683,6 +697,11 @@ QString columnTerm(const MetaDataColumn &column, const Value &value, Wanted want
 QString fieldTerm(const QString &path, const QString &value)
 {
     return path + u"=="_s + quotedFilterValue(value);
+}
+
+QString channelTerm(const QString &name)
+{
+    return u"channel:"_s + quotedFilterValue(name);
 }
 
 QString causeTerm(const QString &cause, Wanted wanted)

@@ -7,6 +7,7 @@
 ///
 /// - `status:E,Q`, `status:error`: a connector has one of these statuses.
 /// - `outcome:failed,waiting`: see MessageOutcome. `cause:1a2b3c4d`: see errorCause().
+/// - `channel:Lab`: only this channel, of several that are searched.
 /// - `connector:"D2 Lab",3`: limits the other terms to these connectors.
 /// - `after:2h`, `before:2026-11-30`, `on:today`: the received date (see filter_time.h).
 /// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
@@ -82,6 +83,8 @@ QString connectorTerm(MetaDataId connector, const ChannelConfig &channel);
 QString columnTerm(const MetaDataColumn &column, const Value &value, Wanted wanted);
 /// Returns a term such as `PID-8==F`. `value` must not be empty.
 QString fieldTerm(const QString &path, const QString &value);
+/// Returns a term such as `channel:"Lab results"`.
+QString channelTerm(const QString &name);
 /// Returns a term such as `cause:1a2b3c4d`.
 QString causeTerm(const QString &cause, Wanted wanted);
 /// Returns a term such as `outcome:failed`.

@@ -273,7 +273,8 @@ def check_outcomes(workspace, channel):
     rows = workspace.messages(channel)
     for row in rows.values():
         statuses = row.statuses.values()
-        expected = "failed" if "ERROR" in statuses else "delivered" if "SENT" in statuses else "filtered"
+        has_failed = "ERROR" in statuses or row.failed_transfers
+        expected = "failed" if has_failed else "delivered" if "SENT" in statuses else "filtered"
         if row.outcome != expected:
             yield Rule.OUTCOME, f"{row.id}: {row.outcome} in {channel.name}, with {row.statuses}"
     failed = [number for number, row in rows.items() if row.outcome == "failed"]
@@ -287,7 +288,12 @@ def check_repairs(workspace, channel):
     """Repairs twice. Most failures recur, so the second run selects originals and their copies."""
     for _ in range(2):
         before = workspace.messages(channel)
-        failed = [number for number, row in before.items() if row.outcome == "failed"]
+        repaired = {row.original for row in before.values()}
+        failed = [
+            number
+            for number, row in before.items()
+            if "ERROR" in row.statuses.values() and number not in repaired
+        ]
         if not failed or channel.mode is Mode.METADATA:
             return
         workspace.repair(channel)
@@ -296,8 +302,9 @@ def check_repairs(workspace, channel):
         if [row.original for row in copies] != failed:
             yield Rule.REPAIR, f"{channel.name} repaired {[c.original for c in copies]}, not {failed}"
         for row in copies:
-            if after[row.original].outcome != "resolved":
-                yield Rule.OUTCOME, f"{row.id} is {after[row.original].outcome} after its repair"
+            original = after[row.original]
+            if original.outcome != "resolved" and not original.failed_transfers:
+                yield Rule.OUTCOME, f"{row.id} is {original.outcome} after its repair"
             earlier = row
             while earlier := after.get(earlier.original):
                 for number in row.statuses:

@@ -25,6 +25,7 @@ class StoredMessage:
     def __init__(self, document):
         self.is_processed = document["processed"]
         self.outcome, self.original = document["outcome"], document["originalId"]
+        self.failed_transfers = document.get("failedTransfers", [])
         self.connectors = {each["metaDataId"]: each for each in document["connectorMessages"]}
         self.statuses = {number: each["status"] for number, each in self.connectors.items()}
         if raw := self.connectors[0]["content"]["raw"]:

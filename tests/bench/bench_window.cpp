@@ -4,16 +4,19 @@
 // stalls under load and in a workspace of 200 channels.
 //
 // bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM]
-// [start | open | search | select | editor | stalls | pages | saves]…
+// [start | open | search | select | editor | stalls | pages | saves | all-channels]…
 //
-// FOLDER is a store prepared by fill_store with the channel IDs below. PROGRAM is the mllp_load
+// FOLDER is a store prepared by fill_store with the channel IDs below, or for all-channels a
+// folder that the first run fills with 100 channels of 10,000 messages. PROGRAM is the mllp_load
 // executable. Results are comparable only within one run.
 
 #include "engine/authoring/documents.h"
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
+#include "engine/store/sql_message_store.h"
 #include "tests/bench/stall_meter.h"
 #include "tests/support/free_port.h"
+#include "tests/support/store_filler.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
@@ -264,7 +267,7 @@ MessageBrowser *openMessages(MainWindow &window, const ChannelId &id)
 
 void filterBy(MessageBrowser &browser, const QString &text, const QString &what)
 {
-    MessageTableModel *model = browser.table()->messages();
+    MessageListModel *model = browser.table()->messages();
     const Stopwatch timer;
     browser.setFilterText(text);
     wait("the filter", [&] { return model->rowCount() > 0; });
@@ -303,7 +306,7 @@ void benchSearch(const QString &folder)
     importFilled(*engine, withContents);
     const auto window = openWindow(*engine);
     MessageBrowser *browser = openMessages(*window, withContents.id);
-    MessageTableModel *model = browser->table()->messages();
+    MessageListModel *model = browser->table()->messages();
     filterBy(*browser, u"raw:MSG499000|"_s,
              u"content search in 500,000: hit among the newest 1,000"_s);
     filterBy(*browser, u"raw:MSG450000|"_s, u"content search in 500,000: hit 50,000 back"_s);
@@ -801,6 +804,58 @@ void benchSaves(StallMeter &meter, int count)
     std::fflush(stdout);
 }
 
+void fillAllChannels(const QString &folder)
+{
+    fillWithChannels(folder, 100);
+    const std::vector<ChannelSnapshot> channels = openEngine(folder)->channels().snapshots();
+    const auto store = need(SqlMessageStore::open({QDir(folder).filePath(u"millrace.db"_s)}));
+    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
+    for (const ChannelSnapshot &channel : channels) {
+        const FillPlan plan{.channelId = channel.id,
+                            .mode = StorageMode::Raw,
+                            .count = 10'000,
+                            .from = now - 30 * 86'400'000LL,
+                            .to = now};
+        if (!store->openChannel(channel.id, {}) || !fillStore(*store, plan))
+            qFatal("the store can't be filled");
+    }
+}
+
+// The first run fills the folder. The second also searches without the index, and then builds it.
+void benchAllChannels(StallMeter &meter, const QString &folder)
+{
+    if (!QFileInfo::exists(QDir(folder).filePath(u"millrace.db"_s)))
+        return fillAllChannels(folder); // The memory of this process would then say nothing.
+    const auto engine = openEngine(folder);
+    const auto window = openWindow(*engine);
+    MessageBrowser &browser = *openMessages(*window, {});
+    const auto search = [&](const QString &text) {
+        meter.setPhase(u"search"_s);
+        const Stopwatch timer;
+        browser.setFilterText(text);
+        wait("the search", [&] { return !browser.table()->messages()->isLoading(); });
+        line(text, timer, u"%1 rows"_s.arg(browser.table()->model()->rowCount()));
+        settle(200);
+        meter.setPhase({});
+    };
+    const std::vector<SearchIndexStatus> indexes = awaited(engine->storage().searchIndexes());
+    if (indexes.front().indexing == Indexing::Disabled) {
+        search(u"nobody"_s);
+        for (const SearchIndexStatus &index : indexes)
+            (void)engine->storage().setIndexing(index.channelId, Indexing::Enabled).result();
+    }
+    (void)engine->storage().updateIndexes().result();
+    for (const MessageId id : {1234, 5678, 9012, 345, 6789}) {
+        search(u"PID-3.1=%1"_s.arg(100'000 + id));
+        search(QString::number(100'000 + id));
+        search(QString::fromLatin1(filledFamilyName(id)));
+    }
+    search(u"outcome:failed"_s);
+    const StallMeter::Stall &longest = meter.figures().at(u"search"_s).longestOwn;
+    std::printf("  longest own %.1f ms  %s\n  %s\n", longest.ownMillis, qPrintable(longest.what),
+                qPrintable(memoryText(QCoreApplication::applicationPid())));
+}
+
 void benchPages(StallMeter &meter)
 {
     QTemporaryDir folder;
@@ -904,6 +959,8 @@ int main(int argc, char **argv)
         benchOpen(store);
     if (parts.contains(u"search"_s) && !store.isEmpty())
         benchSearch(store);
+    if (parts.contains(u"all-channels"_s) && !store.isEmpty())
+        benchAllChannels(app, store);
     if (parts.contains(u"select"_s))
         benchSelect();
     if (parts.contains(u"editor"_s))

@@ -9,10 +9,11 @@ import random
 import sys
 import time
 import xml.etree.ElementTree as ET
+from unittest import mock
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from as4_partner import FRAGMENT, SPLIT, Partner, connect, sha256
+from as4_partner import FRAGMENT, REMOVES_ATTACHMENTS, SPLIT, Partner, connect, sha256
 from harness import check, expect, main, until
 
 
@@ -154,7 +155,8 @@ def failed_transfers_are_resubmitted_in_order(box):
 def a_failed_transfer_is_the_outcome_of_its_message(box):
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push", action="Wrong")
-    serve(sender, receiver)
+    with mock.patch.dict(REMOVES_ATTACHMENTS, clear=True):  # Reprocessing needs them.
+        serve(sender, receiver)
     digests = {}
     for _ in range(3):
         drop(sender, digests, 10)

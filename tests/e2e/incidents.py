@@ -56,7 +56,7 @@ def set_faults(box, *names, text=""):
 
 
 def send(box, *texts, channel="lab"):
-    box.run("send", "--channel", channel, *box.files(texts))
+    box.send_all(channel, texts)
 
 
 def lines(box, destination):
@@ -228,8 +228,18 @@ def all_channels_are_searched_and_their_errors_grouped(box):
     check_searches()
     box.engine.stop()
     check_searches()
-    assert b"Unknown keyword" in box.run("errors", "--all-channels", "--query", "a:1", code=1).stderr
+    assert (
+        b"Unknown keyword" in box.run("errors", "--all-channels", "--query", "a:1", code=1).stderr
+    )
     box.run("messages", "--tag", "unknown", code=1)
+
+
+@check
+def text_is_found_as_the_panes_show_it(box):
+    box.serve(write_channel(box))
+    send(box, 'a"b\\c')
+    for query in r'''sent:"('d1') && $r"''', r'response:"ok a""b\c"':
+        expect(len(box.json("messages", "--channel", "lab", "--query", query)), 1)
 
 
 @check

@@ -88,7 +88,7 @@ def the_statistics_are_equal(box):
     texts = [*generated_messages(200), *recorded_messages()]
     assert len(texts) > 250, len(texts)
     box.serve(box.channel("lab"))
-    box.run("send", "--channel", "lab", *box.files(texts))
+    box.send_all("lab", texts)
     report = json.loads(box.output("fields", "--channel", "lab"))
     actual = {(each["type"], each["path"]): each for each in report["fields"]}
     expected = dict(expected_statistics(texts))

@@ -191,6 +191,11 @@ class TestShareAScreen : public QObject
     {
         m_seen.clear();
         walkThroughBrowser();
+        (*m_window)->navigateTo(targetForSearch({}));
+        for (const QString &view : {u"List"_s, u"Errors"_s, u"Fields"_s}) {
+            QVERIFY(m_window->run(u"messages.show"_s + view));
+            look(u"all-"_s + view);
+        }
         const ChannelId id = m_window->id();
         for (const MessageId other : {2, 3}) {
             (*m_window)->navigateTo(targetForComparison({id, 1}, {id, other}));
@@ -233,9 +238,10 @@ private Q_SLOTS:
         m_window = &window;
         fillWorkspace();
         walk();
-        for (const char *stop : {"message-1", "message-2", "message-3", "attachment", "resend",
-                                 "search", "nothing-found", "preview", "compare-2", "compare-3",
-                                 "broker", "sender", "log", "maps"})
+        for (const char *stop :
+             {"message-1", "message-2", "message-3", "attachment", "resend", "search",
+              "nothing-found", "preview", "compare-2", "compare-3", "broker", "sender", "log",
+              "maps", "all-List", "all-Errors", "all-Fields"})
             QVERIFY2(m_seen.contains(QLatin1String(stop)), stop);
 
         QVERIFY(window.click(window.find("statusMask")));

@@ -20,7 +20,7 @@ QByteArray hl7Text(MessageId id, qsizetype bytes)
     QByteArray text =
         "MSH|^~\\&|ADT1|GOOD HEALTH HOSPITAL|GHH LAB|GHH|20260101120000||ADT^A01^ADT_A01|MSG"
         + QByteArray::number(id) + "|P|2.5.1\rPID|1||" + QByteArray::number(100'000 + id % 50'000)
-        + "^^^ADT1^MR||EVERYMAN^ADAM^A^III||19610615|M\r";
+        + "^^^ADT1^MR||" + filledFamilyName(id) + "^ADAM^A^III||19610615|M\r";
     quint32 random = quint32(id) * 2654435761u + 1;
     for (int line = 1; text.size() < bytes; ++line) {
         random = random * 1664525u + 1013904223u;
@@ -105,6 +105,14 @@ WriteBatch messageBatch(const FillPlan &plan, const StorageSettings &storage, Me
 }
 
 } // namespace
+
+QByteArray filledFamilyName(MessageId id)
+{
+    QByteArray name;
+    for (qint64 rest = id % 50'000 * 7919; name.size() < 4; rest /= 26)
+        name += char('A' + rest % 26);
+    return name;
+}
 
 Result<void> fillStore(MessageStore &store, const FillPlan &plan,
                        const std::function<void(qint64)> &progress)

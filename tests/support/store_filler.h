@@ -24,6 +24,9 @@ struct FillPlan
     int filteredEvery = 20; ///< Likewise for FILTERED at the source.
 };
 
+/// Returns the patient's name in a message of fillStore(). It has four letters.
+QByteArray filledFamilyName(MessageId id);
+
 /// Writes messages as if a channel had processed them, and periodically passes the count to
 /// `progress`. Returns the store's error on failure. Only one call per channel may run at a time.
 Result<void> fillStore(MessageStore &store, const FillPlan &plan,

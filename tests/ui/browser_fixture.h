@@ -7,6 +7,7 @@
 #include "tests/support/need.h"
 #include "tests/ui/adt_channel.h"
 #include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 
 #include <QApplication>
@@ -68,7 +69,10 @@ protected:
         QTest::keyClick(line(), Qt::Key_Return);
     }
     QLineEdit *line() const { return m_browser->findChild<QLineEdit *>(u"filterLine"_s); }
-    MessageTableModel *model() const { return m_browser->table()->messages(); }
+    MessageTableModel *model() const
+    {
+        return static_cast<MessageTableModel *>(m_browser->table()->messages());
+    }
 
     const QSize m_size;
     std::unique_ptr<QTemporaryDir> m_folder;

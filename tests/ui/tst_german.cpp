@@ -407,7 +407,8 @@ void tst_German::screens()
             for (const QString &text : std::as_const(texts)) {
                 // The maps name the types of their values as scripts do.
                 const bool isTypeName = widget->objectName() == u"maps"_s
-                    && QStringList{u"Number"_s, u"Boolean"_s, u"Response"_s}.contains(text);
+                    && QStringList{u"Number"_s, u"Boolean"_s, u"List"_s, u"Response"_s}.contains(
+                        text);
                 if (englishTexts().contains(plain(text)) && !eventNames.contains(text)
                     && !isTypeName)
                     flaws << u"English: %1 “%2”"_s.arg(widget->objectName(), text);

@@ -2,6 +2,7 @@
 #include "ui/as4/transfers_tab.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/admin/row_table.h"
 #include "ui/as4/as4_text.h"
 #include "ui/as4/transfer_delegates.h"
@@ -10,6 +11,7 @@
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
@@ -228,14 +230,20 @@ void TransfersTab::resubmit()
 void TransfersTab::resubmitFailed()
 {
     const QString profile = m_profile->currentIndex() > 0 ? m_profile->currentText() : QString();
-    confirm(profile.isEmpty() ? tr("Resubmit all failed transfers?")
-                              : tr("Resubmit all failed transfers of %1?").arg(profile),
-            tr("They are sent in their original order and keep their message IDs. Canceled "
-               "transfers are left out."),
-            tr("Resubmit all"), [this, profile] {
-                await(m_context.service.resubmitFailed(profile),
-                      tr("Not all transfers were resubmitted."));
+    confirm(
+        profile.isEmpty() ? tr("Resubmit all failed transfers?")
+                          : tr("Resubmit all failed transfers of %1?").arg(profile),
+        tr("They are sent in their original order and keep their message IDs. Canceled "
+           "transfers are left out, and so are those whose message was sent again or resolved."),
+        tr("Resubmit all"), [this, profile] {
+            const auto resubmitted = m_context.service.resubmitFailed(profile);
+            await(resubmitted, tr("Not all transfers were resubmitted."));
+            whenReady(this, resubmitted, [this](const Result<qint64> &count) {
+                if (count)
+                    m_context.bar.show(MessageBar::Kind::Good,
+                                       tr("Transfers resubmitted: %1").arg(*count));
             });
+        });
 }
 
 void TransfersTab::cancel()

@@ -190,10 +190,7 @@ void ChannelCommands::trigger(Command command)
     case Command::RemoveMessages: Q_EMIT removeMessagesRequested(fitting); return;
     case Command::ClearStatistics: Q_EMIT clearStatisticsRequested(fitting); return;
     case Command::Storage: Q_EMIT storageRequested(fitting); return;
-    case Command::Messages:
-        for (const ChannelId &id : fitting)
-            Q_EMIT messagesRequested(id);
-        return;
+    case Command::Messages: Q_EMIT messagesRequested(fitting); return;
     default: runForAll(command, fitting);
     }
 }

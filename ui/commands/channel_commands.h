@@ -110,7 +110,7 @@ Q_SIGNALS:
     /// Requests the Send Message dialog with a stored message's raw content and source map.
     void resendRequested(const QString &channelId, const QByteArray &content,
                          const millrace::ValueMap &sourceMap, millrace::MessageId original);
-    void messagesRequested(const QString &channelId);
+    void messagesRequested(const std::vector<millrace::ChannelId> &ids);
     void editRequested(const QString &channelId);
     void renameRequested(const QString &channelId);
     void cloneRequested(const QString &channelId);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/theme/status_chip.h"
+#include "ui/widgets/text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -107,6 +108,50 @@ QString destinationsText(const MessageSummary &message)
     return text;
 }
 
+QString outcomeLabel(MessageOutcome outcome)
+{
+    switch (outcome) {
+    case MessageOutcome::Filtered: return MessageTextTr::tr("Filtered");
+    case MessageOutcome::Delivered: return MessageTextTr::tr("Delivered");
+    case MessageOutcome::Resolved: return MessageTextTr::tr("Resolved");
+    case MessageOutcome::Waiting: return MessageTextTr::tr("Waiting");
+    case MessageOutcome::Failed: return MessageTextTr::tr("Failed");
+    }
+    Q_UNREACHABLE();
+}
+
+Token outcomeToken(MessageOutcome outcome)
+{
+    switch (outcome) {
+    case MessageOutcome::Filtered:
+    case MessageOutcome::Resolved: return Token::Text2;
+    case MessageOutcome::Delivered: return Token::Good;
+    case MessageOutcome::Waiting: return Token::Warning;
+    case MessageOutcome::Failed: return Token::Error;
+    }
+    Q_UNREACHABLE();
+}
+
+QString resolutionText(const MessageSummary &message)
+{
+    QStringList parts;
+    const auto add = [&parts](const ResolvedBy &by) {
+        if (by) {
+            parts += *by == resolvedByUser
+                ? MessageTextTr::tr("Resolved by a user")
+                : MessageTextTr::tr("Reprocessed as %1").arg(grouped(*by));
+        }
+    };
+    for (const ConnectorSummary &connector : message.connectors)
+        add(connector.resolvedBy);
+    for (const FailedTransfer &transfer : message.failedTransfers) {
+        add(transfer.resolvedBy);
+        parts += MessageTextTr::tr("AS4 transfer %1 failed").arg(transfer.id);
+    }
+    parts.removeDuplicates();
+    return parts.join(u" · "_s);
+}
+
 QString rulesText(const std::vector<SourceLocation> &rules)
 {
     QStringList texts;
@@ -132,7 +177,10 @@ QString connectorNote(const ConnectorSummary &connector)
     switch (connector.status) {
     case MessageStatus::Queued: return MessageTextTr::tr("in the queue") + attempts;
     case MessageStatus::Pending: return MessageTextTr::tr("response transformer pending");
-    case MessageStatus::Error: return MessageTextTr::tr("failed") + attempts;
+    case MessageStatus::Error:
+        return (connector.resolvedBy ? MessageTextTr::tr("failed, and was resolved")
+                                     : MessageTextTr::tr("failed"))
+            + attempts;
     case MessageStatus::Received:
         return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet")
                                                         : QString();

@@ -8,6 +8,7 @@
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
 #include "engine/model/message_query.h"
+#include "ui/theme/tokens.h"
 
 #include <QString>
 
@@ -32,6 +33,12 @@ QString destinationsText(const MessageSummary &message);
 /// Returns the first line of the message's error or, without one, what the message is waiting for
 /// or which rules filtered it.
 QString messageNote(const MessageSummary &message);
+/// Returns the translated name of `outcome`, such as "Delivered".
+QString outcomeLabel(MessageOutcome outcome);
+Token outcomeToken(MessageOutcome outcome);
+/// Says what has resolved the failures of a message, and names its failed AS4 transfers. It may be
+/// empty, and quotes nothing.
+QString resolutionText(const MessageSummary &message);
 /// Returns a list such as "rule 1 “Admissions”, rule 3".
 QString rulesText(const std::vector<SourceLocation> &rules);
 /// Returns "1 attempt", "4 attempts" and so on.

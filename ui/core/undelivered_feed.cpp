@@ -25,7 +25,7 @@ void UndeliveredFeed::followQueues()
 {
     qint64 queued = 0;
     for (const ChannelSnapshot &channel : m_channels.all())
-        queued += channel.statistics.current.queued;
+        queued += channel.statistics.current.queued + channel.statistics.current.error;
     if (!m_isReading && std::exchange(m_queued, queued) != queued)
         poll();
 }

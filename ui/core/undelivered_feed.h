@@ -21,8 +21,8 @@ class UndeliveredFeed : public QObject
     Q_OBJECT
 
 public:
-    /// Polls every two seconds, and when the queues of `channels` change. The arguments must
-    /// outlive this object.
+    /// Polls every two seconds, and when the queues or errors of `channels` change. The arguments
+    /// must outlive this object.
     UndeliveredFeed(MonitorService &monitor, const ChannelList &channels);
 
     const UndeliveredWork &work() const { return m_work; }

@@ -353,9 +353,12 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
         return node.kind == Kind::Connector ? int(node.connector()->connection) : QVariant();
     case SeriesRole: return QVariant::fromValue(series(node));
     case TagRole:
-        return column == Name && isChannel && node.snapshot.isChangedSinceDeployed()
-            ? changeTag(node.snapshot)
-            : QVariant();
+        if (column != Name || !isChannel)
+            return {};
+        if (node.snapshot.isChangedSinceDeployed())
+            return changeTag(node.snapshot);
+        return attention(node).failed > 0 ? tr("%1 failed").arg(grouped(attention(node).failed))
+                                          : QVariant();
     case TagsRole:
         return column == Name && isChannel
             ? QVariant::fromValue(tagsOf(m_list.tags(), node.snapshot.id))
@@ -451,8 +454,32 @@ QVariant DashboardModel::display(const Node &node, int column) const
     }
 }
 
+void DashboardModel::setAttention(const std::vector<ChannelAttention> &channels)
+{
+    if (std::exchange(m_attention, channels) != channels)
+        changedBelow(m_root.get(), Name, Errors);
+}
+
+ChannelAttention DashboardModel::attention(const Node &node) const
+{
+    ChannelAttention sum;
+    if (node.kind != Kind::Group) {
+        const auto found = std::ranges::find(m_attention, node.channel().id,
+                                             &ChannelAttention::channelId);
+        return found == m_attention.end() ? sum : *found;
+    }
+    for (const auto &child : node.children) {
+        sum.failed += attention(*child).failed;
+        sum.warned += attention(*child).warned;
+    }
+    return sum;
+}
+
 QVariant DashboardModel::ink(const Node &node, int column) const
 {
+    // OIE's count keeps the errors that have been resolved, so only the color can tell.
+    if (column == Errors && valueOf(counters(node), column) > 0 && attention(node).failed == 0)
+        return int(Token::Text);
     if (isCounter(column)) {
         if (valueOf(counters(node), column) == 0 || display(node, column).toString() == nothing)
             return int(Token::Text2);
@@ -486,6 +513,10 @@ QVariant DashboardModel::ink(const Node &node, int column) const
 
 QVariant DashboardModel::toolTip(const Node &node, int column) const
 {
+    if (column == Errors && node.kind != Kind::Connector) {
+        return tr("Stored messages: %1 failed and not resolved, %2 with warnings")
+            .arg(grouped(attention(node).failed), grouped(attention(node).warned));
+    }
     if (column == LastMinutes) {
         const QList<int> steps = series(node);
         return tr("%1 received in the last 5 minutes, at most %2 in 10 seconds")

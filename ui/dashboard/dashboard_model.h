@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/undelivered.h"
 #include "ui/core/activity.h"
 #include "ui/core/channel_list.h"
 
@@ -61,6 +62,8 @@ public:
 
     Period period() const { return m_period; }
     void setPeriod(Period period);
+    /// Sets the unresolved failures and the warnings, which the Errors column points out.
+    void setAttention(const std::vector<ChannelAttention> &channels);
     /// Returns the channel's index, or an invalid index if it is unknown.
     QModelIndex indexOf(const ChannelId &id) const;
 
@@ -97,6 +100,7 @@ private:
     std::unique_ptr<Node> take(Node *node);
     void follow(const std::vector<ChannelSnapshot> &changed);
     void update(Node *channel, const ChannelSnapshot &snapshot);
+    ChannelAttention attention(const Node &node) const;
     void changedRow(const Node *node, int firstColumn, int lastColumn);
     void changedBelow(const Node *node, int firstColumn, int lastColumn);
 
@@ -105,6 +109,7 @@ private:
     std::unique_ptr<Node> m_root;
     QHash<ChannelId, Node *> m_channelNodes;
     Period m_period = Period::SinceStart;
+    std::vector<ChannelAttention> m_attention;
     QTimer m_ageTimer;
 };
 

@@ -72,7 +72,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
       m_period(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
       m_view(new DashboardView(this)), m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
       m_emptyLink(new LinkButton({}, m_empty)), m_problem(new MessageBar(this)),
-      m_storageProblem(new MessageBar(this)), m_undelivered(new MessageBar(this))
+      m_storageProblem(new MessageBar(this)), m_undelivered(new MessageBar(this)),
+      m_attention(new MessageBar(this))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
@@ -94,6 +95,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     m_problem->setDismissable(false);
     m_storageProblem->setDismissable(false);
     m_storageProblem->setObjectName(u"dashboardStorageProblem"_s);
+    m_attention->setDismissable(false);
+    m_attention->setObjectName(u"dashboardAttention"_s);
     m_undelivered->setDismissable(false);
     m_undelivered->setObjectName(u"dashboardUndelivered"_s);
     auto *layout = new QVBoxLayout(this);
@@ -104,6 +107,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     layout->addWidget(m_empty);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_undelivered);
+    layout->addWidget(m_attention);
     layout->addWidget(m_problem);
 
     connect(m_emptyLink, &LinkButton::clicked, this, [this] {
@@ -414,8 +418,40 @@ void DashboardPage::showStorageProblem()
     }
 }
 
+void DashboardPage::showAttention(const UndeliveredWork &work)
+{
+    m_model->setAttention(work.channels);
+    qint64 failed = 0;
+    for (const ChannelAttention &channel : work.channels)
+        failed += channel.failed;
+    QStringList parts;
+    std::vector<NavigationTarget> targets;
+    std::vector<MessageBar::Link> links;
+    const auto add = [&](qint64 count, const QString &text, const QString &link,
+                         const QString &filter) {
+        if (count == 0)
+            return;
+        parts += text.arg(grouped(count));
+        targets.push_back({u"messages"_s, {}, {u"filter"_s, filter, u"scope"_s, QString()}});
+        links.push_back(
+            {link, [this, target = targets.back()] { Q_EMIT navigationRequested(target); }});
+    };
+    add(failed, tr("%1 failed and not resolved"), tr("Show failed"), u"outcome:failed"_s);
+    add(work.warned(), tr("%1 with warnings"), tr("Show warnings"), u"has:warning"_s);
+    const QString lead = tr("Messages: %1").arg(parts.join(u", "_s));
+    if (targets.empty())
+        m_attention->dismiss();
+    else if (targets == m_attentionTargets)
+        m_attention->setLead(lead);
+    else
+        m_attention->show(failed > 0 ? MessageBar::Kind::Error : MessageBar::Kind::Warning, lead,
+                          {}, std::move(links));
+    m_attentionTargets = std::move(targets);
+}
+
 void DashboardPage::showUndelivered(const UndeliveredWork &work)
 {
+    showAttention(work);
     std::set<UndeliveredStore> stores;
     std::vector<NavigationTarget> targets;
     std::vector<MessageBar::Link> links;

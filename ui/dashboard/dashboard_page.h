@@ -59,6 +59,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    void showAttention(const UndeliveredWork &work);
     QWidget *makeHeader();
     void makeConnectorActions();
     void connectView();
@@ -86,6 +87,8 @@ private:
     MessageBar *m_problem;
     MessageBar *m_storageProblem;
     MessageBar *m_undelivered;
+    MessageBar *m_attention;
+    std::vector<NavigationTarget> m_attentionTargets;
     std::vector<NavigationTarget> m_undeliveredTargets; ///< Of the links in m_undelivered.
     QString m_reportedProblem; ///< Already shown by the window, until the selection changes.
     QAction *m_startConnector = nullptr;

@@ -31,11 +31,11 @@ namespace millrace::ui {
 namespace {
 
 // Returns an empty span for an empty field, and nothing for one that cannot be read.
-std::optional<TimeSpan> readTimeField(QLineEdit *field)
+std::optional<FilterTimeSpan> readTimeField(QLineEdit *field)
 {
     const QString text = field->text().trimmed();
-    const std::optional<TimeSpan> span = text.isEmpty()
-        ? TimeSpan()
+    const std::optional<FilterTimeSpan> span = text.isEmpty()
+        ? FilterTimeSpan()
         : readTimeSpan(text, QDateTime::currentDateTime());
     field->setProperty("invalid", !span);
     field->update();
@@ -200,8 +200,8 @@ QString EventsPage::helpKeyword() const
 
 void EventsPage::search()
 {
-    const std::optional<TimeSpan> from = readTimeField(m_from);
-    const std::optional<TimeSpan> to = readTimeField(m_to);
+    const std::optional<FilterTimeSpan> from = readTimeField(m_from);
+    const std::optional<FilterTimeSpan> to = readTimeField(m_to);
     if (!from || !to) {
         m_export->setEnabled(false);
         m_bar->show(MessageBar::Kind::Error,

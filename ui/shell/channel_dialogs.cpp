@@ -68,7 +68,10 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
                 m_sendDialog->setOriginal(original);
             });
     connect(&commands, &ChannelCommands::messagesRequested, this,
-            [this](const QString &id) { Q_EMIT navigationRequested(targetForMessages(id)); });
+            [this](const std::vector<ChannelId> &ids) {
+                Q_EMIT navigationRequested(ids.size() == 1 ? targetForMessages(ids.front())
+                                                           : targetForSearch({}, ids));
+            });
     connect(&commands, &ChannelCommands::exportRequested, this, &ChannelDialogs::chooseExport);
     connect(&commands, &ChannelCommands::storageRequested, this,
             [this](const std::vector<ChannelId> &ids) {

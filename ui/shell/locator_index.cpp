@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/page_area.h"
 
@@ -114,6 +115,13 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         best.push_back(std::move(item));
     }
     best.insert(best.end(), lines.begin(), lines.end());
+    if (!isCommandSearch && !m_channels.all().empty() && m_pages.hasPageType(u"messages"_s)) {
+        best.push_back({tr("Search the messages of all channels"),
+                        {},
+                        u"search"_s,
+                        {},
+                        targetForSearch(pattern)});
+    }
     return best;
 }
 

@@ -113,10 +113,7 @@ MainWindow::MainWindow(const EngineServices &services,
     makeMenus();
     addEnvironmentLabel();
     m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_commands, m_theme);
-    connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) {
-        navigateTo(
-            targetForMessages(m_services.channels, id, {MessageStatus::Error}, std::nullopt));
-    });
+    connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, {services.configuration, services.dataDir},
                                    {m_notice, m_question, m_importQuestion}, this);
@@ -192,12 +189,15 @@ void MainWindow::makeCentralWidget()
     m_question->setObjectName(u"question"_s);
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
-    const auto deployGuard = [this](const ChannelId &id, const std::function<void()> &deploy) {
-        m_unsaved->whenUsedEditsAreSaved({id}, deploy);
+    const auto hasUnsavedEdits = [this](const ChannelId &id) { return m_unsaved->affect(id); };
+    const auto saveAndDeploy = [this](const std::vector<ChannelId> &ids,
+                                      const std::function<void()> &deploy) {
+        m_unsaved->saveChannelsAndDeploy(ids, deploy);
     };
     m_pages = new PageArea(pageTypes(),
                            {m_services, m_theme, m_channels, m_activity, m_undelivered, m_commands,
-                            m_documents, m_maker, *m_registry, m_problems, m_previews, deployGuard},
+                            m_documents, m_maker, *m_registry, m_problems, m_previews,
+                            hasUnsavedEdits, saveAndDeploy},
                            m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);

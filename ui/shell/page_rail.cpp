@@ -20,6 +20,7 @@ PageRail::PageRail(QWidget *parent) : QToolBar(parent)
     setContextMenuPolicy(Qt::PreventContextMenu);
     setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
     addButton(tr("Dashboard"), u"columns"_s, {u"dashboard"_s});
+    addButton(tr("Messages"), u"search"_s, {u"messages"_s});
     addButton(tr("Code"), u"code"_s,
               {u"codeTemplates"_s, u"globalScripts"_s, u"history"_s, u"files"_s});
     addButton(tr("Tests"), u"flask"_s, {u"tests"_s});

@@ -149,14 +149,15 @@ Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidge
 
 Page *makeMessages(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
-    if (!context.channels.find(location.subject))
+    if (!location.subject.isEmpty() && !context.channels.find(location.subject))
         return nullptr;
     auto *page = new MessagesPage(context.services.channels, context.services.deployment,
                                   context.services.messages, context.services.configuration,
                                   context.channels, location.subject, parent);
     QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
                      &ChannelCommands::resendRequested);
-    page->browser()->messageActions()->setDeployGuard(context.deployGuard);
+    page->browser()->messageActions()->setUnsavedWork(
+        {context.hasUnsavedEdits, context.saveAndDeploy});
     connectSaveAsTest(context, page);
     MessagePanes *panes = page->browser()->panes();
     new PathFeed(context.services, *panes);
@@ -359,7 +360,7 @@ const std::vector<PageType> &pageTypes()
         {u"start"_s, makeStart},
         {u"help"_s, makeHelp},
         {u"dashboard"_s, makeDashboard},
-        {u"messages"_s, makeMessages},
+        {u"messages"_s, makeMessages, [] { return MessagesPage::tr("Messages of all channels"); }},
         {u"compare"_s, makeCompare},
         {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
         {u"channel"_s, withChannelHeader<makeChannel>},

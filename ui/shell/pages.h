@@ -37,9 +37,10 @@ struct PageContext
     CommandRegistry &registry; ///< For links that trigger a command.
     ProblemList &problems;
     Previews &previews;
-    /// Offers to save the shared code that the channel uses, and then calls `deploy`.
-    std::function<void(const ChannelId &channel, const std::function<void()> &deploy)> deployGuard =
-        {};
+    /// See MessageActions::UnsavedWork.
+    std::function<bool(const ChannelId &channel)> hasUnsavedEdits = {};
+    std::function<void(const std::vector<ChannelId> &channels, const std::function<void()> &deploy)>
+        saveAndDeploy = {};
 };
 
 /// Describes one kind of page and how to create it.

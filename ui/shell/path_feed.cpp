@@ -6,6 +6,7 @@
 #include "engine/api/publisher_service.h"
 #include "engine/base/when_ready.h"
 #include "ui/as4/as4_text.h"
+#include "ui/core/message_text.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/status_chip.h"
@@ -24,23 +25,27 @@ struct PathFeedTr
     Q_DECLARE_TR_FUNCTIONS(PathFeed)
 };
 
-// Returns the status that needs the most attention.
-MessageStatus overallStatus(const MessageSummary &message)
+// Returns the status whose chip stands for an outcome. A resolved failure has none.
+std::optional<MessageStatus> chipOf(MessageOutcome outcome)
 {
-    using enum MessageStatus;
-    for (const MessageStatus status : {Error, Queued, Pending, Received, Sent, Filtered}) {
-        if (std::ranges::count(message.connectors, status, &ConnectorSummary::status) > 0)
-            return status;
+    switch (outcome) {
+    case MessageOutcome::Filtered: return MessageStatus::Filtered;
+    case MessageOutcome::Delivered: return MessageStatus::Sent;
+    case MessageOutcome::Waiting: return MessageStatus::Queued;
+    case MessageOutcome::Failed: return MessageStatus::Error;
+    case MessageOutcome::Resolved: break;
     }
-    return Transformed;
+    return std::nullopt;
 }
 
 PathStep channelStep(const TracedMessage &message)
 {
-    const MessageStatus status = overallStatus(message.summary);
-    return {message.channelName, status,
+    const MessageOutcome outcome = message.summary.outcome();
+    const QString resolved = outcome == MessageOutcome::Resolved ? u" · "_s + outcomeLabel(outcome)
+                                                                 : QString();
+    return {message.channelName + resolved, chipOf(outcome),
             PathFeedTr::tr("Message %1: %2")
-                .arg(grouped(message.summary.messageId), messageStatusLabel(status)),
+                .arg(grouped(message.summary.messageId), outcomeLabel(outcome)),
             targetForMessage(message.channelId, message.summary.messageId)};
 }
 

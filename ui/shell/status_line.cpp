@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/undelivered_feed.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/revision_text.h"
@@ -21,28 +22,33 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
                        const Theme &theme)
     : QObject(bar), m_bar(bar), m_channels(channels), m_undelivered(undelivered),
       m_commands(commands), m_theme(theme), m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)),
-      m_queued(new QLabel(bar)), m_failed(new QLabel(bar)), m_errorChannels(new QMenu(bar)),
-      m_errors(new QToolButton(bar))
+      m_queued(new QLabel(bar)), m_warned(new QToolButton(bar)), m_failed(new QToolButton(bar)),
+      m_failurePlaces(new QMenu(bar))
 {
     bar->setSizeGripEnabled(false);
     bar->setFixedHeight(scaled(26, bar));
     m_text->setObjectName(u"statusText"_s);
     m_text->setContentsMargins(scaled(8, bar), 0, 0, 0);
     bar->addWidget(m_text, 1);
-    for (QLabel *label : {m_count, m_queued, m_failed}) {
+    for (QLabel *label : {m_count, m_queued}) {
         label->setContentsMargins(scaled(8, bar), 0, scaled(8, bar), 0);
         bar->addPermanentWidget(label);
     }
-    bar->addPermanentWidget(m_errors);
+    for (QToolButton *button : {m_warned, m_failed}) {
+        button->setAutoRaise(true);
+        button->setFocusPolicy(Qt::TabFocus);
+        bar->addPermanentWidget(button);
+    }
     m_queued->setObjectName(u"statusQueued"_s);
     m_failed->setObjectName(u"statusFailed"_s);
-    m_failed->setToolTip(tr("Dead messages, parked documents and failed AS4 transfers"));
-    m_errors->setObjectName(u"statusErrors"_s);
-    m_errors->setAutoRaise(true);
-    m_errors->setFocusPolicy(Qt::TabFocus);
-    m_errors->setToolTip(tr("Show the messages with errors"));
-    m_errorChannels->setObjectName(u"statusErrorChannels"_s);
-    connect(m_errors, &QToolButton::clicked, this, &StatusLine::openErrors);
+    m_failed->setToolTip(tr("Unresolved failures, including dead messages, parked documents and "
+                            "AS4 transfers"));
+    m_warned->setObjectName(u"statusWarned"_s);
+    m_warned->setToolTip(tr("Show the messages with warnings"));
+    m_failurePlaces->setObjectName(u"statusFailurePlaces"_s);
+    connect(m_failed, &QToolButton::clicked, this, &StatusLine::openFailures);
+    connect(m_warned, &QToolButton::clicked, this,
+            [this] { Q_EMIT navigationRequested(targetForSearch(u"has:warning"_s)); });
     m_successTimer.setSingleShot(true);
     m_successTimer.setInterval(std::chrono::seconds(6));
     connect(&m_successTimer, &QTimer::timeout, this, [this] { showSuccess({}); });
@@ -86,12 +92,10 @@ QString StatusLine::channelText() const
 
 void StatusLine::refresh()
 {
-    qint64 errors = 0;
-    for (const ChannelSnapshot &channel : m_channels.all())
-        errors += channel.statistics.current.error;
-    const auto show = [this](QLabel *label, const QString &text, bool isEmphasized, Token ink) {
-        QPalette palette; // only this role is set: all others follow the application
-        palette.setColor(QPalette::WindowText, m_theme.tokens()[isEmphasized ? ink : Token::Text2]);
+    const auto show = [this](auto *label, const QString &text, bool isEmphasized, Token ink) {
+        QPalette palette; // only the text is set: all others follow the application
+        for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::ButtonText})
+            palette.setColor(role, m_theme.tokens()[isEmphasized ? ink : Token::Text2]);
         label->setPalette(palette);
         label->setFont(isEmphasized ? semibold(secondaryFont(m_bar->font()))
                                     : secondaryFont(m_bar->font()));
@@ -103,46 +107,40 @@ void StatusLine::refresh()
     const QString queued = work.problem.isEmpty() ? tr("%1 queued") : tr("%1 queued (outdated)");
     show(m_queued, queued.arg(grouped(work.waiting())), work.waiting() > 0, Token::Warning);
     m_queued->setToolTip(work.problem);
-    show(m_failed, tr("%1 failed").arg(grouped(work.failed())), true, Token::Error);
-    m_failed->setVisible(work.failed() > 0);
-    refreshErrors(errors);
+    show(m_warned, tr("%1 with warnings").arg(grouped(work.warned())), true, Token::Warning);
+    m_warned->setVisible(work.warned() > 0);
+    show(m_failed, tr("%1 failed").arg(grouped(work.unresolved())), work.unresolved() > 0,
+         Token::Error);
+    m_failed->setEnabled(work.unresolved() > 0);
     if (m_success.isEmpty())
         show(m_text, m_pageText.isEmpty() ? channelText() : m_pageText, false, Token::Text2);
     else
         show(m_text, u"✓ "_s + m_success, true, Token::Good);
 }
 
-void StatusLine::refreshErrors(qint64 errors)
+// Opens the failures directly if they are all in one place, and otherwise offers a menu.
+void StatusLine::openFailures()
 {
-    QPalette palette;
-    palette.setColor(QPalette::ButtonText,
-                     m_theme.tokens()[errors > 0 ? Token::Error : Token::Text2]);
-    m_errors->setPalette(palette);
-    m_errors->setFont(errors > 0 ? semibold(secondaryFont(m_bar->font()))
-                                 : secondaryFont(m_bar->font()));
-    m_errors->setText(errors == 1 ? tr("1 error") : tr("%1 errors").arg(grouped(errors)));
-    m_errors->setEnabled(errors > 0);
-}
-
-// Opens the errors directly if only one channel has any, and otherwise offers a menu.
-void StatusLine::openErrors()
-{
-    m_errorChannels->clear();
-    for (const ChannelSnapshot &channel : m_channels.all()) {
-        if (channel.statistics.current.error > 0) {
-            m_errorChannels->addAction(
-                u"%1: %2"_s.arg(
-                    QString(channel.name).replace(QLatin1Char('&'), QLatin1String("&&")),
-                    grouped(channel.statistics.current.error)),
-                this, [this, id = channel.id] { Q_EMIT errorsRequested(id); });
+    m_failurePlaces->clear();
+    const auto add = [this](const QString &place, qint64 count, const NavigationTarget &target) {
+        if (count > 0) {
+            m_failurePlaces->addAction(u"%1: %2"_s.arg(place, grouped(count)), this,
+                                       [this, target] { Q_EMIT navigationRequested(target); });
         }
+    };
+    const UndeliveredWork &work = m_undelivered.work();
+    add(tr("Messages"), work.unresolved() - work.failed(), targetForSearch(u"outcome:failed"_s));
+    for (const UndeliveredItem &item : work.items) {
+        add(u"%1 (%2)"_s.arg(UndeliveredFeed::label(item.store),
+                             QString(item.name).replace(u'&', "&&"_L1)),
+            item.failed, UndeliveredFeed::target(item));
     }
-    const QList<QAction *> channels = m_errorChannels->actions();
-    if (channels.size() == 1)
-        channels.front()->trigger();
-    else if (!channels.isEmpty())
-        m_errorChannels->popup(
-            m_errors->mapToGlobal(QPoint(0, -m_errorChannels->sizeHint().height())));
+    const QList<QAction *> places = m_failurePlaces->actions();
+    if (places.size() == 1)
+        places.front()->trigger();
+    else if (!places.isEmpty())
+        m_failurePlaces->popup(
+            m_failed->mapToGlobal(QPoint(0, -m_failurePlaces->sizeHint().height())));
 }
 
 } // namespace millrace::ui

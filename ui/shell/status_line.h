@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/commands/channel_commands.h"
+#include "ui/core/navigation_target.h"
 #include "ui/theme/theme.h"
 
 #include <QTimer>
@@ -32,14 +33,12 @@ public:
     void setPageText(const QString &text);
 
 Q_SIGNALS:
-    /// Asks to show the channel's messages that have errors.
-    void errorsRequested(const QString &channelId);
+    void navigationRequested(const millrace::ui::NavigationTarget &target);
 
 private:
     void showSuccess(const QString &text);
     void refresh();
-    void refreshErrors(qint64 errors);
-    void openErrors();
+    void openFailures();
     QString channelText() const;
 
     QStatusBar *m_bar;
@@ -53,9 +52,9 @@ private:
     QLabel *m_text;
     QLabel *m_count;
     QLabel *m_queued;
-    QLabel *m_failed;
-    QMenu *m_errorChannels;
-    QToolButton *m_errors;
+    QToolButton *m_warned;
+    QToolButton *m_failed;
+    QMenu *m_failurePlaces;
 };
 
 } // namespace millrace::ui

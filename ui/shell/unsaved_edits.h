@@ -37,6 +37,11 @@ public:
     /// code template, and otherwise once the user has saved those or chosen to go without them.
     void whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
                                const std::function<void()> &deploy);
+    /// Returns whether a channel, or something that it uses, has unsaved edits.
+    bool affect(const QString &channelId) const;
+    /// Saves the edits of these channels, and continues like whenUsedEditsAreSaved().
+    void saveChannelsAndDeploy(const std::vector<QString> &channelIds,
+                               const std::function<void()> &deploy);
     /// Discards the edits if the user chose that. Call this when the window closes.
     void leave();
 

@@ -50,6 +50,15 @@ bool containsIgnoringCase(const QByteArray &content, const QByteArray &lower)
     return false;
 }
 
+QByteArray withoutEntities(QByteArray xml)
+{
+    return xml.replace("&lt;", "<")
+        .replace("&gt;", ">")
+        .replace("&quot;", "\"")
+        .replace("&apos;", "'")
+        .replace("&amp;", "&");
+}
+
 QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison comparison,
                              Qt::CaseSensitivity letters)
 {
@@ -177,6 +186,8 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
         } else if (isAscii(condition.text)) {
             text.lower = condition.text.toLatin1().toLower();
         }
+        text.mayBeEscaped = std::ranges::any_of(
+            condition.text, [](QChar c) { return QStringView(u"&<>'\"\\\t").contains(c); });
         if (!condition.field.isEmpty()) {
             ASSIGN_OR_RETURN(const FieldSelector field, FieldSelector::parse(condition.field));
             text.field = field;
@@ -263,9 +274,21 @@ Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &cont
         return isInField(content);
     if (condition.kind == ContentCondition::Kind::Pattern)
         return isFound(pattern, condition.text, QString::fromUtf8(content));
-    return lower.isEmpty()
-        ? QString::fromUtf8(content).contains(condition.text, Qt::CaseInsensitive)
-        : containsIgnoringCase(content, lower);
+    const auto isInText = [this](const QByteArray &text) {
+        return lower.isEmpty()
+            ? QString::fromUtf8(text).contains(condition.text, Qt::CaseInsensitive)
+            : containsIgnoringCase(text, lower);
+    };
+    if (isInText(content))
+        return true;
+    // What was sent and received is stored inside XML and JSON, which escape some characters.
+    if (!mayBeEscaped)
+        return false;
+    if (type == ContentType::Sent)
+        return isInText(withoutEntities(content));
+    const bool isResponse = type == ContentType::Response || type == ContentType::ProcessedResponse;
+    const Result<Response> response = isResponse ? Response::fromStored(content) : Response();
+    return response && isInText(response->message);
 }
 
 Result<bool> MessageMatcher::Column::isMet(const Value &value) const
@@ -293,11 +316,15 @@ Result<bool> MessageMatcher::Column::isMet(const Value &value) const
 
 Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)
 {
+    // Encoded content is often the same as Raw, and the same at each connector.
+    const bool recurs = type == ContentType::Raw || type == ContentType::Encoded;
     for (size_t i = 0; i < m_found.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
         const std::vector<ContentType> &types = text.condition.types;
         if (m_found[i]
             || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
+            continue;
+        if (recurs && std::exchange(m_lastScanned[i], content) == content)
             continue;
         ASSIGN_OR_RETURN(const bool found, text.isIn(type, content));
         m_found[i] = found;

@@ -42,7 +42,8 @@ public:
     {
     public:
         explicit ContentScan(const MessageMatcher &matcher)
-            : m_matcher(matcher), m_found(matcher.m_contents.size(), false)
+            : m_matcher(matcher), m_found(matcher.m_contents.size(), false),
+              m_lastScanned(matcher.m_contents.size())
         {}
         /// Scans one uncompressed row. Fails like columnsMatch().
         Result<void> take(ContentType type, const QByteArray &content);
@@ -53,6 +54,7 @@ public:
     private:
         const MessageMatcher &m_matcher;
         std::vector<bool> m_found;
+        std::vector<std::optional<QByteArray>> m_lastScanned;
     };
 
 private:
@@ -62,6 +64,7 @@ private:
         QByteArray lower; ///< The lowercase search text if it is ASCII, otherwise empty.
         QRegularExpression pattern;
         std::optional<FieldSelector> field = {};
+        bool mayBeEscaped = false; ///< The text has a character that XML or JSON escapes.
 
         Result<bool> isIn(ContentType type, const QByteArray &content) const;
         Result<bool> isInField(const QByteArray &content) const;

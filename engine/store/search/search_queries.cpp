@@ -287,25 +287,67 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
     return channel.idList(sql, values);
 }
 
+// Tests the content rows of one message.
+class MessageScan
+{
+public:
+    MessageScan(const ChannelRows &channel, const MessageMatcher &matcher)
+        : m_channel(channel), m_scan(matcher)
+    {}
+
+    void take(const QSqlQuery &row)
+    {
+        if (!m_state || m_scan.isDecided())
+            return;
+        const Result<QByteArray> content = decode(row);
+        m_state = content ? m_scan.take(ContentType(row.value(2).toInt()), *content)
+                          : content.error();
+    }
+    Result<bool> matches() const { return m_state ? Result(m_scan.matches()) : m_state.error(); }
+
+private:
+    // Stages are often identical, and decoding them is most of the work of a search.
+    Result<QByteArray> decode(const QSqlQuery &row)
+    {
+        constexpr size_t maxKnown = 4;
+        const QByteArray stored = row.value(4).toByteArray();
+        for (const auto &[known, content] : m_known) {
+            if (known.size() == stored.size()
+                && std::equal(known.begin(), known.end() - ContentCodec::checksumBytes,
+                              stored.begin()))
+                return content;
+        }
+        const Result<QByteArray> content = contentOf(m_channel, row);
+        if (content && m_known.size() < maxKnown && content->size() > stored.size())
+            m_known.emplace_back(stored, *content);
+        return content;
+    }
+
+    const ChannelRows &m_channel;
+    MessageMatcher::ContentScan m_scan;
+    Result<void> m_state;
+    std::vector<std::pair<QByteArray, QByteArray>> m_known; // Compressed and decoded.
+};
+
 // Scans the content of all `ids` with one query, and keeps those that match.
 Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatcher &matcher,
                                   std::vector<MessageId> &ids)
 {
     constexpr int rowsPerFetch = 64;
-    std::map<MessageId, MessageMatcher::ContentScan> scans;
-    std::map<MessageId, Error> problems;
-    for (const MessageId id : ids)
-        scans.try_emplace(id, matcher);
+    std::map<MessageId, Result<bool>> verdicts;
+    MessageId current = 0;
+    std::optional<MessageScan> scan;
+    const auto endMessage = [&] {
+        if (scan)
+            verdicts.emplace(current, scan->matches());
+    };
     const auto take = [&](const QSqlQuery &row) {
-        const MessageId id = row.value(0).toLongLong();
-        MessageMatcher::ContentScan &scan = scans.at(id);
-        if (scan.isDecided() || problems.contains(id))
-            return Result<void>();
-        const Result<QByteArray> content = contentOf(channel, row);
-        const Result<void> taken = content ? scan.take(ContentType(row.value(2).toInt()), *content)
-                                           : content.error();
-        if (!taken)
-            problems.emplace(id, taken.error());
+        if (const MessageId id = row.value(0).toLongLong(); id != current) {
+            endMessage();
+            current = id;
+            scan.emplace(channel, matcher);
+        }
+        scan->take(row);
         return Result<void>();
     };
     Result<void> scanned;
@@ -315,20 +357,21 @@ Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatch
         scanned = channel.connection.scan(
             u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)"_s.arg(
                 contentColumns, QString::number(channel.local), sqlList(ids))
-                + matcher.contentClause(),
+                + matcher.contentClause() + u" ORDER BY message_id"_s,
             rowsPerFetch, take);
     }
+    endMessage();
     return filterIds(channel, ids, [&](MessageId id) -> Result<bool> {
         // A damaged page must affect only the messages that are on it.
-        if (!scanned && scanned.error().code == ErrorCode::Corrupt && scans.size() > 1) {
+        if (!scanned && scanned.error().code == ErrorCode::Corrupt && ids.size() > 1) {
             std::vector<MessageId> single{id};
             RETURN_IF_ERROR(keepMatchingContents(channel, matcher, single));
             return !single.empty();
         }
         RETURN_IF_ERROR(scanned);
-        if (const auto problem = problems.find(id); problem != problems.end())
-            return problem->second;
-        return scans.at(id).matches();
+        const auto verdict = verdicts.find(id);
+        return verdict == verdicts.end() ? MessageScan(channel, matcher).matches()
+                                         : verdict->second;
     });
 }
 

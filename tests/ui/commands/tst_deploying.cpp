@@ -80,8 +80,11 @@ private Q_SLOTS:
         QVERIFY(addLibraries(window) && typeCode(window, u"codeTemplates"_s, u"used"_s));
         QVERIFY(window.open(u"messages"_s, {u"message"_s, u"1"_s}));
         const auto deployAndReprocess = [&window](const QString &answer) {
-            return window.run(u"messages.reprocess"_s) && window.find("deployFirst")
-                && window.click(window.find("jobStart")) && window.clickLink(answer);
+            if (!window.run(u"messages.reprocess"_s) || !window.find("deployFirst"))
+                return false;
+            window.find<QAbstractButton>("resend")->click();
+            return waitForIdle() && window.click(window.find("jobStart"))
+                && window.clickLink(answer);
         };
         QVERIFY(deployAndReprocess(u"Cancel"_s));
         QCOMPARE(window.snapshot().statistics.lifetime.received, 1);

@@ -117,6 +117,13 @@ private:
     }
     void click(const char *name);
     void clickLink(const QString &text);
+    /// Chooses to send delivered messages again.
+    void resend()
+    {
+        QVERIFY(waitForIdle());
+        click("resend");
+        QVERIFY(waitForIdle());
+    }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers);
     QString barText() const { return m_browser->messageActions()->bar()->text(); }
     QString meaning() const { return find<QLabel>("jobMeaning")->text(); }
@@ -183,10 +190,15 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(m_browser->messageActions()->panel()->isVisible());
     QCOMPARE(find<QRadioButton>("which0")->text(), u"The 2 selected messages"_s);
     QVERIFY(find<QRadioButton>("which0")->isChecked());
+    QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
+    QCOMPARE(meaning(), u"Sends nothing. Left out: 2 already sent or queued."_s);
+    resend();
+    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 4."_s);
     QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
-    QVERIFY2(meaning().contains(u"originals are not changed"_s), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(u"2 to “to nothing”"_s), qPrintable(meaning()));
     click("destination2");
+    QVERIFY(waitForIdle());
     QVERIFY2(!meaning().contains(u"to nothing"_s), qPrintable(meaning()));
     find<QPushButton>("jobStart")->setFocus();
     press(Qt::Key_Space, {});
@@ -220,6 +232,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
     QVERIFY(m_browser->messageActions()->panel()->isVisible());
+    resend();
     click("jobStart");
     clickLink(u"Show new messages"_s);
     QVERIFY(waitForIdle());
@@ -240,7 +253,8 @@ void tst_MessageActions::reprocessesInPlace()
     click("how1");
     QVERIFY(meaning().contains(u"permanently replaced"_s));
     click("which1");
-    QCOMPARE(startText(), u"Reprocess all messages"_s);
+    resend();
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
@@ -271,6 +285,7 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY2(meaning().contains(u"deploy it first"_s), qPrintable(meaning()));
+    resend();
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
@@ -280,6 +295,7 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     QVERIFY(barText().startsWith(u"The channel is deployed."_s));
     clickLink(u"Reprocess…"_s);
     QVERIFY(!meaning().contains(u"deploy it first"_s));
+    resend();
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"1 message reprocessed."_s);
@@ -300,9 +316,10 @@ void tst_MessageActions::deploysAndReprocesses()
     QVERIFY(waitForIdle());
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
+    resend();
     click("deployFirst");
     QCOMPARE(startText(), u"Reprocess message 1"_s);
-    QVERIFY(meaning().contains(u"without the saved changes"_s));
+    QVERIFY(meaning().contains(u"without the changes"_s));
     click("deployFirst");
     QCOMPARE(startText(), u"Deploy and reprocess message 1"_s);
     ui::test::keepScreen(*m_browser, u"messages-deploy-first"_s);
@@ -310,7 +327,7 @@ void tst_MessageActions::deploysAndReprocesses()
     QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
     QVERIFY(m_browser->panes()->pane(3)->text()->toPlainText().contains(u"MENDED"_s));
     press(Qt::Key_R, Qt::ControlModifier);
-    QVERIFY(!find<QCheckBox>("deployFirst"));
+    QVERIFY(find<QCheckBox>("deployFirst")->isHidden());
 }
 
 void tst_MessageActions::reportsRepeatedFailure()
@@ -396,6 +413,7 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     QCOMPARE(model()->rowCount(), 20);
     press(Qt::Key_R, Qt::ControlModifier);
     click("which1"); // all of them
+    resend();
     click("jobStart");
     QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Reprocessing… 5 %"_s), qPrintable(barText()),
                               pollTimeoutMs);

@@ -363,7 +363,7 @@ void tst_MessageFilter::times()
     const auto span = readTimeSpan(text, now);
     QCOMPARE(span.has_value(), start.isValid());
     if (span)
-        QCOMPARE(*span, (TimeSpan{start.toMSecsSinceEpoch(), end.toMSecsSinceEpoch()}));
+        QCOMPARE(*span, (FilterTimeSpan{start.toMSecsSinceEpoch(), end.toMSecsSinceEpoch()}));
 }
 
 void tst_MessageFilter::linesForOthers()

@@ -70,7 +70,7 @@ private:
         return m_window->findChild<T *>(QLatin1String(name));
     }
     void saveExample(const std::function<void(PropertyTree &)> &change);
-    MessageTableModel *model() const { return m_browser->table()->messages(); }
+    MessageListModel *model() const { return m_browser->table()->messages(); }
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<MainWindow> m_window;
@@ -256,16 +256,16 @@ void tst_MessageWorkflows::maximizesViewerAndTable()
 
 void tst_MessageWorkflows::choosesColumns()
 {
-    const int size = model()->columnOf(Column::Size);
+    const int time = model()->columnOf(Column::Time);
     auto *menu = find<QMenu>("columnMenu");
     Q_EMIT menu->aboutToShow();
-    QCOMPARE(menu->actions().at(size - 1)->text(), u"Size"_s);
-    menu->actions().at(size - 1)->trigger();
-    QVERIFY(m_browser->table()->isColumnHidden(size));
+    QCOMPARE(menu->actions().at(time - 1)->text(), u"Time"_s);
+    menu->actions().at(time - 1)->trigger();
+    QVERIFY(m_browser->table()->isColumnHidden(time));
     m_window->registry()->run(u"window.closeTab"_s);
     QVERIFY(waitForIdle());
     m_window->navigateTo(targetForMessages(exampleChannelId()));
-    QVERIFY(m_window->findChild<MessageBrowser *>()->table()->isColumnHidden(size));
+    QVERIFY(m_window->findChild<MessageBrowser *>()->table()->isColumnHidden(time));
 }
 
 void tst_MessageWorkflows::searchesByField()

@@ -935,7 +935,7 @@ void tst_MainWindow::failuresStayInTheWindow()
 
 void tst_MainWindow::errorsLeadToTheirMessages()
 {
-    auto *errors = find<QToolButton>("statusErrors");
+    auto *errors = find<QToolButton>("statusFailed");
     QVERIFY(!errors->isEnabled());
     const auto addFailing = [&](const QString &name) {
         QString xml = QString::fromUtf8(
@@ -954,26 +954,18 @@ void tst_MainWindow::errorsLeadToTheirMessages()
     };
     const ChannelId id = addFailing(u"Fails"_s);
     QVERIFY(waitForIdle());
-    QCOMPARE(errors->text(), u"1 error"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(errors->text(), u"1 failed"_s, pollTimeoutMs);
+    addFailing(u"Fails too"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(errors->text(), u"2 failed"_s, pollTimeoutMs);
     click(errors);
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
-    QVERIFY(page);
-    QCOMPARE(page->location().subject, id);
-    QVERIFY2(page->browser()->filterText().startsWith(u"status:"_s),
-             qPrintable(page->browser()->filterText()));
+    QVERIFY(page && page->browser()->hasSeveralChannels());
+    QCOMPARE(page->browser()->filterText(), u"outcome:failed"_s);
 
-    // Of several channels one is chosen.
-    const ChannelId other = addFailing(u"Fails too"_s);
-    QVERIFY(waitForIdle());
-    QCOMPARE(errors->text(), u"2 errors"_s);
-    click(errors);
-    auto *menu = find<QMenu>("statusErrorChannels");
-    QVERIFY(menu->isVisible());
-    QCOMPARE(menu->actions().size(), 2);
-    QTest::keyClick(menu, Qt::Key_Up);
-    QTest::keyClick(menu, Qt::Key_Return);
-    QVERIFY(waitForIdle());
-    QCOMPARE(m_window->pages()->current()->location().subject, other);
+    ResolveRequest request{.messages = {}, .note = u"Sent by fax"_s};
+    request.messages.query.channelId = id;
+    QVERIFY(await(m_workspace->engine().messages().resolve(request)).ok());
+    QTRY_COMPARE_WITH_TIMEOUT(errors->text(), u"1 failed"_s, pollTimeoutMs);
 }
 
 void tst_MainWindow::logIsShown()

@@ -8,17 +8,25 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
+        millrace_ui_hl7
         millrace_ui_review
         millrace_ui_messages_filter
         millrace_ui_messages_viewer
     SOURCES
         compare_page.cpp
+        error_groups_view.cpp
+        fields_view.cpp
         job_panel.cpp
         message_actions.cpp
         message_browser.cpp
+        message_list_model.cpp
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
+        reprocess_plan_text.cpp
+        search_results_model.cpp
+        search_scope_button.cpp
         stage_comparison.cpp
         status_legend.cpp
+        volume_chart.cpp
 )

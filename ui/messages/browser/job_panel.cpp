@@ -3,7 +3,9 @@
 
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -11,6 +13,7 @@
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QButtonGroup>
@@ -35,11 +38,11 @@ namespace {
 constexpr int destinationColumns = 4;
 constexpr int destinationRows = 3; // Additional rows scroll.
 constexpr double widestName = 200;
-constexpr size_t maxNames = 6; // The number of names listed in a sentence.
 
 // Button IDs of the radio groups.
-enum Which { Selected, Matching };
+enum Which { Selected, Matching, SameCause };
 enum How { NewMessages, Overwrite }; // Reprocessing.
+enum Resolution { Resolved, Reopened };
 enum ExportScope { WholeMessages, SingleContent }; // Export.
 
 QString asFileName(QString name)
@@ -92,27 +95,31 @@ JobPanel::JobPanel(MessageService &messageService, QWidget *parent)
 void JobPanel::clear()
 {
     m_counting.reset();
+    m_planning.cancel();
     delete m_body;
     m_body = nullptr;
     m_which = m_how = nullptr;
     m_destinations.clear();
-    m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = nullptr;
+    m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = m_resends =
+        nullptr;
     m_content = m_archive = nullptr;
-    m_fileName = m_path = m_password = nullptr;
+    m_fileName = m_path = m_password = m_note = nullptr;
     m_meaning = m_undelivered = nullptr;
     m_start = nullptr;
 }
 
-void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel)
+void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
 {
     clear();
     m_job = job;
     m_scope = scope;
-    m_channel = channel;
+    const JobChannel state = scope.channel(channel);
+    m_channel = state.config;
+    m_isRunning = state.isRunning;
     m_files.clear();
-    static constexpr const char *titles[] = {QT_TR_NOOP("Reprocess"), QT_TR_NOOP("Delete messages"),
-                                             QT_TR_NOOP("Export messages"),
-                                             QT_TR_NOOP("Import messages")};
+    static constexpr const char *titles[] = {
+        QT_TR_NOOP("Reprocess"), QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),
+        QT_TR_NOOP("Import messages"), QT_TR_NOOP("Resolve failures")};
     const QString title = tr(titles[int(job)]);
     setAccessibleName(title);
     m_body = new QWidget(this);
@@ -140,6 +147,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     case Job::Delete: addDelete(); break;
     case Job::Export: addExport(); break;
     case Job::Import: addImport(); break;
+    case Job::Resolve: addResolve(); break;
     }
     m_rows->addWidget(m_meaning, m_rows->rowCount(), 1);
     if (m_undelivered)
@@ -150,7 +158,9 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     // The start button gets the focus only if the job is not destructive.
     if (m_path)
         m_path->setFocus(Qt::OtherFocusReason);
-    else if (job == Job::Delete)
+    else if (m_note)
+        m_note->setFocus(Qt::OtherFocusReason);
+    else if (job == Job::Delete || !m_start->isEnabled())
         m_which->checkedButton()->setFocus(Qt::OtherFocusReason);
     else
         m_start->setFocus(Qt::OtherFocusReason);
@@ -192,19 +202,26 @@ QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectNa
 
 void JobPanel::addScope()
 {
-    const int count = int(m_scope.selected.size());
-    const QString selected = count == 1 ? tr("Message %1").arg(grouped(m_scope.selected.front()))
-                                        : tr("The %1 selected messages").arg(grouped(count));
+    int count = 0;
+    for (const auto &[channel, ids] : m_scope.selected)
+        count += int(ids.size());
+    m_selectedCount = count;
+    const QString selected = count == 1
+        ? tr("Message %1").arg(grouped(m_scope.selected.begin()->second.front()))
+        : tr("The %1 selected messages").arg(grouped(count));
     const QString number = m_scope.isCounted ? grouped(m_scope.found)
                                              : tr("more than %1").arg(grouped(m_scope.found));
     const QString all = m_scope.filter.isEmpty()
-        ? tr("All messages of the channel")
-        : tr("All that match %1 (%2)").arg(m_scope.filter.left(60), number);
-    m_which = addChoices(tr("Scope"), u"which"_s, {selected, all});
-    if (count == 0) {
-        m_which->button(Selected)->hide();
-        m_which->button(Matching)->setChecked(true);
-    }
+        ? (m_scope.hasSeveralChannels ? tr("All messages of these channels")
+                                      : tr("All messages of the channel"))
+        : tr("All that match %1 (%2)").arg(m_scope.filter.left(40), number);
+    m_which = addChoices(tr("Scope"), u"which"_s, {selected, all, tr("All that failed this way")});
+    const bool repairs = m_job == Job::Reprocess || m_job == Job::Resolve;
+    m_which->button(Selected)->setHidden(count == 0);
+    m_which->button(Matching)->setHidden(m_scope.hasSeveralChannels && !repairs);
+    m_which->button(SameCause)->setHidden(!m_scope.sameCause || !repairs);
+    if (count == 0)
+        m_which->button(m_scope.sameCause && repairs ? SameCause : Matching)->setChecked(true);
 }
 
 void JobPanel::addReprocess()
@@ -212,14 +229,20 @@ void JobPanel::addReprocess()
     m_how = addChoices(
         tr("As"), u"how"_s,
         {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
-    if (m_scope.isRunning && m_scope.isOutdated) {
-        m_deploysFirst = new QCheckBox(tr("Deploy the saved version first"));
-        m_deploysFirst->setObjectName(u"deployFirst"_s);
-        m_deploysFirst->setChecked(true);
-        connect(m_deploysFirst, &QCheckBox::toggled, this, &JobPanel::describe);
-        addRow(tr("Channel"), m_deploysFirst);
-    }
-    if (m_channel.destinations.empty())
+    m_resends = new QCheckBox(tr("Also send to destinations that have already sent or queued it"));
+    m_resends->setObjectName(u"resend"_s);
+    connect(m_resends, &QCheckBox::toggled, this, &JobPanel::describe);
+    addRow({}, m_resends);
+    m_deploysFirst = new QCheckBox;
+    m_deploysFirst->setObjectName(u"deployFirst"_s);
+    m_deploysFirst->setChecked(true);
+    connect(m_deploysFirst, &QCheckBox::toggled, this, &JobPanel::showPlans);
+    addRow({}, m_deploysFirst);
+    m_undelivered = new ColorLabel(Token::Error);
+    m_undelivered->setObjectName(u"jobWarning"_s);
+    m_undelivered->setWordWrap(true);
+    // The destinations of one channel say nothing about those of another.
+    if (m_channel.destinations.size() < 2 || m_scope.hasSeveralChannels)
         return;
     // Many destinations scroll, so that the panel neither crowds out the table nor widens the page.
     auto *boxes = new QWidget;
@@ -253,6 +276,19 @@ void JobPanel::addReprocess()
     scroll->setFixedHeight(rows * m_destinations.front().second->sizeHint().height()
                            + (rows - 1) * layout->verticalSpacing());
     addRow(tr("Destinations"), scroll);
+}
+
+void JobPanel::addResolve()
+{
+    m_how = addChoices(tr("Mark as"), u"how"_s, {tr("Resolved"), tr("Failed again")});
+    m_note = new QLineEdit;
+    m_note->setObjectName(u"jobNote"_s);
+    m_note->setAccessibleName(tr("Note"));
+    m_note->setPlaceholderText(tr("How it was resolved, such as “Sent by fax”"));
+    hideWhileMasked(m_note, [] { return true; });
+    connect(m_note, &QLineEdit::textChanged, this, &JobPanel::describe);
+    connect(m_note, &QLineEdit::returnPressed, this, &JobPanel::start);
+    addRow(tr("Note"), m_note);
 }
 
 void JobPanel::addDelete()
@@ -409,20 +445,31 @@ bool JobPanel::worksOnSelection() const
 QString JobPanel::messagesText() const
 {
     if (worksOnSelection())
-        return m_scope.selected.size() == 1
-            ? tr("message %1").arg(grouped(m_scope.selected.front()))
-            : counted(int(m_scope.selected.size()));
+        return m_selectedCount == 1
+            ? tr("message %1").arg(grouped(m_scope.selected.begin()->second.front()))
+            : counted(m_selectedCount);
+    if (m_which->checkedId() == SameCause)
+        return tr("all that failed this way");
     if (m_scope.filter.isEmpty())
         return tr("all messages");
     return m_scope.isCounted ? counted(m_scope.found) : tr("all messages that match");
 }
 
-MessageSelection JobPanel::selection() const
+std::vector<MessageSelection> JobPanel::selections() const
 {
-    MessageSelection selection{m_scope.matching};
-    if (worksOnSelection())
-        selection.ids = m_scope.selected;
-    return selection;
+    std::vector<MessageSelection> selections;
+    if (worksOnSelection()) {
+        for (const auto &[channel, ids] : m_scope.selected) {
+            selections.push_back({{}, ids});
+            selections.back().query.channelId = channel;
+        }
+    } else if (m_which->checkedId() == SameCause) {
+        selections.push_back({*m_scope.sameCause});
+    } else {
+        for (const MessageQuery &query : m_scope.matching)
+            selections.push_back({query});
+    }
+    return selections;
 }
 
 std::vector<MetaDataId> JobPanel::chosenDestinations() const
@@ -435,57 +482,151 @@ std::vector<MetaDataId> JobPanel::chosenDestinations() const
     return chosen;
 }
 
-QString JobPanel::destinationsText() const
-{
-    const std::vector<MetaDataId> chosen = chosenDestinations();
-    if (chosen.size() > maxNames)
-        return chosen.size() == m_destinations.size()
-            ? tr("all destinations")
-            : tr("%n destinations", nullptr, int(chosen.size()));
-    QStringList names;
-    for (const MetaDataId id : chosen)
-        names += tr("“%1”").arg(m_channel.connector(id)->name);
-    return names.join(QLatin1String(", "));
-}
-
 void JobPanel::describe()
 {
     if (!m_start) // The form is still being built.
         return;
     m_start->setEnabled(true);
     switch (m_job) {
-    case Job::Reprocess: m_meaning->setText(describeReprocess()); break;
+    case Job::Reprocess: planReprocess(); break;
+    case Job::Resolve: m_meaning->setText(describeResolve()); break;
     case Job::Delete: m_meaning->setText(describeDelete()); break;
     case Job::Export: m_meaning->setText(describeExport()); break;
     case Job::Import: m_meaning->setText(describeImport()); break;
     }
 }
 
-QString JobPanel::describeReprocess()
+std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
 {
-    const bool deploys = m_deploysFirst && m_deploysFirst->isChecked();
-    m_start->setText(
-        (deploys ? tr("Deploy and reprocess %1") : tr("Reprocess %1")).arg(messagesText()));
-    if (!m_destinations.empty() && chosenDestinations().empty()) {
-        m_start->setEnabled(false);
-        return tr("Select at least one destination.");
+    const bool toAll = std::ranges::all_of(m_destinations, [](const auto &choice) {
+        return choice.second->isChecked() || !choice.second->isEnabled();
+    });
+    using Request = ReprocessRequest;
+    std::vector<Request> requests;
+    for (const MessageSelection &messages : selections()) {
+        requests.push_back(
+            {messages, toAll ? std::nullopt : std::optional(chosenDestinations()),
+             m_how->checkedId() == Overwrite ? Request::Target::Overwrite
+                                             : Request::Target::NewMessages,
+             m_resends->isChecked() ? Request::Recipients::All : Request::Recipients::Undelivered});
     }
-    QString text = m_how->checkedId() == Overwrite
-        ? tr("Each message is reprocessed under its existing ID. Its previous results are "
-             "permanently replaced.")
-        : tr("Each message is reprocessed as a new message linked to the original. The originals "
-             "are not changed.");
-    if (!m_destinations.empty())
-        text += QLatin1Char(' ') + tr("Sends to %1.").arg(destinationsText());
-    if (!m_scope.isRunning)
-        text += QLatin1Char('\n') + tr("The channel is not started: deploy it first.");
-    else if (m_deploysFirst)
-        text += u'\n'
-            + (deploys ? tr("The channel has changed since it was deployed. It is deployed and "
-                            "started again, so new messages get the changes too.")
-                       : tr("The version that was deployed earlier runs, without the saved "
-                            "changes."));
-    return text;
+    return requests;
+}
+
+void JobPanel::planReprocess()
+{
+    m_planning.cancel();
+    m_plans.reset();
+    m_startsWhenPlanned = false;
+    m_counting = std::make_unique<QObject>();
+    m_planning = m_messageService.planReprocess(reprocessRequests());
+    whenReady(m_counting.get(), m_planning,
+              [this](const Result<std::vector<ReprocessPlan>> &plans) {
+                  if (!plans) {
+                      m_start->setEnabled(false);
+                      m_meaning->setText(plans.error().message);
+                      return;
+                  }
+                  m_plans = *plans;
+                  // A deployment that the user has not seen offered must not begin by itself.
+                  const bool wasOffered = !m_deploysFirst->isHidden();
+                  showPlans();
+                  if (m_startsWhenPlanned && (wasOffered || m_deploysFirst->isHidden()))
+                      QMetaObject::invokeMethod(m_start, &QPushButton::click, Qt::QueuedConnection);
+              });
+    showPlans();
+}
+
+std::vector<ChannelId> JobPanel::channelsToReprocess() const
+{
+    std::vector<ChannelId> ids;
+    if (const std::vector<MessageSelection> chosen = selections(); chosen.size() == 1)
+        return {chosen.front().query.channelId};
+    for (const ReprocessPlan &plan : m_plans.value_or(std::vector<ReprocessPlan>())) {
+        if (plan.messages > 0)
+            ids.push_back(plan.channelId);
+    }
+    return ids;
+}
+
+std::vector<ChannelId> JobPanel::channelsToDeploy() const
+{
+    std::vector<ChannelId> ids = channelsToReprocess();
+    std::erase_if(ids, [this](const ChannelId &id) {
+        const JobChannel channel = m_scope.channel(id);
+        return !channel.isRunning || !(channel.isOutdated || channel.hasUnsavedEdits);
+    });
+    return ids;
+}
+
+void JobPanel::showPlans()
+{
+    const std::vector<ChannelId> changed = channelsToDeploy();
+    const bool saves = std::ranges::any_of(
+        changed, [this](const ChannelId &id) { return m_scope.channel(id).hasUnsavedEdits; });
+    const bool deploys = !changed.empty() && m_deploysFirst->isChecked();
+    m_deploysFirst->setText(saves ? tr("Save and deploy the changes first")
+                                  : tr("Deploy the saved version first"));
+    m_deploysFirst->setHidden(changed.empty());
+    qint64 count = 0;
+    for (const ReprocessPlan &plan : m_plans.value_or(std::vector<ReprocessPlan>()))
+        count += plan.messages;
+    const QString action = !deploys ? tr("Reprocess %1")
+        : saves                     ? tr("Save, deploy and reprocess %1")
+                                    : tr("Deploy and reprocess %1");
+    const bool namesOne = worksOnSelection() && m_selectedCount == 1;
+    m_start->setText(action.arg(m_plans && !namesOne ? counted(int(count)) : messagesText()));
+    const bool lacksDestination = !m_destinations.empty() && chosenDestinations().empty();
+    if (m_start->hasFocus() && m_plans && count == 0)
+        m_resends->setFocus(Qt::OtherFocusReason);
+    m_start->setEnabled(!lacksDestination && (!m_plans || count > 0));
+
+    QStringList lines{lacksDestination ? tr("Select at least one destination.")
+                          : m_plans    ? reprocessPlanText(*m_plans, m_scope)
+                                       : tr("Finding out what would go where…")};
+    if (m_how->checkedId() == Overwrite)
+        lines += tr("Each message is reprocessed under its existing ID. Its previous results are "
+                    "permanently replaced.");
+    for (const ChannelId &id : channelsToReprocess()) {
+        if (const JobChannel channel = m_scope.channel(id); !channel.isRunning)
+            lines += tr("“%1” is not started: deploy it first.").arg(channel.config.name);
+    }
+    if (!changed.empty()) {
+        lines += deploys ? tr("The channel has changed since it was deployed. It is deployed and "
+                              "started again, so new messages get the changes too.")
+                         : tr("The version that was deployed earlier runs, without the changes.");
+    }
+    m_meaning->setText(lines.join(u'\n'));
+    m_undelivered->setText(m_plans ? reprocessPlanWarning(*m_plans) : QString());
+    m_undelivered->setHidden(m_undelivered->text().isEmpty());
+}
+
+void JobPanel::startReprocess()
+{
+    std::vector<ReprocessRequest> requests = reprocessRequests();
+    // Only the plan tells which of several channels are concerned.
+    m_startsWhenPlanned = requests.size() > 1 && !m_plans;
+    if (m_startsWhenPlanned)
+        return;
+    const std::vector<ChannelId> concerned = channelsToReprocess();
+    std::erase_if(requests, [&concerned](const ReprocessRequest &request) {
+        return std::ranges::count(concerned, request.messages.query.channelId) == 0;
+    });
+    const auto toDeploy = m_deploysFirst->isChecked() ? channelsToDeploy()
+                                                      : std::vector<ChannelId>();
+    dismiss();
+    Q_EMIT reprocessRequested(requests, toDeploy);
+}
+
+QString JobPanel::describeResolve()
+{
+    const bool resolves = m_how->checkedId() == Resolved;
+    m_note->setEnabled(resolves);
+    m_start->setText((resolves ? tr("Resolve %1") : tr("Reopen %1")).arg(messagesText()));
+    m_start->setEnabled(!resolves || !m_note->text().trimmed().isEmpty());
+    return resolves ? tr("Nothing is sent. These failures are no longer counted, and reprocessing "
+                         "leaves them out. Statuses and statistics stay as they are.")
+                    : tr("Failures that a user has resolved count as failed again.");
 }
 
 bool JobPanel::deletesAll() const
@@ -508,7 +649,7 @@ QString JobPanel::describeDelete()
     m_entireMessages->setVisible(deletionExtent({selection()}) != DeletionExtent::Messages);
     countUndelivered();
     if (deletesAll())
-        return m_scope.isRunning
+        return m_isRunning
             ? tr("All stored messages of the channel are permanently deleted. The channel is "
                  "stopped and restarted.")
             : tr("All stored messages of the channel are permanently deleted.");
@@ -528,7 +669,7 @@ QString JobPanel::describeDelete()
         break;
     }
     return text + u' '
-        + (m_scope.isRunning
+        + (m_isRunning
                ? tr("Statistics are kept, and so are messages that the source has not finished.")
                : tr("Statistics are kept."));
 }
@@ -559,8 +700,8 @@ void JobPanel::countUndelivered()
     m_undelivered->setText(tr("Counting undelivered messages…"));
     m_counting = std::make_unique<QObject>();
     countUndeliveredDeletions(m_messageService, request,
-                              m_scope.isRunning && !deletesAll() ? UnprocessedMessages::Kept
-                                                                 : UnprocessedMessages::Deleted,
+                              m_isRunning && !deletesAll() ? UnprocessedMessages::Kept
+                                                           : UnprocessedMessages::Deleted,
                               m_counting.get(), showCounts);
 }
 
@@ -647,25 +788,19 @@ void JobPanel::start()
 {
     if (!m_start->isEnabled())
         return;
-    const MessageSelection messages = selection();
     const QString path = m_path ? m_path->text().trimmed() : QString();
     const QString password = m_password ? m_password->text() : QString();
     switch (m_job) {
-    case Job::Reprocess: {
-        ReprocessRequest request{messages};
-        request.target = m_how->checkedId() == Overwrite ? ReprocessRequest::Target::Overwrite
-                                                         : ReprocessRequest::Target::NewMessages;
-        const bool toAll = std::all_of(
-            m_destinations.begin(), m_destinations.end(), [](const auto &choice) {
-                return choice.second->isChecked() || !choice.second->isEnabled();
-            });
-        if (!toAll)
-            request.destinations = chosenDestinations();
+    case Job::Reprocess: return startReprocess();
+    case Job::Resolve: {
+        using enum ResolveRequest::Action;
+        std::vector<ResolveRequest> requests;
+        for (MessageSelection &messages : selections()) {
+            const bool resolves = m_how->checkedId() == Resolved;
+            requests.push_back({std::move(messages), resolves ? Resolve : Reopen, m_note->text()});
+        }
         dismiss();
-        if (m_deploysFirst && m_deploysFirst->isChecked())
-            Q_EMIT deployAndReprocessRequested(request);
-        else
-            Q_EMIT reprocessRequested(request);
+        Q_EMIT resolveRequested(requests);
         return;
     }
     case Job::Delete: {
@@ -681,7 +816,7 @@ void JobPanel::start()
         return;
     }
     case Job::Export: {
-        ExportRequest request{messages, path};
+        ExportRequest request{selection(), path};
         request.archive = archive();
         request.password = password;
         if (m_includeCredentials->isChecked())
@@ -710,6 +845,8 @@ void JobPanel::dismiss()
     if (isHidden())
         return;
     m_counting.reset();
+    m_planning.cancel();
+    m_startsWhenPlanned = false;
     hide();
     Q_EMIT dismissed();
 }

@@ -3,8 +3,10 @@
 
 #include "engine/model/channel_config.h"
 #include "engine/model/message_jobs.h"
+#include "ui/messages/browser/job_scope.h"
 
 #include <QFrame>
+#include <QFuture>
 
 #include <memory>
 
@@ -24,20 +26,8 @@ namespace millrace::ui {
 
 class ColorLabel;
 
-/// The messages that a job can apply to, captured when the panel opens.
-struct JobScope
-{
-    std::vector<MessageId> selected;
-    MessageQuery matching; ///< The table's query.
-    QString filter; ///< The filter text of `matching`; empty for all messages.
-    int found = 0; ///< The number of matches found so far.
-    bool isCounted = false; ///< Whether `found` is the final count.
-    bool isRunning = false; ///< Whether the channel is deployed and not stopped.
-    bool isOutdated = false; ///< Whether it runs something other than its saved version.
-};
-
-/// An inline form in which the user sets up and confirms a job that reprocesses, deletes, exports
-/// or imports messages.
+/// An inline form in which the user sets up and confirms a job that reprocesses, resolves,
+/// deletes, exports or imports messages.
 ///
 /// The panel changes nothing: it emits a request and closes. MessageActions runs the job and
 /// reports its errors. The start button is disabled while the form is incomplete. UI thread only.
@@ -47,13 +37,16 @@ class JobPanel : public QFrame
 
 public:
     /// The kind of job that the form sets up.
-    enum class Job { Reprocess, Delete, Export, Import };
+    enum class Job { Reprocess, Delete, Export, Import, Resolve };
 
-    /// `messageService` is used to count what a deletion affects, and must outlive this object.
+    /// `messageService` is used to count what a job would affect, and must outlive this object.
     explicit JobPanel(MessageService &messageService, QWidget *parent = nullptr);
 
-    /// Rebuilds the form for `job` and shows it.
-    void open(Job job, const JobScope &scope, const ChannelConfig &channel);
+    ~JobPanel() override { m_planning.cancel(); }
+
+    /// Rebuilds the form for `job` and shows it. Only Reprocess and Resolve can apply to other
+    /// channels than `channel`.
+    void open(Job job, const JobScope &scope, const ChannelId &channel);
     /// Sets the files to import.
     void setFiles(const QStringList &files);
     /// Sets the file or folder to export to.
@@ -62,9 +55,10 @@ public:
     void dismiss();
 
 Q_SIGNALS:
-    void reprocessRequested(const millrace::ReprocessRequest &request);
-    /// The user wants the saved channel deployed before the messages are reprocessed.
-    void deployAndReprocessRequested(const millrace::ReprocessRequest &request);
+    /// The user wants the channels `toDeploy` saved and deployed, and then `requests` run.
+    void reprocessRequested(const std::vector<millrace::ReprocessRequest> &requests,
+                            const std::vector<millrace::ChannelId> &toDeploy);
+    void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
     void deleteRequested(const millrace::DeleteRequest &request);
     void deleteAllRequested(const millrace::DeleteAllRequest &request);
     void exportRequested(const millrace::ExportRequest &request);
@@ -84,6 +78,7 @@ private:
     void addRow(const QString &label, QWidget *widget);
     void addScope();
     void addReprocess();
+    void addResolve();
     void addDelete();
     void addExport();
     void addImport();
@@ -92,7 +87,13 @@ private:
     void addButtons();
     void clear();
     void describe();
-    QString describeReprocess();
+    std::vector<ReprocessRequest> reprocessRequests() const;
+    void planReprocess();
+    void showPlans();
+    std::vector<ChannelId> channelsToReprocess() const;
+    std::vector<ChannelId> channelsToDeploy() const;
+    void startReprocess();
+    QString describeResolve();
     QString describeDelete();
     bool deletesAll() const;
     DeleteRequest deleteRequest() const;
@@ -106,15 +107,20 @@ private:
     void start();
     bool worksOnSelection() const;
     QString messagesText() const; ///< For example "3 messages".
-    MessageSelection selection() const;
+    std::vector<MessageSelection> selections() const; ///< One for each channel.
+    MessageSelection selection() const { return selections().front(); }
     std::vector<MetaDataId> chosenDestinations() const;
-    QString destinationsText() const;
 
     MessageService &m_messageService;
     std::unique_ptr<QObject> m_counting; ///< Destroying it ends countUndelivered().
+    QFuture<Result<std::vector<ReprocessPlan>>> m_planning;
+    std::optional<std::vector<ReprocessPlan>> m_plans; ///< Unset while they are being made.
+    bool m_startsWhenPlanned = false;
     Job m_job = Job::Reprocess;
     JobScope m_scope;
     ChannelConfig m_channel;
+    bool m_isRunning = false;
+    int m_selectedCount = 0;
     QStringList m_files;
     QWidget *m_body = nullptr; ///< Owns the widgets below; rebuilt by open().
     QGridLayout *m_rows = nullptr;
@@ -125,13 +131,15 @@ private:
     QCheckBox *m_entireMessages = nullptr;
     QCheckBox *m_includeCredentials = nullptr;
     QCheckBox *m_deploysFirst = nullptr;
+    QCheckBox *m_resends = nullptr;
+    QLineEdit *m_note = nullptr;
     QComboBox *m_content = nullptr;
     QComboBox *m_archive = nullptr;
     QLineEdit *m_password = nullptr;
     QLineEdit *m_fileName = nullptr;
     QLineEdit *m_path = nullptr;
     ColorLabel *m_meaning = nullptr;
-    ColorLabel *m_undelivered = nullptr;
+    ColorLabel *m_undelivered = nullptr; ///< Also has the warning of a reprocessing plan.
     QPushButton *m_start = nullptr;
 };
 

@@ -37,10 +37,13 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
       m_scope(std::move(scope)), m_browser(browser), m_panel(new JobPanel(messageService)),
       m_bar(new MessageBar)
 {
-    m_channel.id = channel;
+    m_channel = channel;
     m_bar->setObjectName(u"jobBar"_s);
     addAction(Command::Reprocess, tr("&Reprocess…"), u"reprocess"_s,
               QKeySequence(Qt::CTRL | Qt::Key_R), tr("Run messages through the channel again"));
+    addAction(Command::Resolve, tr("Mark as resolved…"), u"check"_s,
+              QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
+              tr("Close a failure with a note, without sending anything"));
     addAction(Command::Resend, tr("Edit and re&send…"), u"send"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
               tr("Change the raw content and send it as a new message"));
@@ -59,11 +62,12 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I), tr("Import exported messages"));
     addAction(Command::Delete, tr("De&lete…"), u"trash"_s, QKeySequence(Qt::CTRL | Qt::Key_Delete),
               tr("Delete messages permanently"));
-    connect(m_panel, &JobPanel::reprocessRequested, this, &MessageActions::reprocess);
-    connect(m_panel, &JobPanel::deployAndReprocessRequested, this,
-            [this](const ReprocessRequest &request) {
-                deployThen([this, request] { reprocess(request); });
+    connect(m_panel, &JobPanel::reprocessRequested, this,
+            [this](const std::vector<ReprocessRequest> &requests,
+                   const std::vector<ChannelId> &toDeploy) {
+                deployThen(toDeploy, [this, requests] { reprocess(requests); });
             });
+    connect(m_panel, &JobPanel::resolveRequested, this, &MessageActions::resolve);
     connect(m_panel, &JobPanel::deleteRequested, this, &MessageActions::deleteMessages);
     connect(m_panel, &JobPanel::deleteAllRequested, this, &MessageActions::deleteAll);
     connect(m_panel, &JobPanel::exportRequested, this, &MessageActions::exportMessages);
@@ -76,8 +80,9 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
     static constexpr const char *ids[] = {
-        "messages.reprocess", "messages.resend", "messages.preview", "messages.saveAsTest",
-        "messages.trace",     "messages.export", "messages.import",  "messages.delete"};
+        "messages.reprocess", "messages.resolve",    "messages.resend",
+        "messages.preview",   "messages.saveAsTest", "messages.trace",
+        "messages.export",    "messages.import",     "messages.delete"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -91,19 +96,37 @@ void MessageActions::update(Message message)
 {
     const JobScope scope = m_scope();
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
-    for (const Command command : {Command::Reprocess, Command::Export, Command::Delete})
-        action(command)->setEnabled(hasAny);
+    for (const Command command : {Command::Reprocess, Command::Resolve})
+        action(command)->setEnabled(hasAny || scope.sameCause);
+    const bool isInOneChannel = scope.selected.size() == 1 && scope.selected.contains(m_channel);
+    for (const Command command : {Command::Export, Command::Delete})
+        action(command)->setEnabled(scope.hasSeveralChannels ? isInOneChannel : hasAny);
+    action(Command::Import)->setVisible(!scope.hasSeveralChannels);
     for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest})
         action(command)->setEnabled(message == Message::Shown);
+}
+
+JobScope MessageActions::currentScope() const
+{
+    JobScope scope = m_scope();
+    scope.channel = [saved = scope.channel, hasEdits = m_unsaved.exists](const ChannelId &id) {
+        JobChannel channel = saved(id);
+        channel.hasUnsavedEdits = hasEdits && hasEdits(id);
+        return channel;
+    };
+    return scope;
 }
 
 void MessageActions::trigger(Command command)
 {
     switch (command) {
-    case Command::Reprocess: m_panel->open(JobPanel::Job::Reprocess, m_scope(), m_channel); break;
-    case Command::Export: m_panel->open(JobPanel::Job::Export, m_scope(), m_channel); break;
-    case Command::Import: m_panel->open(JobPanel::Job::Import, m_scope(), m_channel); break;
-    case Command::Delete: m_panel->open(JobPanel::Job::Delete, m_scope(), m_channel); break;
+    case Command::Reprocess:
+        m_panel->open(JobPanel::Job::Reprocess, currentScope(), m_channel);
+        break;
+    case Command::Resolve: m_panel->open(JobPanel::Job::Resolve, currentScope(), m_channel); break;
+    case Command::Export: m_panel->open(JobPanel::Job::Export, currentScope(), m_channel); break;
+    case Command::Import: m_panel->open(JobPanel::Job::Import, currentScope(), m_channel); break;
+    case Command::Delete: m_panel->open(JobPanel::Job::Delete, currentScope(), m_channel); break;
     case Command::Resend: Q_EMIT resendRequested(); break;
     case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
@@ -163,30 +186,66 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
     whenReady(this, job, ended, cancelled);
 }
 
-void MessageActions::deployThen(const std::function<void()> &next)
+template<typename T>
+void MessageActions::runAll(const QString &running, const QList<QFuture<Result<T>>> &jobs,
+                            std::function<void(const std::vector<Result<T>> &)> ended)
 {
-    if (!m_deployGuard)
-        return reviewAndDeploy(next);
-    // The browser may be closed while the guard waits for an answer.
-    m_deployGuard(m_channel.id, [self = QPointer(this), next] {
-        if (self)
-            self->reviewAndDeploy(next);
-    });
+    const auto cancel = [jobs] {
+        for (QFuture<Result<T>> job : jobs)
+            job.cancel();
+    };
+    m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."),
+                {{tr("Cancel"), cancel}});
+    const auto remaining = std::make_shared<qsizetype>(jobs.size());
+    const auto takeOne = [this, jobs, remaining, ended] {
+        if (--*remaining > 0)
+            return;
+        std::vector<Result<T>> results;
+        for (const QFuture<Result<T>> &job : jobs) {
+            results.push_back(job.resultCount() > 0 ? job.resultAt(0)
+                                                    : Error{ErrorCode::Stopped, tr("Canceled.")});
+        }
+        ended(results);
+        Q_EMIT done();
+    };
+    for (const QFuture<Result<T>> &job : jobs)
+        whenReady(this, job, [takeOne](const Result<T> &) { takeOne(); }, takeOne);
 }
 
-void MessageActions::reviewAndDeploy(const std::function<void()> &next)
+void MessageActions::deployThen(const std::vector<ChannelId> &channels,
+                                const std::function<void()> &next)
 {
-    whenReviewed(m_deploymentService, {m_channel.id}, this, [this, next] {
-        m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
-        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, m_channel.id),
-                  [this, next](const Result<void> &result) {
-                      if (result)
-                          next();
-                      else
-                          m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
-                                      result.error().message);
-                  });
-    });
+    if (channels.empty())
+        return next();
+    // The browser may be closed while the user is being asked.
+    const auto deploy = [self = QPointer(this), channels, next] {
+        if (self) {
+            whenReviewed(self->m_deploymentService, channels, self,
+                         [self, channels, next] { self->deployInTurn(channels, next); });
+        }
+    };
+    if (m_unsaved.saveThen)
+        m_unsaved.saveThen(channels, deploy);
+    else
+        deploy();
+}
+
+void MessageActions::deployInTurn(std::vector<ChannelId> channels,
+                                  const std::function<void()> &next)
+{
+    if (channels.empty())
+        return next();
+    const ChannelId id = channels.back();
+    channels.pop_back();
+    m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id),
+              [this, channels, next](const Result<void> &result) {
+                  if (result)
+                      deployInTurn(channels, next);
+                  else
+                      m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
+                                  result.error().message);
+              });
 }
 
 void MessageActions::showFailure(const Error &error)
@@ -196,8 +255,10 @@ void MessageActions::showFailure(const Error &error)
                     {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
     };
     std::vector<MessageBar::Link> links;
-    if (error.code == ErrorCode::Stopped)
-        links.push_back({tr("Deploy the channel"), [this, offerAgain] { deployThen(offerAgain); }});
+    if (error.code == ErrorCode::Stopped && !m_scope().hasSeveralChannels) {
+        links.push_back({tr("Deploy the channel"),
+                         [this, offerAgain] { deployThen({m_channel}, offerAgain); }});
+    }
     m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message,
                 std::move(links));
 }
@@ -223,10 +284,58 @@ void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outc
                 reasons.join(QLatin1Char('\n')));
 }
 
-void MessageActions::reprocess(const ReprocessRequest &request)
+void MessageActions::resolve(const std::vector<ResolveRequest> &requests)
 {
+    QList<QFuture<Result<qint64>>> jobs;
+    for (const ResolveRequest &request : requests)
+        jobs += m_messageService.resolve(request);
+    const bool resolves = requests.front().action == ResolveRequest::Action::Resolve;
+    runAll<qint64>(
+        tr("Saving…"), jobs, [this, resolves](const std::vector<Result<qint64>> &counts) {
+            qint64 sum = 0;
+            for (const Result<qint64> &count : counts) {
+                // A channel that was never deployed has no messages.
+                if (!count && count.error().code != ErrorCode::NotFound)
+                    return showFailure(count.error());
+                sum += count ? *count : 0;
+            }
+            m_bar->show(MessageBar::Kind::Good,
+                        (resolves ? tr("%1 resolved.") : tr("%1 reopened.")).arg(counted(sum)));
+        });
+}
+
+void MessageActions::reprocessInChannels(const std::vector<ReprocessRequest> &requests)
+{
+    QList<QFuture<Result<JobOutcome>>> jobs;
+    for (const ReprocessRequest &request : requests)
+        jobs += m_messageService.reprocess(request);
+    runAll<JobOutcome>(tr("Reprocessing…"), jobs, [this](const auto &outcomes) {
+        JobOutcome total;
+        for (const Result<JobOutcome> &outcome : outcomes) {
+            if (!outcome) {
+                total.abortReason = outcome.error().message;
+                continue;
+            }
+            total.done += outcome->done;
+            total.failed += outcome->failed;
+            total.skipped += outcome->skipped;
+            total.endedInError += outcome->endedInError;
+            std::ranges::copy(outcome->failures, std::back_inserter(total.failures));
+            if (!outcome->abortReason.isEmpty())
+                total.abortReason = outcome->abortReason;
+        }
+        showReprocessed(total, {});
+    });
+}
+
+void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
+{
+    if (requests.size() > 1)
+        return reprocessInChannels(requests);
+    const ReprocessRequest &request = requests.front();
     const auto &ids = request.messages.ids;
-    if (request.target == ReprocessRequest::Target::Overwrite || !ids || ids->empty()) {
+    if (request.target == ReprocessRequest::Target::Overwrite || !ids || ids->empty()
+        || m_scope().hasSeveralChannels) {
         runAgain(request, {});
         return;
     }
@@ -236,7 +345,7 @@ void MessageActions::reprocess(const ReprocessRequest &request)
     const QString originals = *first == *last ? QString::number(*first)
                                               : u"%1..%2"_s.arg(*first).arg(*last);
     MessageQuery newest;
-    newest.channelId = m_channel.id;
+    newest.channelId = m_channel;
     newest.limit = 1;
     whenReady(this, m_messageService.findMessages(newest),
               [this, request, originals](const Result<MessagePage> &page) {
@@ -248,12 +357,13 @@ void MessageActions::reprocess(const ReprocessRequest &request)
 void MessageActions::runAgain(const ReprocessRequest &request, const QString &newOnes)
 {
     const bool isNew = request.target == ReprocessRequest::Target::NewMessages;
-    run<JobOutcome>(tr("Reprocessing…"), m_messageService.reprocess(request),
-                    [this, newOnes, isNew](const JobOutcome &outcome) {
-                        showReprocessed(outcome, newOnes);
-                        if (isNew && outcome.done == 1)
-                            Q_EMIT messageCreated(outcome.lastMessageId);
-                    });
+    run<JobOutcome>(
+        tr("Reprocessing…"), m_messageService.reprocess(request),
+        [this, newOnes, isNew, id = request.messages.query.channelId](const JobOutcome &outcome) {
+            showReprocessed(outcome, newOnes);
+            if (isNew && outcome.done == 1 && id == m_channel)
+                Q_EMIT messageCreated(outcome.lastMessageId);
+        });
 }
 
 void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &newOnes)
@@ -264,6 +374,8 @@ void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &n
             + (outcome.done == 1
                    ? tr("It ended with an error.")
                    : tr("%1 ended with an error.").arg(counted(outcome.endedInError)));
+    if (outcome.skipped > 0)
+        text += u' ' + tr("Left out: %1.").arg(grouped(outcome.skipped));
     if (outcome.failed > 0 || !outcome.abortReason.isEmpty()) {
         showOutcome(text, outcome);
         return;
@@ -328,8 +440,7 @@ void MessageActions::exportMessages(const ExportRequest &request)
 
 void MessageActions::importMessages(const QStringList &files, const QString &password)
 {
-    run<JobOutcome>(tr("Importing…"),
-                    m_messageService.importMessages(m_channel.id, files, password),
+    run<JobOutcome>(tr("Importing…"), m_messageService.importMessages(m_channel, files, password),
                     [this](const JobOutcome &outcome) {
                         showOutcome(tr("%1 imported.").arg(counted(outcome.done)), outcome);
                     });

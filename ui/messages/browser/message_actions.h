@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 class MessageBar;
 
-/// The Message Browser's commands: reprocess, resend, trace, export, import and delete.
+/// The Message Browser's commands: reprocess, resolve, resend, trace, export, import and delete.
 ///
 /// A command opens panel() for confirmation and then starts a job in the engine, which continues
 /// even if the browser is closed. Progress, results and errors appear in bar(). UI thread only.
@@ -26,7 +26,17 @@ class MessageActions : public QObject
 
 public:
     /// Identifies one of the actions.
-    enum class Command { Reprocess, Resend, Preview, SaveAsTest, Trace, Export, Import, Delete };
+    enum class Command {
+        Reprocess,
+        Resolve,
+        Resend,
+        Preview,
+        SaveAsTest,
+        Trace,
+        Export,
+        Import,
+        Delete
+    };
     static constexpr int commandCount = int(Command::Delete) + 1;
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
@@ -39,12 +49,19 @@ public:
     QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
     JobPanel *panel() const { return m_panel; }
     MessageBar *bar() const { return m_bar; }
-    void setChannel(const ChannelConfig &channel) { m_channel = channel; }
-    /// Decides whether and when the channel is deployed, by calling `deploy`.
-    using DeployGuard =
-        std::function<void(const ChannelId &channel, const std::function<void()> &deploy)>;
-    /// Sets a function that every deployment goes through.
-    void setDeployGuard(DeployGuard guard) { m_deployGuard = std::move(guard); }
+    /// Sets the channel that exports, imports and deletions apply to.
+    void setChannel(const ChannelId &channel) { m_channel = channel; }
+    /// Gives access to the edits that the window has not saved yet.
+    struct UnsavedWork
+    {
+        /// Returns whether there are any in a channel, or in code that it uses.
+        std::function<bool(const ChannelId &channel)> exists;
+        /// Saves those in the channels, offers to save the others, and then calls `deploy`.
+        std::function<void(const std::vector<ChannelId> &channels,
+                           const std::function<void()> &deploy)>
+            saveThen;
+    };
+    void setUnsavedWork(UnsavedWork work) { m_unsaved = std::move(work); }
     /// Whether the browser is showing a message.
     enum class Message { None, Shown };
     /// Enables the actions that currently apply.
@@ -74,7 +91,14 @@ private:
     void run(const QString &running, const QFuture<Result<T>> &job,
              std::function<void(const T &)> succeeded,
              const QString &whenCancelled = tr("Completed changes are not undone."));
-    void reprocess(const ReprocessRequest &request);
+    JobScope currentScope() const;
+    void reprocess(const std::vector<ReprocessRequest> &requests);
+    void reprocessInChannels(const std::vector<ReprocessRequest> &requests);
+    void resolve(const std::vector<ResolveRequest> &requests);
+    /// Waits for jobs of several channels, and passes their results in the same order.
+    template<typename T>
+    void runAll(const QString &running, const QList<QFuture<Result<T>>> &jobs,
+                std::function<void(const std::vector<Result<T>> &)> ended);
     /// `newOnes` holds the filter terms for the new messages. If it is empty, no link is offered.
     void runAgain(const ReprocessRequest &request, const QString &newOnes);
     void deleteMessages(const DeleteRequest &request);
@@ -83,15 +107,15 @@ private:
     void importMessages(const QStringList &files, const QString &password);
     void showOutcome(const QString &done, const JobOutcome &outcome);
     void showReprocessed(const JobOutcome &outcome, const QString &newOnes);
-    void deployThen(const std::function<void()> &next);
-    void reviewAndDeploy(const std::function<void()> &next);
+    void deployThen(const std::vector<ChannelId> &channels, const std::function<void()> &next);
+    void deployInTurn(std::vector<ChannelId> channels, const std::function<void()> &next);
     void showFailure(const Error &error);
 
     DeploymentService &m_deploymentService;
     MessageService &m_messageService;
-    ChannelConfig m_channel;
+    ChannelId m_channel;
     const std::function<JobScope()> m_scope;
-    DeployGuard m_deployGuard;
+    UnsavedWork m_unsaved;
     QWidget *m_browser;
     std::array<QAction *, commandCount> m_actions{};
     JobPanel *m_panel;

@@ -5,9 +5,12 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/browser/error_groups_view.h"
+#include "ui/messages/browser/fields_view.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/browser/status_legend.h"
 #include "ui/messages/filter/filter_line.h"
 #include "ui/messages/filter/search_bar.h"
@@ -19,6 +22,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QActionGroup>
@@ -55,13 +59,16 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
                                MessageService &messageService, const ChannelId &channel,
                                QWidget *parent)
     : QWidget(parent), m_channelService(channelService), m_messageService(messageService),
-      m_channelId(channel), m_searchBar(new SearchBar(channel)), m_filterLine(m_searchBar->line()),
+      m_hasSeveralChannels(channel.isEmpty()), m_channelId(channel),
+      m_searchBar(new SearchBar(channel)), m_filterLine(m_searchBar->line()),
       m_actions(new MessageActions(
           deploymentService, messageService, channel, [this] { return jobScope(); }, this)),
       m_refreshPause(new QTimer(this))
 {
     if (const Result<ChannelConfig> config = channelService.channelConfig(channel))
         m_channel = *config;
+    if (!m_hasSeveralChannels)
+        m_searchedIds = {channel};
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -80,7 +87,10 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_splitter->addWidget(m_panes);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
-    layout->addWidget(m_splitter, 1);
+    m_body = new QStackedWidget;
+    m_body->addWidget(m_splitter);
+    layout->addWidget(m_body, 1);
+    buildReports();
     connect(m_splitter, &QSplitter::splitterMoved, this,
             [this](int position) { m_tableHeight = position; });
     addViewCommands();
@@ -89,22 +99,20 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     connectActions();
 
     m_refreshPause->setSingleShot(true);
-    m_refreshPause->setInterval(refreshPauseMillis);
+    m_refreshPause->setInterval(m_hasSeveralChannels ? 4 * refreshPauseMillis : refreshPauseMillis);
     connect(m_refreshPause, &QTimer::timeout, this, [this] {
         if (m_refreshWaits)
             refresh();
     });
     connect(&m_messageService, &MessageService::messagesChanged, this,
             [this](const QStringList &channels) {
-                if (channels.contains(m_channelId))
-                    refresh();
+                for (const ChannelId &id : channels)
+                    noteChanged(id);
             });
     connect(&m_channelService, &ChannelService::channelsChanged, this,
             [this](const std::vector<ChannelSnapshot> &changed) {
-                for (const ChannelSnapshot &snapshot : changed) {
-                    if (snapshot.id == m_channelId)
-                        refresh();
-                }
+                for (const ChannelSnapshot &snapshot : changed)
+                    noteChanged(snapshot.id);
             });
     connect(&m_channelService, &ChannelService::channelListChanged, this,
             &MessageBrowser::loadChannel);
@@ -116,7 +124,208 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
 
 MessageBrowser::~MessageBrowser()
 {
+    m_report.cancel();
     saveLayout();
+}
+
+void MessageBrowser::setChannels(const std::vector<ChannelId> &ids)
+{
+    m_searchedIds = ids;
+    loadChannel();
+    runFilter();
+}
+
+void MessageBrowser::addScopeWidget(QWidget *widget)
+{
+    m_searchBar->prependWidget(widget);
+}
+
+void MessageBrowser::buildReports()
+{
+    m_views = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive);
+    m_views->setObjectName(u"messageViews"_s);
+    m_views->addSegment(tr("List"), {}, tr("List the messages that match"));
+    m_views->addSegment(tr("Errors"), {}, tr("Group their errors by cause"));
+    m_views->addSegment(tr("Fields"), {}, tr("Show statistics of their fields"));
+    m_searchBar->appendWidget(m_views);
+    connect(m_views, &SegmentedSwitch::currentChanged, this, &MessageBrowser::showView);
+    const std::tuple<const char *, QString, View> commands[] = {
+        {"messages.showList", tr("List of messages"), View::List},
+        {"messages.showErrors", tr("Errors by cause"), View::Errors},
+        {"messages.showFields", tr("Field statistics"), View::Fields}};
+    for (const auto &[id, text, shown] : commands) {
+        QAction *action = createCommand(id, text, {}, {}, text, this);
+        connect(action, &QAction::triggered, this, [this, wanted = shown] { setView(wanted); });
+        addAction(action);
+    }
+
+    m_errorGroups = new ErrorGroupsView;
+    m_tableStack->addWidget(m_errorGroups);
+    connect(m_errorGroups, &ErrorGroupsView::currentGroupChanged, this,
+            &MessageBrowser::showCurrentGroup);
+    connect(m_errorGroups, &ErrorGroupsView::messagesRequested, this, [this] { listGroup({}); });
+    connect(m_errorGroups, &ErrorGroupsView::failuresRequested, this,
+            [this] { listGroup(outcomeTerm(MessageOutcome::Failed, Wanted::Present)); });
+    connect(m_errorGroups, &ErrorGroupsView::lineRequested, this, [this] {
+        const ErrorGroup group = *m_errorGroups->currentGroup();
+        Q_EMIT scriptRequested(group.channelId, group.metaDataId, group.location);
+    });
+    m_fields = new FieldsView;
+    m_body->addWidget(m_fields);
+    connect(m_fields, &FieldsView::filterRequested, this, [this](const QString &terms) {
+        setView(View::List);
+        m_filterLine->addTerms(terms);
+    });
+}
+
+MessageBrowser::View MessageBrowser::view() const
+{
+    return View(m_views->current());
+}
+
+void MessageBrowser::setView(View view)
+{
+    m_views->setCurrent(int(view));
+}
+
+void MessageBrowser::showView()
+{
+    m_body->setCurrentWidget(view() == View::Fields ? static_cast<QWidget *>(m_fields)
+                                                    : m_splitter);
+    m_errorGroups->setGroups({}, {});
+    loadReport();
+    if (view() != View::List)
+        return;
+    if (const MessageId id = m_table->currentMessage()) {
+        enterChannel(m_table->currentChannel());
+        loadMessage(id);
+    }
+    rowsArrived();
+}
+
+template<typename T>
+void MessageBrowser::awaitReport(const QFuture<Result<T>> &report,
+                                 std::function<void(const T &)> show)
+{
+    m_report = QFuture<void>(report);
+    m_awaitingReport = std::make_unique<QObject>();
+    m_searchBar->showProgress(tr("Reading…"), -1);
+    const auto end = [this] {
+        m_awaitingReport.release()->deleteLater();
+        updateSearchState();
+        updateEmptyState();
+    };
+    const auto take = [this, show, end](const Result<T> &result) {
+        if (result)
+            show(*result);
+        else
+            m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."),
+                              result.error().message);
+        end();
+    };
+    whenReady(m_awaitingReport.get(), report, take, [this, end] {
+        end();
+        setView(View::List);
+    });
+}
+
+void MessageBrowser::loadReport()
+{
+    m_awaitingReport.reset();
+    m_report.cancel();
+    if (view() == View::Errors) {
+        awaitReport<std::vector<ErrorGroup>>(
+            m_messageService.errorGroups(m_queries), [this](const auto &groups) {
+                m_errorGroups->setGroups(
+                    groups, m_hasSeveralChannels ? m_channelNames : QHash<ChannelId, QString>());
+            });
+    } else if (view() == View::Fields) {
+        m_fields->setStatistics({});
+        awaitReport<FieldStatistics>(
+            m_messageService.fieldStatistics({m_queries}),
+            [this](const auto &statistics) { m_fields->setStatistics(statistics); });
+    }
+    updateSearchState();
+    updateEmptyState();
+}
+
+// The panes show the newest message of the selected group.
+void MessageBrowser::showCurrentGroup()
+{
+    if (const ErrorGroup *group = m_errorGroups->currentGroup()) {
+        enterChannel(group->channelId);
+        loadMessage(group->newestId);
+    } else {
+        m_shown = m_wanted = 0;
+        m_panes->clear({});
+    }
+    updateActions();
+}
+
+void MessageBrowser::listGroup(const QString &moreTerms)
+{
+    const ErrorGroup *group = m_errorGroups->currentGroup();
+    if (!group)
+        return;
+    QStringList terms{causeTerm(group->cause, Wanted::Present), moreTerms};
+    if (m_hasSeveralChannels)
+        terms += channelTerm(m_channelNames.value(group->channelId));
+    setView(View::List);
+    m_filterLine->addTerms(terms.join(u' '));
+    m_table->setFocus(Qt::OtherFocusReason);
+}
+
+// For a group, these are its messages. For a row they ignore the filter, which may name one
+// patient.
+std::optional<MessageQuery> MessageBrowser::sameCauseQuery() const
+{
+    MessageQuery query;
+    query.channelId = m_channelId;
+    if (const ErrorGroup *group = m_errorGroups->currentGroup()) {
+        const auto searched = std::ranges::find(m_queries, group->channelId,
+                                                &MessageQuery::channelId);
+        if (searched == m_queries.end())
+            return std::nullopt;
+        query = *searched;
+        query.causes = {group->cause};
+    } else if (const MessageSummary *message = m_model->summary(m_table->currentIndex());
+               message && view() == View::List) {
+        for (const ConnectorSummary &connector : message->connectors) {
+            if (query.causes.isEmpty() && connector.status == MessageStatus::Error
+                && !connector.resolvedBy && !connector.cause.isEmpty())
+                query.causes = {connector.cause};
+        }
+    }
+    query.outcomes = {MessageOutcome::Failed};
+    return query.causes.isEmpty() ? std::nullopt : std::optional(query);
+}
+
+void MessageBrowser::enterChannel(const ChannelId &id)
+{
+    const auto config = std::ranges::find(m_searched, id, &ChannelConfig::id);
+    if (config == m_searched.end())
+        return;
+    if (m_channelId != id) // IDs of the other channel mean nothing here.
+        m_shown = m_shownBefore = m_wanted = m_toFollow = 0;
+    m_channelId = id;
+    m_channel = *config;
+    m_table->setChannel(m_channel);
+    m_actions->setChannel(id);
+    m_legend->setChannel(m_channel);
+    m_panes->setChannel(m_channel);
+}
+
+void MessageBrowser::noteChanged(const ChannelId &id)
+{
+    if (std::ranges::count(m_searchedIds, id) == 0)
+        return;
+    m_changed.insert(id);
+    refresh();
+}
+
+QModelIndex MessageBrowser::rowOf(MessageId id) const
+{
+    return m_model->indexOf(id, m_channelId);
 }
 
 void MessageBrowser::connectSearchBar()
@@ -128,9 +337,12 @@ void MessageBrowser::connectSearchBar()
         m_showsProgress = true;
         updateSearchState();
     });
-    connect(m_searchBar, &SearchBar::cancelled, this, [this] { m_model->cancel(); });
+    connect(m_searchBar, &SearchBar::cancelled, this, [this] {
+        m_model->cancel();
+        m_report.cancel();
+    });
     connect(m_searchBar, &SearchBar::liveChanged, this, [this](bool isLive) {
-        m_model->setLive(isLive ? MessageTableModel::Live::On : MessageTableModel::Live::Off);
+        m_model->setLive(isLive ? MessageListModel::Live::On : MessageListModel::Live::Off);
     });
     connect(m_filterLine, &FilterLine::run, this, &MessageBrowser::runFilter);
     m_filterLine->setColumnValues([this](const QString &column) {
@@ -165,8 +377,9 @@ void MessageBrowser::connectActions()
     more->setFocusPolicy(Qt::TabFocus);
     auto *menu = new QMenu(more);
     menu->addAction(m_compare);
-    for (const Command command : {Command::Resend, Command::Preview, Command::SaveAsTest,
-                                  Command::Trace, Command::Export, Command::Import})
+    for (const Command command :
+         {Command::Resolve, Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace,
+          Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
@@ -199,17 +412,16 @@ void MessageBrowser::connectActions()
         m_toFollow = id;
         rowsArrived(); // Its row may be there already.
     });
-    connect(m_panes, &MessagePanes::maskBuilt, m_model, [this] {
-        m_model->setPatientMask(m_panes->message()->messageId, *m_panes->patientMask());
-    });
+    connect(m_panes, &MessagePanes::maskBuilt, m_model,
+            [this] { m_model->setPatientMask(*m_panes->message(), *m_panes->patientMask()); });
     hideWhileMasked(m_filterLine, [this] {
         const MessageFilter filter = m_filterLine->filter();
         return !filter.isValid() || !filter.conditions.contents.empty()
             || !filter.conditions.columns.empty();
     });
     const auto maskTexts = [this] {
-        m_model->setTexts(isMaskOn() ? MessageTableModel::Texts::Masked
-                                     : MessageTableModel::Texts::Shown);
+        m_model->setTexts(isMaskOn() ? MessageListModel::Texts::Masked
+                                     : MessageListModel::Texts::Shown);
     };
     maskTexts();
     onMaskChanged(this, [this, maskTexts] {
@@ -236,14 +448,17 @@ void MessageBrowser::connectActions()
                 runFilter();
             });
     connect(m_actions, &MessageActions::done, this, [this] {
+        m_changed = {m_searchedIds.begin(), m_searchedIds.end()};
         refresh();
         loadAgain();
+        if (view() == View::Errors)
+            loadReport();
     });
     connect(m_actions->panel(), &JobPanel::dismissed, m_table,
             [this] { m_table->setFocus(Qt::OtherFocusReason); });
     const auto update = [this] { updateActions(); };
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
-    connect(m_model, &MessageTableModel::pageLoaded, this, update);
+    connect(m_model, &MessageListModel::pageLoaded, this, update);
     connect(m_panes, &MessagePanes::messageChanged, this, update);
     connect(m_model, &QAbstractItemModel::modelReset, this, update);
     updateActions();
@@ -300,7 +515,7 @@ void MessageBrowser::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     // In a narrow window, the tools move below the filter.
-    const bool fits = width() >= m_panes->tools()->sizeHint().width() + scaled(400, this);
+    const bool fits = width() >= m_panes->tools()->sizeHint().width() + scaled(560, this);
     m_topBar->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_topBar->setStretch(0, fits ? 1 : 0);
     updateSplit();
@@ -310,24 +525,34 @@ void MessageBrowser::resizeEvent(QResizeEvent *event)
 void MessageBrowser::updateSplit()
 {
     const int rowHeight = m_table->heightForRows(0);
-    const int rows = std::max(3, (m_splitter->height() - scaled(150, this)) / 2 / rowHeight - 1);
+    // The splitter's own height is not final while the browser is being resized.
+    const int room = height() - m_topBar->sizeHint().height();
+    const int rows = std::max(3, (room - scaled(150, this)) / 2 / rowHeight - 1);
     const int table = m_tableHeight > 0 ? m_tableHeight : m_table->heightForRows(rows);
-    m_splitter->setSizes({table, m_splitter->height() - m_splitter->handleWidth() - table});
+    m_splitter->setSizes({table, room - m_splitter->handleWidth() - table});
 }
 
 // A single message is compared with its original, or else with the row below it.
 void MessageBrowser::compare()
 {
-    const std::vector<MessageId> selected = m_table->selectedMessages();
-    if (selected.size() > 1) {
-        Q_EMIT comparisonRequested(selected.front(), selected.back());
+    QList<int> rows;
+    for (const QModelIndex &index : m_table->selectionModel()->selectedRows())
+        rows += (index.parent().isValid() ? index.parent() : index).row();
+    std::ranges::sort(rows);
+    if (view() == View::List && !rows.isEmpty() && rows.front() != rows.back()) {
+        Q_EMIT comparisonRequested(m_model->channelAt(rows.back()), m_model->idAt(rows.back()),
+                                   m_model->channelAt(rows.front()), m_model->idAt(rows.front()));
         return;
     }
     const Message &message = *m_panes->message();
-    const int below = m_model->indexOf(m_shown).row() + 1;
-    const MessageId neighbor = below < m_model->rowCount() ? m_model->idAt(below) : m_shown;
-    Q_EMIT comparisonRequested(message.importId ? neighbor : message.originalId.value_or(neighbor),
-                               m_shown);
+    const int below = rowOf(m_shown).row() + 1;
+    if (message.originalId && !message.importId)
+        Q_EMIT comparisonRequested(m_channelId, *message.originalId, m_channelId, m_shown);
+    else if (below < m_model->rowCount())
+        Q_EMIT comparisonRequested(m_model->channelAt(below), m_model->idAt(below), m_channelId,
+                                   m_shown);
+    else
+        Q_EMIT comparisonRequested(m_channelId, m_shown, m_channelId, m_shown);
 }
 
 void MessageBrowser::updateActions()
@@ -344,19 +569,29 @@ void MessageBrowser::updateActions()
 JobScope MessageBrowser::jobScope() const
 {
     JobScope scope;
-    scope.selected = m_table->selectedMessages();
-    scope.matching = m_model->query();
+    if (view() == View::List)
+        scope.selected = m_table->selectionByChannel();
+    scope.matching = m_queries;
+    scope.hasSeveralChannels = m_hasSeveralChannels;
+    scope.sameCause = sameCauseQuery();
     scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
-    for (const ChannelSnapshot &snapshot : m_channelService.snapshots()) {
-        if (snapshot.id != m_channelId)
-            continue;
-        scope.isRunning = snapshot.state == ChannelState::Started
-            || snapshot.state == ChannelState::Paused;
-        scope.isOutdated = snapshot.isChangedSinceDeployed();
-    }
+    scope.channel = [&service = m_channelService](const ChannelId &id) {
+        JobChannel channel;
+        channel.config.id = id;
+        if (const Result<ChannelConfig> config = service.channelConfig(id))
+            channel.config = *config;
+        for (const ChannelSnapshot &snapshot : service.snapshots()) {
+            if (snapshot.id != id)
+                continue;
+            channel.isRunning = snapshot.state == ChannelState::Started
+                || snapshot.state == ChannelState::Paused;
+            channel.isOutdated = snapshot.isChangedSinceDeployed();
+        }
+        return channel;
+    };
     return scope;
 }
 
@@ -369,9 +604,13 @@ QWidget *MessageBrowser::buildTable()
     m_newBar = new MessageBar;
     m_newBar->setDismissable(false);
     m_failedBar = new MessageBar;
-    m_model = new MessageTableModel(
-        [this](const MessageQuery &query) { return m_messageService.findMessages(query); },
-        m_channel.metaDataColumns, this);
+    if (m_hasSeveralChannels) {
+        m_model = new SearchResultsModel(m_messageService, this);
+    } else {
+        m_model = new MessageTableModel(
+            [this](const MessageQuery &query) { return m_messageService.findMessages(query); },
+            m_channel.metaDataColumns, this);
+    }
     m_table = new MessageTableView;
     m_table->setModel(m_model);
     m_emptyPage = new QWidget;
@@ -389,6 +628,11 @@ QWidget *MessageBrowser::buildTable()
     m_emptyAction->setObjectName(u"emptyAction"_s);
     empty->addWidget(m_emptyText);
     empty->addWidget(m_emptyAction, 0, Qt::AlignLeft);
+    m_widerSearch = new LinkButton(tr("Search all channels"));
+    m_widerSearch->setObjectName(u"widerSearch"_s);
+    connect(m_widerSearch, &QAbstractButton::clicked, this,
+            [this] { Q_EMIT widerSearchRequested(m_ranLine); });
+    empty->addWidget(m_widerSearch, 0, Qt::AlignLeft);
     empty->addStretch();
     m_tableStack = new QStackedWidget;
     m_tableStack->addWidget(m_table);
@@ -406,16 +650,15 @@ QWidget *MessageBrowser::buildTable()
 
 void MessageBrowser::connectTable()
 {
-    connect(m_model, &MessageTableModel::pageLoaded, this, &MessageBrowser::rowsArrived);
-    connect(m_model, &MessageTableModel::loadingChanged, this, &MessageBrowser::updateSearchState);
-    connect(m_model, &MessageTableModel::searchProgressed, this,
-            &MessageBrowser::updateSearchState);
-    connect(m_model, &MessageTableModel::loadFailed, this, [this](const QString &message) {
+    connect(m_model, &MessageListModel::pageLoaded, this, &MessageBrowser::rowsArrived);
+    connect(m_model, &MessageListModel::loadingChanged, this, &MessageBrowser::updateSearchState);
+    connect(m_model, &MessageListModel::searchProgressed, this, &MessageBrowser::updateSearchState);
+    connect(m_model, &MessageListModel::loadFailed, this, [this](const QString &message) {
         m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."), message,
                           {{tr("Try again"), [this] { runFilter(); }}});
         updateEmptyState();
     });
-    connect(m_model, &MessageTableModel::waitingCountChanged, this, [this] {
+    connect(m_model, &MessageListModel::waitingCountChanged, this, [this] {
         const int count = m_model->waitingCount();
         if (count == 0)
             m_newBar->dismiss();
@@ -428,7 +671,7 @@ void MessageBrowser::connectTable()
     // The displayed message may have changed, for example from queued to sent.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             [this](const QModelIndex &first, const QModelIndex &last) {
-                const QModelIndex shown = m_model->indexOf(m_shown);
+                const QModelIndex shown = rowOf(m_shown);
                 const bool isWithin = shown.isValid() && !first.parent().isValid()
                     && first.row() <= shown.row() && shown.row() <= last.row();
                 if (isWithin && !m_shownIsFinal)
@@ -436,6 +679,11 @@ void MessageBrowser::connectTable()
             });
     connect(m_table, &MessageTableView::currentMessageChanged, this, [this](MessageId id) {
         m_toFollow = 0;
+        m_selectFirst = false;
+        if (view() != View::List)
+            return;
+        if (m_table->currentChannel() != m_channelId)
+            enterChannel(m_table->currentChannel());
         loadMessage(id);
     });
     connect(m_table, &MessageTableView::connectorChosen, this,
@@ -446,31 +694,28 @@ void MessageBrowser::connectTable()
 
 void MessageBrowser::loadChannel()
 {
-    const Result<ChannelConfig> config = m_channelService.channelConfig(m_channelId);
-    if (!config) {
-        m_failedBar->show(MessageBar::Kind::Error, tr("The channel no longer exists."),
-                          config.error().message);
-        return;
+    std::vector<ChannelConfig> searched;
+    for (const ChannelId &id : m_searchedIds) {
+        const Result<ChannelConfig> config = m_channelService.channelConfig(id);
+        if (config) {
+            searched.push_back(*config);
+        } else if (!m_hasSeveralChannels) {
+            m_failedBar->show(MessageBar::Kind::Error, tr("The channel no longer exists."),
+                              config.error().message);
+            return;
+        }
     }
-    m_channel = *config;
-    m_filterLine->setChannel(m_channel);
-    m_table->setChannel(m_channel);
-    m_actions->setChannel(m_channel);
-    m_legend->setChannel(m_channel);
-    m_panes->setChannel(m_channel);
-    QHash<ChannelId, QString> names;
+    m_searched = std::move(searched);
+    m_filterLine->setChannel(m_hasSeveralChannels ? combinedChannel(m_searched)
+                                                  : m_searched.front());
+    enterChannel(m_channelId);
+    m_channelNames.clear();
     for (const ChannelSnapshot &snapshot : m_channelService.snapshots())
-        names.insert(snapshot.id, snapshot.name);
-    m_panes->setChannelNames(names);
-    const auto sameName = [](const MetaDataColumn &a, const MetaDataColumn &b) {
-        return a.name == b.name;
-    };
-    const auto &columns = m_model->metaDataColumns();
-    if (!std::equal(columns.begin(), columns.end(), m_channel.metaDataColumns.begin(),
-                    m_channel.metaDataColumns.end(), sameName)) {
-        m_model->setMetaDataColumns(m_channel.metaDataColumns);
+        m_channelNames.insert(snapshot.id, snapshot.name);
+    m_panes->setChannelNames(m_channelNames);
+    m_model->setChannelNames(m_channelNames);
+    if (m_model->setChannels(m_searched))
         runFilter();
-    }
     loadAgain();
 }
 
@@ -479,7 +724,13 @@ void MessageBrowser::runFilter()
     const MessageFilter filter = m_filterLine->filter();
     if (!filter.isValid())
         return;
-    m_failedBar->dismiss();
+    const auto queries = m_hasSeveralChannels ? channelQueries(m_filterLine->text(), m_searched)
+                                              : Result(std::vector{filter.query(m_channelId)});
+    m_queries = queries ? *queries : std::vector<MessageQuery>();
+    if (queries)
+        m_failedBar->dismiss();
+    else
+        m_failedBar->show(MessageBar::Kind::Error, queries.error().message);
     m_selectFirst = true;
     m_wanted = 0; // A message that is still loading may not match the new filter.
     m_shownBefore = std::exchange(m_shown, 0);
@@ -487,8 +738,12 @@ void MessageBrowser::runFilter()
     m_panes->clear({});
     m_ranLine = m_filterLine->text().trimmed();
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
-    m_model->setQuery(filter.query(m_channelId));
-    m_panes->setSearch({filter.conditions.contents, filter.conditions.connectors});
+    m_model->setQueries(m_queries);
+    if (view() != View::List)
+        showView();
+    m_panes->setSearch(
+        {filter.conditions.contents,
+         m_hasSeveralChannels ? std::vector<MetaDataId>() : filter.conditions.connectors});
 }
 
 void MessageBrowser::refresh()
@@ -499,7 +754,8 @@ void MessageBrowser::refresh()
     }
     m_refreshWaits = false;
     m_refreshPause->start();
-    m_model->refresh(m_table->firstVisibleRow(), m_table->lastWantedRow());
+    m_model->refreshChannels(std::exchange(m_changed, {}), m_table->firstVisibleRow(),
+                             m_table->lastWantedRow());
 }
 
 void MessageBrowser::showEvent(QShowEvent *event)
@@ -512,10 +768,12 @@ void MessageBrowser::showEvent(QShowEvent *event)
 void MessageBrowser::rowsArrived()
 {
     updateEmptyState();
-    if (m_model->indexOf(m_toFollow).isValid())
+    if (view() != View::List)
+        return;
+    if (rowOf(m_toFollow).isValid())
         m_toSelect = std::exchange(m_toFollow, 0);
     if (m_toSelect) {
-        const QModelIndex row = m_model->indexOf(m_toSelect);
+        const QModelIndex row = rowOf(m_toSelect);
         if (row.isValid()) {
             m_toSelect = 0;
             m_selectFirst = false;
@@ -531,14 +789,25 @@ void MessageBrowser::rowsArrived()
             }
         }
     } else if (m_selectFirst && m_model->rowCount() > 0) {
+        // Until several channels have been searched, a newer match can still come.
+        if (m_hasSeveralChannels && m_model->isLoading()) {
+            if (!m_showsProgress) // A quick search must not flash another patient's message.
+                return;
+            m_table->setCurrentIndex(m_model->index(0, 0));
+            m_selectFirst = true; // Only the user's choice ends this.
+            return;
+        }
         m_selectFirst = false;
-        const QModelIndex shown = m_model->indexOf(m_shown ? m_shown : m_shownBefore);
-        m_table->setCurrentIndex(shown.isValid() ? shown : m_model->index(0, 0));
+        const QModelIndex shown = rowOf(m_shown ? m_shown : m_shownBefore);
+        m_table->setCurrentIndex(shown.isValid() && !m_hasSeveralChannels ? shown
+                                                                          : m_model->index(0, 0));
     }
 }
 
 void MessageBrowser::updateSearchState()
 {
+    if (m_awaitingReport)
+        return;
     const QString found = grouped(m_model->rowCount());
     if (m_model->isLoading()) {
         if (!m_showsProgress) {
@@ -546,7 +815,7 @@ void MessageBrowser::updateSearchState()
                 m_slowSearch->start();
             return;
         }
-        const bool isSearch = m_model->query().isSearch();
+        const bool isSearch = std::ranges::any_of(m_queries, &MessageQuery::isSearch);
         const int percent = m_model->searchedPercent();
         m_searchBar->showProgress(isSearch ? tr("%1 found, %2 % read").arg(found).arg(percent)
                                            : tr("Reading…"),
@@ -567,12 +836,21 @@ void MessageBrowser::updateSearchState()
 
 void MessageBrowser::updateEmptyState()
 {
+    if (view() == View::Errors) {
+        const bool hasNone = m_errorGroups->topLevelItemCount() == 0 && !m_awaitingReport;
+        m_tableStack->setCurrentWidget(hasNone ? m_emptyPage : m_errorGroups);
+        m_emptyText->setText(tr("None of these messages has an error."));
+        m_emptyAction->hide();
+        m_widerSearch->hide();
+        return;
+    }
     const bool isEmpty = m_model->rowCount() == 0 && !m_model->isLoading();
     m_tableStack->setCurrentWidget(isEmpty ? m_emptyPage : static_cast<QWidget *>(m_table));
     if (!isEmpty)
         return;
     const bool isFiltered = !m_filterLine->text().trimmed().isEmpty();
-    const bool keepsNothing = m_channel.storageMode == StorageMode::Disabled;
+    const bool keepsNothing = !m_hasSeveralChannels
+        && m_channel.storageMode == StorageMode::Disabled;
     if (isFiltered)
         m_emptyText->setText(tr("No messages match: all are hidden by %1.")
                                  .arg(m_filterLine->displayText().trimmed()));
@@ -584,6 +862,7 @@ void MessageBrowser::updateEmptyState()
             tr("No messages yet. They appear here as soon as the channel receives one."));
     m_emptyAction->setText(tr("Clear the filter"));
     m_emptyAction->setVisible(isFiltered);
+    m_widerSearch->setVisible(isFiltered && !m_hasSeveralChannels);
     if (!m_shownFailed) {
         m_shown = 0;
         m_panes->clear(isFiltered ? tr("No message is selected.") : tr("Nothing to show yet."));
@@ -593,7 +872,8 @@ void MessageBrowser::updateEmptyState()
 
 void MessageBrowser::showMessage(MessageId id)
 {
-    const QModelIndex row = m_model->indexOf(id);
+    setView(View::List);
+    const QModelIndex row = rowOf(id);
     if (row.isValid()) {
         m_table->setCurrentIndex(row);
         m_table->scrollTo(row);
@@ -615,6 +895,7 @@ void MessageBrowser::setFilter(const std::vector<MessageStatus> &statuses,
 
 void MessageBrowser::setFilterText(const QString &line)
 {
+    setView(View::List);
     m_filterLine->setText(line);
     if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
         runFilter();
@@ -639,9 +920,9 @@ void MessageBrowser::loadMessage(MessageId id)
     m_isLoadingMessage = true;
     whenReady(
         this, m_messageService.loadMessage(m_channelId, id),
-        [this, id](const Result<Message> &message) {
+        [this, id, channel = m_channelId](const Result<Message> &message) {
             m_isLoadingMessage = false;
-            if (m_wanted != id) {
+            if (m_wanted != id || m_channelId != channel) {
                 if (m_wanted)
                     loadMessage(m_wanted);
             } else if (message) {
@@ -686,7 +967,8 @@ void MessageBrowser::messageFailed(MessageId id, const Error &error)
 
 QString MessageBrowser::settingsKey(const char *name) const
 {
-    return u"messages/%1/%2"_s.arg(m_channelId, QLatin1String(name));
+    return u"messages/%1/%2"_s.arg(m_hasSeveralChannels ? u"all"_s : m_channelId,
+                                   QLatin1String(name));
 }
 
 void MessageBrowser::restoreLayout()
@@ -694,6 +976,8 @@ void MessageBrowser::restoreLayout()
     const QSettings settings;
     m_panes->restoreState(settings.value(settingsKey("panes")).toByteArray());
     m_tableHeight = settings.value(settingsKey("tableHeight")).toInt();
+    if (const int size = m_model->columnOf(MessageListModel::Column::Size); size >= 0)
+        m_table->hideColumn(size); // The note needs its room on a laptop's screen.
     m_table->restoreColumns(settingsKey("header"));
 }
 

@@ -10,6 +10,7 @@
 #include "engine/model/message.h"
 #include "engine/model/source_location.h"
 
+#include <QSet>
 #include <QThreadPool>
 #include <QWidget>
 
@@ -22,19 +23,22 @@ class QTimer;
 
 namespace millrace::ui {
 
+class ErrorGroupsView;
+class FieldsView;
 class FilterLine;
 struct JobScope;
 class LinkButton;
 class MessageActions;
 class MessageBar;
+class MessageListModel;
 class MessagePanes;
-class MessageTableModel;
 class MessageTableView;
 class SearchBar;
+class SegmentedSwitch;
 class StatusLegend;
 
-/// The Message Browser of one channel: a filter, a live table of messages, and the stages of the
-/// selected message side by side.
+/// The Message Browser: a filter, a live table of messages, and the stages of the selected message
+/// side by side. The table can give way to the errors by cause, or the page to field statistics.
 ///
 /// Messages load asynchronously, and superseded replies are ignored. A failed query or a deleted
 /// channel is reported in a message bar; a message that cannot be loaded is reported in the panes.
@@ -45,12 +49,24 @@ class MessageBrowser : public QWidget
     Q_OBJECT
 
 public:
+    /// What the browser shows of the matches.
+    enum class View { List, Errors, Fields };
+
+    /// If `channel` is empty, the browser searches those given to setChannels().
     MessageBrowser(ChannelService &channelService, DeploymentService &deploymentService,
                    MessageService &messageService, const ChannelId &channel,
                    QWidget *parent = nullptr);
     ~MessageBrowser() override;
 
+    /// Returns the browser's channel or, if it searches several, that of the selected message.
     const ChannelId &channelId() const { return m_channelId; }
+    bool hasSeveralChannels() const { return m_hasSeveralChannels; }
+    /// Sets the channels to search, and runs the filter. Requires hasSeveralChannels().
+    void setChannels(const std::vector<ChannelId> &ids);
+    /// Puts `widget` in front of the filter, and takes ownership of it.
+    void addScopeWidget(QWidget *widget);
+    View view() const;
+    void setView(View view);
     /// Shows a message and selects its row. If the row is not loaded and no filter is set, the
     /// table is filtered by that ID.
     void showMessage(MessageId id);
@@ -73,8 +89,11 @@ Q_SIGNALS:
     /// The user wants to edit `content`, that of message `original`, and send it as a new message.
     void resendRequested(const QString &channelId, const QByteArray &content,
                          const millrace::ValueMap &sourceMap, millrace::MessageId original);
-    /// The user wants to compare two messages of the channel.
-    void comparisonRequested(millrace::MessageId first, millrace::MessageId second);
+    /// The user wants to compare two messages.
+    void comparisonRequested(const QString &firstChannel, millrace::MessageId first,
+                             const QString &secondChannel, millrace::MessageId second);
+    /// The user wants to search all channels for `filter`.
+    void widerSearchRequested(const QString &filter);
     /// The user wants to open the script line that an error refers to.
     void scriptRequested(const QString &channelId, millrace::MetaDataId connector,
                          const millrace::SourceLocation &location);
@@ -96,6 +115,17 @@ private:
     JobScope jobScope() const;
     QWidget *buildTable();
     void connectTable();
+    void buildReports();
+    void showView();
+    void loadReport();
+    template<typename T>
+    void awaitReport(const QFuture<Result<T>> &report, std::function<void(const T &)> show);
+    void showCurrentGroup();
+    void listGroup(const QString &moreTerms);
+    std::optional<MessageQuery> sameCauseQuery() const;
+    void enterChannel(const ChannelId &id);
+    void noteChanged(const ChannelId &id);
+    QModelIndex rowOf(MessageId id) const;
     void loadChannel();
     void runFilter();
     void refresh();
@@ -112,7 +142,13 @@ private:
 
     ChannelService &m_channelService;
     MessageService &m_messageService;
-    const ChannelId m_channelId;
+    const bool m_hasSeveralChannels;
+    std::vector<ChannelId> m_searchedIds;
+    std::vector<ChannelConfig> m_searched; ///< Those of m_searchedIds that exist.
+    QHash<ChannelId, QString> m_channelNames;
+    std::vector<MessageQuery> m_queries; ///< Of the filter that the table shows.
+    QSet<ChannelId> m_changed; ///< Since the last refresh.
+    ChannelId m_channelId;
     ChannelConfig m_channel;
     MessageId m_shown = 0;
     MessageId m_shownBefore = 0; ///< Selected again if the new search finds it.
@@ -141,11 +177,18 @@ private:
     QWidget *m_emptyPage = nullptr;
     QLabel *m_emptyText = nullptr;
     LinkButton *m_emptyAction = nullptr;
-    MessageTableModel *m_model = nullptr;
+    MessageListModel *m_model = nullptr;
     MessageTableView *m_table = nullptr;
     StatusLegend *m_legend = nullptr;
     MessagePanes *m_panes = nullptr;
     QSplitter *m_splitter = nullptr;
+    QStackedWidget *m_body = nullptr; ///< Holds m_splitter and m_fields.
+    SegmentedSwitch *m_views = nullptr;
+    ErrorGroupsView *m_errorGroups = nullptr;
+    FieldsView *m_fields = nullptr;
+    LinkButton *m_widerSearch = nullptr;
+    QFuture<void> m_report; ///< The job that fills m_errorGroups or m_fields.
+    std::unique_ptr<QObject> m_awaitingReport; ///< Null if there is none.
     QTimer *m_refreshPause; ///< Limits refreshes to four per second.
     /// Declared last so that it is destroyed first, which waits for running conversions.
     QThreadPool m_conversions;

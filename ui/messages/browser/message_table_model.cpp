@@ -1,13 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/message_table_model.h"
 
-#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/core/message_text.h"
-#include "ui/messages/viewer/patient_mask.h"
-#include "ui/theme/status_chip.h"
-#include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/text.h"
 
 #include <algorithm>
 
@@ -28,23 +22,14 @@ constexpr int sliceMillis = 200;
 // The newest messages may still change and start to match.
 constexpr MessageId recheckedIds = 1000;
 
-// A warning can end with the name of a file.
-QString withoutWarnings(QString note, const MessageSummary &message)
-{
-    for (const ConnectorSummary &connector : message.connectors) {
-        for (const QString &warning : connector.warnings)
-            note.replace(warning, masked(warning));
-    }
-    return note;
-}
-
 } // namespace
 
 MessageTableModel::MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns,
                                      QObject *parent)
-    : QAbstractItemModel(parent), m_loader(std::move(loader)),
-      m_metaDataColumns(std::move(metaDataColumns))
-{}
+    : MessageListModel(parent), m_loader(std::move(loader))
+{
+    setMetaDataColumns(std::move(metaDataColumns));
+}
 
 MessageTableModel::~MessageTableModel() = default;
 
@@ -52,11 +37,23 @@ void MessageTableModel::setMetaDataColumns(std::vector<MetaDataColumn> columns)
 {
     cancel();
     beginResetModel();
-    m_metaDataColumns = std::move(columns);
+    using enum Column;
+    setColumns({Id, Received, MetaData, Source, Destinations, Time, Size, Outcome, Note},
+               std::move(columns));
     m_rows.clear();
     m_loadedCount = 0;
     m_more = false;
     endResetModel();
+}
+
+bool MessageTableModel::setChannels(const std::vector<ChannelConfig> &channels)
+{
+    const std::vector<MetaDataColumn> &columns = channels.front().metaDataColumns;
+    if (std::ranges::equal(columns, metaDataColumns(), {}, &MetaDataColumn::name,
+                           &MetaDataColumn::name))
+        return false;
+    setMetaDataColumns(columns);
+    return true;
 }
 
 void MessageTableModel::ask(const MessageQuery &query,
@@ -82,7 +79,6 @@ void MessageTableModel::setQuery(const MessageQuery &query)
     beginResetModel();
     m_query = query;
     m_query.limit = pageSize;
-    m_reprocessedAs.clear();
     m_rows.clear();
     m_loadedCount = 0;
     m_more = false;
@@ -246,16 +242,6 @@ void MessageTableModel::insertMessageRows(size_t at, std::vector<Row> rows)
 {
     if (rows.empty())
         return;
-    for (const Row &row : rows) {
-        if (!row.summary->originalId)
-            continue;
-        MessageId &newest = m_reprocessedAs[*row.summary->originalId];
-        newest = std::max(newest, row.id);
-        if (const int original = rowOf(*row.summary->originalId); original >= 0) {
-            const QModelIndex note = index(original, columnOf(Column::Note));
-            Q_EMIT dataChanged(note, note);
-        }
-    }
     beginInsertRows({}, int(at), int(at + rows.size()) - 1);
     m_loadedCount += int(rows.size());
     m_rows.insert(m_rows.begin() + std::ptrdiff_t(at), std::make_move_iterator(rows.begin()),
@@ -302,21 +288,6 @@ void MessageTableModel::loadAround(int row) const
             && !m_rows[size_t(m_aroundWanted)].summary)
             loadAround(m_aroundWanted);
     });
-}
-
-void MessageTableModel::setTexts(Texts texts)
-{
-    m_texts = texts;
-    if (!m_rows.empty())
-        Q_EMIT dataChanged(index(0, 0), index(int(m_rows.size()) - 1, columnCount() - 1),
-                           {Qt::DisplayRole, Qt::EditRole});
-}
-
-void MessageTableModel::setPatientMask(MessageId message, const PatientMask &mask)
-{
-    m_maskedMessage = message;
-    m_mask = mask;
-    setTexts(m_texts);
 }
 
 void MessageTableModel::setLive(Live live)
@@ -450,7 +421,9 @@ void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageI
         const auto at = size_t(found - m_rows.begin());
         if (found != m_rows.end() && found->id == id) {
             insertMessageRows(place, std::exchange(fresh, {}));
-            updateRow(rowOf(id), std::move(message));
+            const int row = rowOfKey(id);
+            m_loadedCount += m_rows[size_t(row)].summary ? 0 : 1;
+            updateRow(row, std::move(message));
         } else if (found != m_rows.end() || !m_more
                    || m_rows.empty()) { // else it belongs to a page that is not loaded yet
             if (at != place)
@@ -488,131 +461,12 @@ void MessageTableModel::removeMissing(const std::vector<MessageSummary> &message
     }
 }
 
-void MessageTableModel::updateRow(int row, MessageSummary message)
-{
-    Row &known = m_rows[size_t(row)];
-    const int oldChildren = known.summary ? int(known.summary->connectors.size()) : 0;
-    const int newChildren = int(message.connectors.size());
-    const QModelIndex first = index(row, 0);
-    if (newChildren > oldChildren)
-        beginInsertRows(first, oldChildren, newChildren - 1);
-    else if (newChildren < oldChildren)
-        beginRemoveRows(first, newChildren, oldChildren - 1);
-    m_loadedCount += known.summary ? 0 : 1;
-    known.summary = std::make_unique<MessageSummary>(std::move(message));
-    if (newChildren > oldChildren)
-        endInsertRows();
-    else if (newChildren < oldChildren)
-        endRemoveRows();
-    Q_EMIT dataChanged(first, index(row, columnCount() - 1));
-    if (newChildren > 0)
-        Q_EMIT dataChanged(index(0, 0, first), index(newChildren - 1, columnCount() - 1, first));
-}
-
-int MessageTableModel::rowOf(MessageId id) const
+int MessageTableModel::rowOfKey(qint64 id) const
 {
     const auto found = std::lower_bound(
         m_rows.begin(), m_rows.end(), id,
         [](const Row &row, MessageId wanted) { return row.id > wanted; });
     return found != m_rows.end() && found->id == id ? int(found - m_rows.begin()) : -1;
-}
-
-QStringList MessageTableModel::valuesOf(const QString &column) const
-{
-    constexpr qsizetype maxCount = 50;
-    QHash<QString, int> counts;
-    for (const Row &row : m_rows) {
-        const Value value = row.summary ? row.summary->metaData.value(column) : Value();
-        if (!value.isNull())
-            ++counts[value.toText()];
-    }
-    QStringList values = counts.keys();
-    std::sort(values.begin(), values.end(), [&counts](const QString &a, const QString &b) {
-        return std::pair(-counts.value(a), a) < std::pair(-counts.value(b), b);
-    });
-    return values.first(std::min(maxCount, values.size()));
-}
-
-QModelIndex MessageTableModel::indexOf(MessageId id) const
-{
-    const int row = rowOf(id);
-    return row < 0 ? QModelIndex() : index(row, 0);
-}
-
-MessageTableModel::Column MessageTableModel::kindOf(int column) const
-{
-    const int custom = int(m_metaDataColumns.size());
-    if (column < 2)
-        return Column(column);
-    if (column < 2 + custom)
-        return Column::MetaData;
-    return Column(column - custom + 1);
-}
-
-int MessageTableModel::columnOf(Column kind) const
-{
-    return kind <= Column::MetaData ? int(kind) : int(kind) + int(m_metaDataColumns.size()) - 1;
-}
-
-const MessageSummary *MessageTableModel::summary(const QModelIndex &index) const
-{
-    if (!index.isValid())
-        return nullptr;
-    const int row = index.internalId() == messageRow ? index.row()
-                                                     : rowOf(MessageId(index.internalId()));
-    if (row < 0 || row >= int(m_rows.size()))
-        return nullptr;
-    const MessageSummary *found = m_rows[size_t(row)].summary.get();
-    if (!found)
-        loadAround(row);
-    return found;
-}
-
-const ConnectorSummary *MessageTableModel::connector(const QModelIndex &index) const
-{
-    if (!index.isValid() || index.internalId() == messageRow)
-        return nullptr;
-    const MessageSummary *message = summary(index);
-    return message && size_t(index.row()) < message->connectors.size()
-        ? &message->connectors[size_t(index.row())]
-        : nullptr;
-}
-
-QModelIndex MessageTableModel::index(int row, int column, const QModelIndex &parent) const
-{
-    if (row < 0 || column < 0 || column >= columnCount() || row >= rowCount(parent))
-        return {};
-    return parent.isValid() ? createIndex(row, column, quintptr(m_rows[size_t(parent.row())].id))
-                            : createIndex(row, column, messageRow);
-}
-
-QModelIndex MessageTableModel::parent(const QModelIndex &index) const
-{
-    if (!index.isValid() || index.internalId() == messageRow)
-        return {};
-    const int row = rowOf(MessageId(index.internalId()));
-    return row < 0 ? QModelIndex() : createIndex(row, 0, messageRow);
-}
-
-int MessageTableModel::rowCount(const QModelIndex &parent) const
-{
-    if (!parent.isValid())
-        return int(m_rows.size());
-    if (parent.internalId() != messageRow || parent.column() != 0
-        || parent.row() >= int(m_rows.size()))
-        return 0;
-    const auto &message = m_rows[size_t(parent.row())].summary;
-    return message ? int(message->connectors.size()) : 0;
-}
-
-int MessageTableModel::columnCount(const QModelIndex &) const
-{
-    return 7 + int(m_metaDataColumns.size());
-}
-
-bool MessageTableModel::hasChildren(const QModelIndex &parent) const
-{
-    return !parent.isValid() || (parent.internalId() == messageRow && parent.column() == 0);
 }
 
 bool MessageTableModel::canFetchMore(const QModelIndex &parent) const
@@ -624,157 +478,6 @@ void MessageTableModel::fetchMore(const QModelIndex &parent)
 {
     if (canFetchMore(parent))
         loadOlder();
-}
-
-QVariant MessageTableModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const Column kind = kindOf(index.column());
-    if (role == Qt::TextAlignmentRole) {
-        const bool number = kind == Column::Time || kind == Column::Size;
-        return int((number ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    }
-    if (role == MessageIdRole)
-        return index.internalId() == messageRow ? qlonglong(m_rows[size_t(index.row())].id)
-                                                : qlonglong(index.internalId());
-    const MessageSummary *message = summary(index);
-    const ConnectorSummary *child = connector(index);
-    if (role == MetaDataIdRole)
-        return child ? child->metaDataId : -1;
-    if (!message) {
-        if (role == Qt::DisplayRole && index.internalId() == messageRow && kind == Column::Id)
-            return grouped(m_rows[size_t(index.row())].id);
-        return {};
-    }
-    switch (role) {
-    case Qt::DisplayRole:
-        return child ? connectorText(*message, *child, index.column())
-                     : messageText(*message, index.column());
-    case Qt::EditRole: // Used for copying, so numbers have no group separators.
-        if (kind == Column::Id && !child)
-            return qlonglong(message->messageId);
-        if (kind == Column::Size && !child && message->rawSize >= 0)
-            return qlonglong(message->rawSize);
-        return data(index, Qt::DisplayRole);
-    case Qt::ToolTipRole:
-        if (kind == Column::Received && !child)
-            return utcTime(message->receivedDate);
-        return kind == Column::Id ? QVariant() : data(index, Qt::DisplayRole);
-    case TextColorTokenRole: {
-        if (kind == Column::Note && data(index, IsErrorRole).toBool())
-            return int(Token::Error);
-        const bool isQuiet = kind == Column::Received || kind == Column::Size
-            || data(index, Qt::DisplayRole).toString() == u"–"_s;
-        return int(isQuiet ? Token::Text2 : Token::Text);
-    }
-    case IsErrorRole: return child ? child->errorCode != 0 : !message->note.isEmpty();
-    default: return {};
-    }
-}
-
-QVariant MessageTableModel::messageText(const MessageSummary &message, int column) const
-{
-    switch (kindOf(column)) {
-    case Column::Id: return grouped(message.messageId);
-    case Column::Received: return shortTime(message.receivedDate);
-    case Column::MetaData: {
-        const auto value = message.metaData.constFind(m_metaDataColumns[size_t(column - 2)].name);
-        if (value == message.metaData.constEnd() || value->isNull())
-            return QString();
-        const DateValue *date = value->get<DateValue>();
-        const QString text = date ? shortTime(date->time) : value->toText();
-        // The data type fills these variables from the message's header.
-        static const QStringList headerVariables{u"mirth_source"_s, u"mirth_type"_s,
-                                                 u"mirth_version"_s};
-        const bool isShown = m_texts == Texts::Shown || value->get<bool>()
-            || headerVariables.contains(m_metaDataColumns[size_t(column - 2)].mappingName);
-        return isShown ? text : masked(text);
-    }
-    case Column::Source:
-        return message.connectors.empty()
-                || message.connectors.front().metaDataId != sourceMetaDataId
-            ? QString()
-            : messageStatusLabel(message.connectors.front().status);
-    case Column::Destinations: return destinationsText(message);
-    case Column::Time: {
-        const qint64 duration = messageDuration(message);
-        return duration < 0 ? u"–"_s : durationText(duration);
-    }
-    case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
-    case Column::Note: return noteText(message);
-    }
-    return {};
-}
-
-QString MessageTableModel::noteText(const MessageSummary &message) const
-{
-    QStringList parts;
-    if (message.originalId)
-        parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
-    if (const MessageId later = m_reprocessedAs.value(message.messageId); rowOf(later) >= 0)
-        parts += tr("Reprocessed as %1").arg(grouped(later));
-    if (m_texts == Texts::Shown)
-        parts += messageNote(message);
-    else if (message.note.isEmpty())
-        parts += withoutWarnings(messageNote(message), message);
-    else
-        parts += message.messageId == m_maskedMessage ? m_mask.hidden(message.note)
-                                                      : maskedError(message.note);
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
-}
-
-QVariant MessageTableModel::connectorText(const MessageSummary &message,
-                                          const ConnectorSummary &connector, int column) const
-{
-    const bool isSource = connector.metaDataId == sourceMetaDataId;
-    switch (kindOf(column)) {
-    case Column::Id: return isSource ? tr("Source") : u"D%1"_s.arg(connector.metaDataId);
-    case Column::Received: return connector.sendDate ? shortTime(connector.sendDate) : QString();
-    case Column::Source: return isSource ? messageStatusLabel(connector.status) : QString();
-    case Column::Destinations:
-        return isSource ? QString()
-                        : connector.connectorName + u": "_s + messageStatusLabel(connector.status);
-    case Column::Time: {
-        const Timestamp end = connector.responseDate ? connector.responseDate : connector.sendDate;
-        const Timestamp begin = connector.sendDate ? connector.sendDate : message.receivedDate;
-        return end >= begin && end ? durationText(end - begin) : u"–"_s;
-    }
-    case Column::Note:
-        return m_texts == Texts::Shown ? connectorNote(connector)
-                                       : withoutWarnings(connectorNote(connector), message);
-    case Column::MetaData:
-    case Column::Size: break;
-    }
-    return {};
-}
-
-QVariant MessageTableModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    if (orientation != Qt::Horizontal)
-        return {};
-    if (role == Qt::TextAlignmentRole)
-        return data(createIndex(0, section, messageRow), role);
-    if (role == Qt::ToolTipRole && kindOf(section) == Column::Destinations)
-        return tr("Destinations by chain");
-    if (role == Qt::ToolTipRole && kindOf(section) == Column::Time)
-        return tr("Time from receipt to the last response");
-    if (role == Qt::ToolTipRole && kindOf(section) == Column::Size)
-        return tr("Size of the raw message in bytes");
-    if (role != Qt::DisplayRole)
-        return {};
-    switch (kindOf(section)) {
-    case Column::Id: return tr("ID");
-    case Column::Received: return tr("Received");
-    case Column::MetaData: return m_metaDataColumns[size_t(section - 2)].name;
-    case Column::Source: return tr("Source");
-    case Column::Destinations: return tr("Destinations");
-    case Column::Time: return tr("Time");
-    case Column::Size: return tr("Size");
-    case Column::Note: return tr("Note");
-    }
-    return {};
 }
 
 } // namespace millrace::ui

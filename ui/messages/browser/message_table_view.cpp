@@ -28,7 +28,7 @@ namespace millrace::ui {
 
 namespace {
 
-using Column = MessageTableModel::Column;
+using Column = MessageListModel::Column;
 
 constexpr double messageRowHeight = 24; // Less than in other tables, to leave room for the panes.
 
@@ -86,7 +86,7 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override
     {
-        const auto *model = static_cast<const MessageTableModel *>(index.model());
+        const auto *model = static_cast<const MessageListModel *>(index.model());
         const bool isSourceColumn = model->kindOf(index.column()) == Column::Source;
         RowDelegate::paint(painter, option, index);
         const MessageSummary *message = model->summary(index);
@@ -255,7 +255,7 @@ void MessageTableView::saveColumns(const QString &key) const
 
 void MessageTableView::setModel(QAbstractItemModel *model)
 {
-    m_messages = qobject_cast<MessageTableModel *>(model);
+    m_messages = qobject_cast<MessageListModel *>(model);
     QTreeView::setModel(model);
     if (!m_messages)
         return;
@@ -299,6 +299,8 @@ int MessageTableView::preferredWidth(int column) const
                         scaled(14 + 34 * std::min(8, int(m_channel.destinations.size())), this));
     case Column::Time: return std::max(title, text(u"8 888 ms"_s));
     case Column::Size: return std::max(title, text(u"888.8 MB"_s));
+    case Column::Channel: return scaled(150, this);
+    case Column::Outcome: return std::max(title, text(outcomeLabel(MessageOutcome::Delivered)));
     case Column::Note: return scaled(260, this);
     }
     return title;
@@ -331,8 +333,13 @@ void MessageTableView::applyMetrics()
 MessageId MessageTableView::currentMessage() const
 {
     return currentIndex().isValid()
-        ? currentIndex().data(MessageTableModel::MessageIdRole).toLongLong()
+        ? currentIndex().data(MessageListModel::MessageIdRole).toLongLong()
         : 0;
+}
+
+ChannelId MessageTableView::currentChannel() const
+{
+    return currentIndex().data(MessageListModel::ChannelIdRole).toString();
 }
 
 int MessageTableView::firstVisibleRow() const
@@ -357,17 +364,17 @@ void MessageTableView::currentChanged(const QModelIndex &current, const QModelIn
     QTreeView::currentChanged(current, previous);
     const MessageId id = currentMessage();
     if (id == 0)
-        m_current = 0; // Selecting the same message again must emit the signal.
-    else if (id != std::exchange(m_current, id))
+        m_current = {}; // Selecting the same message again must emit the signal.
+    else if (const std::pair now(currentChannel(), id); now != std::exchange(m_current, now))
         Q_EMIT currentMessageChanged(id);
     if (current.isValid() && current.parent().isValid())
-        Q_EMIT connectorChosen(id, current.data(MessageTableModel::MetaDataIdRole).toInt());
+        Q_EMIT connectorChosen(id, current.data(MessageListModel::MetaDataIdRole).toInt());
 }
 
 void MessageTableView::reset()
 {
     QTreeView::reset();
-    m_current = 0; // The selection model emits nothing on reset.
+    m_current = {}; // The selection model emits nothing on reset.
 }
 
 void MessageTableView::rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end)
@@ -477,83 +484,85 @@ void MessageTableView::copyId() const
     QApplication::clipboard()->setText(QString::number(currentMessage()));
 }
 
+std::map<ChannelId, std::vector<MessageId>> MessageTableView::selectionByChannel() const
+{
+    std::map<ChannelId, std::vector<MessageId>> selection;
+    for (const QModelIndex &row : selectionModel()->selectedRows()) {
+        selection[row.data(MessageListModel::ChannelIdRole).toString()].push_back(
+            row.data(MessageListModel::MessageIdRole).toLongLong());
+    }
+    for (auto &[channel, ids] : selection) {
+        std::ranges::sort(ids);
+        ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+    }
+    return selection;
+}
+
 std::vector<MessageId> MessageTableView::selectedMessages() const
 {
-    std::vector<MessageId> ids;
-    for (const QModelIndex &row : selectionModel()->selectedRows())
-        ids.push_back(row.data(MessageTableModel::MessageIdRole).toLongLong());
-    std::sort(ids.begin(), ids.end());
-    ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
-    return ids;
+    const auto selection = selectionByChannel();
+    return selection.size() == 1 ? selection.begin()->second : std::vector<MessageId>();
 }
 
-void MessageTableView::addFilterAction(QMenu *menu, const QString &text, const QString &terms)
+std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
+    const QModelIndex &index, const ConnectorSummary *connector) const
 {
-    QAction *action = menu->addAction(QString(text).replace(QLatin1Char('&'), QLatin1String("&&")),
-                                      this, [this, terms] { Q_EMIT filterRequested(terms); });
-    action->setData(terms);
-}
-
-// Adds actions that filter for and exclude the cell's value.
-void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index,
-                                        const ConnectorSummary *connector)
-{
-    menu->addSeparator();
+    using enum Wanted;
     const MessageSummary *message = m_messages->summary(index);
     if (!message)
-        return;
+        return {};
+    const Column kind = m_messages->kindOf(index.column());
+    if (kind == Column::Note) {
+        const auto failed = std::ranges::find_if_not(message->connectors, &QString::isEmpty,
+                                                     &ConnectorSummary::cause);
+        const QString cause = connector           ? connector->cause
+            : failed == message->connectors.end() ? QString()
+                                                  : failed->cause;
+        if (!cause.isEmpty())
+            return {{tr("Only with this error"), causeTerm(cause, Present)},
+                    {tr("Exclude this error"), causeTerm(cause, Absent), Absent}};
+    }
     if (connector) {
         const QString status = QLatin1String("status:") + QLatin1Char(char(connector->status));
         const QString word = messageStatusLabel(connector->status);
-        addFilterAction(
-            menu,
-            tr("Only %1 at %2")
-                .arg(word, connectorLabel(connector->metaDataId, connector->connectorName)),
-            status + QLatin1Char(' ') + connectorTerm(connector->metaDataId, m_channel));
-        addFilterAction(menu, tr("Only %1 anywhere").arg(word), status + u" connector:"_s);
-        addFilterAction(menu, tr("Exclude %1").arg(word), QLatin1Char('-') + status);
-        return;
+        return {{tr("Only %1 at %2")
+                     .arg(word, connectorLabel(connector->metaDataId, connector->connectorName)),
+                 status + u' ' + connectorTerm(connector->metaDataId, m_channel)},
+                {tr("Only %1 anywhere").arg(word), status + u" connector:"_s},
+                {tr("Exclude %1").arg(word), u'-' + status, Absent}};
     }
-    const QDateTime received = QDateTime::fromMSecsSinceEpoch(message->receivedDate);
-    const QString time = QLatin1Char('"') + received.toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s)
-        + QLatin1Char('"');
-    switch (m_messages->kindOf(index.column())) {
+    const QString text = index.data(Qt::DisplayRole).toString();
+    switch (kind) {
     case Column::Id:
-        addFilterAction(menu, tr("From %1 on").arg(grouped(message->messageId)),
-                        u"id:%1.."_s.arg(message->messageId));
-        addFilterAction(menu, tr("Up to %1").arg(grouped(message->messageId)),
-                        u"id:..%1"_s.arg(message->messageId));
-        break;
+        return {{tr("From %1 on").arg(text), u"id:%1.."_s.arg(message->messageId)},
+                {tr("Up to %1").arg(text), u"id:..%1"_s.arg(message->messageId)}};
     case Column::Received:
-        addFilterAction(menu, tr("Only from this time"), QLatin1String("after:") + time);
-        addFilterAction(menu, tr("Only before this time"), QLatin1String("before:") + time);
-        addFilterAction(menu, tr("Only on that day"),
-                        QLatin1String("on:") + received.date().toString(Qt::ISODate));
-        break;
+        return {{tr("Only from this time"), timeTerm(u"after"_s, message->receivedDate)},
+                {tr("Only before this time"), timeTerm(u"before"_s, message->receivedDate), Absent},
+                {tr("Only on that day"),
+                 u"on:"_s
+                     + QDateTime::fromMSecsSinceEpoch(message->receivedDate)
+                           .date()
+                           .toString(Qt::ISODate)}};
+    case Column::Channel: return {{tr("Only %1").arg(text), channelTerm(text)}};
+    case Column::Outcome:
+        return {{tr("Only %1").arg(text), outcomeTerm(message->outcome(), Present)},
+                {tr("Exclude %1").arg(text), outcomeTerm(message->outcome(), Absent), Absent}};
     case Column::MetaData: {
         const MetaDataColumn &column = m_messages->metaDataColumns()[size_t(
             index.column() - m_messages->columnOf(Column::MetaData))];
         const Value value = message->metaData.value(column.name);
-        const QString text = index.data(Qt::DisplayRole).toString();
-        addFilterAction(menu,
-                        value.isNull() ? tr("Only without %1").arg(column.name)
-                                       : tr("Only %1 = %2").arg(column.name, text),
-                        columnTerm(column, value, Wanted::Present));
-        addFilterAction(menu,
-                        value.isNull() ? tr("Only with %1").arg(column.name)
-                                       : tr("Exclude %1 = %2").arg(column.name, text),
-                        columnTerm(column, value, Wanted::Absent));
-        break;
+        // The cell shows the source's value, and a destination can have one where that has none.
+        const QString where = text.isEmpty() ? u' ' + connectorTerm(sourceMetaDataId, QString())
+                                             : QString();
+        return {{text.isEmpty() ? tr("Only without %1").arg(column.name)
+                                : tr("Only %1 = %2").arg(column.name, text),
+                 columnTerm(column, value, Present) + where},
+                {text.isEmpty() ? tr("Only with %1").arg(column.name)
+                                : tr("Exclude %1 = %2").arg(column.name, text),
+                 columnTerm(column, value, Absent) + where, Absent}};
     }
-    case Column::Note:
-        if (!message->note.isEmpty()) {
-            addFilterAction(menu, tr("Only with this error"),
-                            contentTerm(u"error"_s, message->note, Wanted::Present));
-            addFilterAction(menu, tr("Exclude this error"),
-                            contentTerm(u"error"_s, message->note, Wanted::Absent));
-        }
-        break;
-    default: break;
+    default: return {};
     }
 }
 
@@ -585,7 +594,13 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
         ->setShortcut(QKeySequence::Copy);
     menu.addAction(tr("Copy ID"), this, &MessageTableView::copyId);
     const ConnectorSummary *connector = chipAt(viewport()->mapFromGlobal(event->globalPos()));
-    addFilterActions(&menu, index, connector ? connector : m_messages->connector(index));
+    menu.addSeparator();
+    for (CellFilter &filter :
+         filtersFor(index, connector ? connector : m_messages->connector(index))) {
+        menu.addAction(filter.label.replace(u'&', "&&"_L1), this,
+                       [this, terms = filter.terms] { Q_EMIT filterRequested(terms); })
+            ->setData(filter.terms);
+    }
     addRuleActions(&menu, index);
     if (!m_actions.isEmpty()) {
         menu.addSeparator();

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_list_model.h"
 
 #include <QTreeView>
+
+#include <map>
 
 class QMenu;
 
@@ -12,7 +14,7 @@ namespace millrace::ui {
 /// The Message Browser's table. It paints status chips, offers copy and filter actions, and keeps
 /// its scroll position while rows are inserted at the top.
 ///
-/// The model must be a MessageTableModel, which is not owned and reports load errors itself. UI
+/// The model must be a MessageListModel, which is not owned and reports load errors itself. UI
 /// thread only.
 class MessageTableView : public QTreeView
 {
@@ -23,14 +25,28 @@ public:
 
     void setModel(QAbstractItemModel *model) override;
     void reset() override;
-    MessageTableModel *messages() const { return m_messages; }
+    MessageListModel *messages() const { return m_messages; }
     void setChannel(const ChannelConfig &channel);
     /// Appends `actions` to the context menu. They are not owned.
     void setActions(const QList<QAction *> &actions) { m_actions = actions; }
-    /// Returns the sorted IDs of the messages whose own or connector rows are selected.
+    /// Returns the sorted IDs of the messages whose own or connector rows are selected. It is
+    /// empty if they belong to several channels.
     std::vector<MessageId> selectedMessages() const;
+    /// Like selectedMessages(), for each channel.
+    std::map<ChannelId, std::vector<MessageId>> selectionByChannel() const;
     /// Returns the message ID of the current row, or 0 if there is none.
     MessageId currentMessage() const;
+    ChannelId currentChannel() const;
+    /// A filter that a cell offers.
+    struct CellFilter
+    {
+        QString label;
+        QString terms; ///< See withFilterTerms().
+        Wanted row = Wanted::Present; ///< Whether the filter keeps the cell's own row.
+    };
+    /// Returns the filters for a cell, or for the status chip of `connector` in it.
+    std::vector<CellFilter> filtersFor(const QModelIndex &index,
+                                       const ConnectorSummary *connector) const;
     /// Adds an entry to `menu` that shows or hides each column.
     void addColumnActions(QMenu *menu);
     /// Restores the columns that saveColumns() saved in QSettings under `key`. Until the user
@@ -70,8 +86,6 @@ private:
     void copyId() const;
     /// Returns the connector whose chip is at `position`, or null.
     const ConnectorSummary *chipAt(const QPoint &position) const;
-    void addFilterActions(QMenu *menu, const QModelIndex &index, const ConnectorSummary *connector);
-    void addFilterAction(QMenu *menu, const QString &text, const QString &terms);
     void addRuleActions(QMenu *menu, const QModelIndex &index);
     bool isStretched(int column) const;
     int preferredWidth(int column) const;
@@ -80,8 +94,8 @@ private:
 
     QAbstractItemDelegate *m_chips;
     QAbstractItemDelegate *m_figures;
-    MessageTableModel *m_messages = nullptr;
-    MessageId m_current = 0;
+    MessageListModel *m_messages = nullptr;
+    std::pair<ChannelId, MessageId> m_current;
     bool m_hasUserWidths = false;
     bool m_isApplyingMetrics = false;
     ChannelConfig m_channel;

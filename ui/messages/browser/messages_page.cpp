@@ -8,6 +8,7 @@
 #include "ui/messages/browser/compare_page.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/search_scope_button.h"
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/icons.h"
 
@@ -20,6 +21,7 @@ namespace {
 
 const QString pageName = u"messages"_s;
 const QString filterSubpath = u"filter"_s;
+const QString scopeSubpath = u"scope"_s;
 const QString messageSubpath = u"message"_s;
 
 } // namespace
@@ -50,6 +52,14 @@ NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus statu
 {
     return {
         pageName, channel, {filterSubpath, messageFilterLine({status}, connector, connectorName)}};
+}
+
+NavigationTarget targetForSearch(const QString &filter, const std::vector<ChannelId> &channels)
+{
+    return {pageName,
+            {},
+            {filterSubpath, filter, scopeSubpath,
+             channels.empty() ? QString() : SearchScopeButton::scopeOf(channels)}};
 }
 
 NavigationTarget withoutMessageFilter(NavigationTarget target)
@@ -85,13 +95,24 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
             {u"trace"_s, m_browser->channelId(), {QString::number(m_browser->shownMessage())}});
     });
     connect(m_browser, &MessageBrowser::comparisonRequested, this,
-            [this](MessageId first, MessageId second) {
-                const ChannelId &id = m_browser->channelId();
-                Q_EMIT navigationRequested(targetForComparison({id, first}, {id, second}));
+            [this](const QString &firstChannel, MessageId first, const QString &secondChannel,
+                   MessageId second) {
+                Q_EMIT navigationRequested(
+                    targetForComparison({firstChannel, first}, {secondChannel, second}));
             });
+    connect(m_browser, &MessageBrowser::widerSearchRequested, this,
+            [this](const QString &filter) { Q_EMIT navigationRequested(targetForSearch(filter)); });
     connect(m_browser->panes(), &MessagePanes::statusTextChanged, this, &Page::statusTextChanged);
     addActions(m_browser->actions());
-    connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
+    if (!channel.isEmpty()) {
+        connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
+        return;
+    }
+    m_scope = new SearchScopeButton(channels);
+    m_browser->addScopeWidget(m_scope);
+    m_browser->setChannels(m_scope->channelIds());
+    connect(m_scope, &SearchScopeButton::channelsChanged, this,
+            [this] { m_browser->setChannels(m_scope->channelIds()); });
 }
 
 void MessagesPage::connectEditors(ChannelService &channelService,
@@ -131,10 +152,13 @@ void MessagesPage::connectEditors(ChannelService &channelService,
 
 NavigationTarget MessagesPage::location() const
 {
-    NavigationTarget location = targetForMessages(m_browser->channelId());
+    NavigationTarget location = targetForMessages(m_scope ? ChannelId() : m_browser->channelId());
     if (const QString filter = m_browser->filterText(); !filter.isEmpty())
         location.subpath << filterSubpath << filter;
-    if (const MessageId message = m_wanted > 0 ? m_wanted : m_browser->shownMessage(); message > 0)
+    if (m_scope)
+        location.subpath << scopeSubpath << m_scope->scope();
+    else if (const MessageId message = m_wanted > 0 ? m_wanted : m_browser->shownMessage();
+             message > 0)
         location.subpath << messageSubpath << QString::number(message);
     return location;
 }
@@ -146,7 +170,9 @@ void MessagesPage::goTo(const NavigationTarget &location)
         const QString &value = location.subpath[at + 1];
         if (location.subpath[at] == filterSubpath && value != m_browser->filterText()) {
             m_browser->setFilterText(value);
-        } else if (location.subpath[at] == messageSubpath
+        } else if (location.subpath[at] == scopeSubpath && m_scope) {
+            m_scope->setScope(value);
+        } else if (location.subpath[at] == messageSubpath && !m_scope
                    && value.toLongLong() != m_browser->shownMessage()) {
             m_wanted = value.toLongLong();
             m_browser->showMessage(m_wanted);
@@ -156,7 +182,7 @@ void MessagesPage::goTo(const NavigationTarget &location)
 
 QString MessagesPage::title() const
 {
-    return tr("%1 · Messages").arg(m_name);
+    return m_scope ? tr("Messages") : tr("%1 · Messages").arg(m_name);
 }
 
 QString MessagesPage::iconName() const

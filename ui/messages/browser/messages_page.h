@@ -16,6 +16,7 @@ namespace millrace::ui {
 
 class ChannelList;
 class MessageBrowser;
+class SearchScopeButton;
 
 /// Returns the target that opens a channel's Message Browser in its current state.
 NavigationTarget targetForMessages(const ChannelId &channel);
@@ -29,13 +30,19 @@ NavigationTarget targetForMessages(ChannelService &channelService, const Channel
 NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus status,
                                    MetaDataId connector, const QString &connectorName);
 
+/// Returns the target that searches all channels, or only `channels` if there are any.
+NavigationTarget targetForSearch(const QString &filter,
+                                 const std::vector<ChannelId> &channels = {});
+
 /// Returns `target` without the filter of a Message Browser, which can hold patient data. Use this
 /// before writing a target to disk.
 NavigationTarget withoutMessageFilter(NavigationTarget target);
 
-/// The page that hosts a channel's MessageBrowser, which displays any errors.
+/// The page that hosts a MessageBrowser, which displays any errors. Without a channel, it searches
+/// several.
 ///
-/// goTo() accepts key/value pairs: {"filter", text} runs a filter and {"message", id} shows a
+/// goTo() accepts key/value pairs: {"filter", text} runs a filter, {"scope", text} chooses the
+/// channels (see SearchScopeButton) and {"message", id} shows a
 /// message. The constructor's references must outlive the page. UI thread only.
 class MessagesPage : public Page
 {
@@ -64,6 +71,7 @@ private:
 
     const ChannelList &m_channels;
     MessageBrowser *m_browser;
+    SearchScopeButton *m_scope = nullptr; ///< Null on the page of one channel.
     QString m_name;
     MessageId m_wanted = 0; ///< Requested but not yet loaded.
 };

@@ -4,11 +4,13 @@ millrace_add_module(millrace_ui_messages_filter AUTOMOC
         millrace_base
         millrace_model
         millrace_search
+        millrace_ui_core
         millrace_ui_theme
         millrace_ui_widgets
     SOURCES
         filter_completion.cpp
         filter_line.cpp
+        filter_pickers.cpp
         saved_searches.cpp
         search_bar.cpp
 )

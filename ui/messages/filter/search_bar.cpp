@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/messages/filter/filter_line.h"
+#include "ui/messages/filter/filter_pickers.h"
 #include "ui/messages/filter/saved_searches.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -29,7 +30,8 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
 {
     m_saved->setObjectName(u"savedSearches"_s);
     m_saved->setIcon(icon(u"star"_s));
-    m_saved->setToolTip(tr("Saved searches for this channel"));
+    m_saved->setToolTip(channel.isEmpty() ? tr("Saved searches")
+                                          : tr("Saved searches for this channel"));
     m_saved->setAccessibleName(tr("Saved searches"));
     m_saved->setMenu(m_savedMenu);
     m_saved->setPopupMode(QToolButton::InstantPopup);
@@ -38,7 +40,6 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_live->setObjectName(u"liveButton"_s);
     m_live->setText(tr("Live"));
     m_live->setIcon(icon(u"refresh"_s));
-    m_live->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_live->setCheckable(true);
     m_live->setChecked(true);
     m_live->setToolTip(tr("Show new messages as they arrive"));
@@ -55,9 +56,12 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(scaled(8, this), scaled(3, this), scaled(4, this), scaled(3, this));
     layout->setSpacing(scaled(4, this));
-    auto *row = new QHBoxLayout;
+    auto *row = m_row = new QHBoxLayout;
     row->setSpacing(scaled(4, this));
     row->addWidget(m_line, 1);
+    m_pickers = {createTimePicker(m_line), createOutcomePicker(m_line)};
+    for (QToolButton *picker : m_pickers)
+        row->addWidget(picker);
     row->addWidget(m_saved);
     row->addWidget(m_live);
     row->addWidget(m_progress);
@@ -81,6 +85,25 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     connect(m_cancel, &QAbstractButton::clicked, this, &SearchBar::cancelled);
     connect(m_live, &QToolButton::toggled, this, &SearchBar::liveChanged);
     connect(m_line, &FilterLine::problemChanged, this, &SearchBar::showProblem);
+}
+
+// The filter needs the room more than the labels do.
+void SearchBar::resizeEvent(QResizeEvent *)
+{
+    for (QToolButton *picker : m_pickers) {
+        picker->setToolButtonStyle(width() >= scaled(1000, this) ? Qt::ToolButtonTextBesideIcon
+                                                                 : Qt::ToolButtonIconOnly);
+    }
+}
+
+void SearchBar::prependWidget(QWidget *widget)
+{
+    m_row->insertWidget(0, widget);
+}
+
+void SearchBar::appendWidget(QWidget *widget)
+{
+    m_row->addWidget(widget);
 }
 
 QWidget *SearchBar::buildSaveRow()

@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+class QHBoxLayout;
 class QLabel;
 class QLineEdit;
 class QMenu;
@@ -26,6 +27,9 @@ public:
     explicit SearchBar(const ChannelId &channel, QWidget *parent = nullptr);
 
     FilterLine *line() const { return m_line; }
+    /// These add a widget at either end of the filter's row, and take ownership of it.
+    void prependWidget(QWidget *widget);
+    void appendWidget(QWidget *widget);
     /// Shows progress and a cancel link. `percent` is -1 if unknown.
     void showProgress(const QString &text, int percent);
     /// Replaces the progress display with `text`, which may be empty.
@@ -37,6 +41,9 @@ Q_SIGNALS:
     void cancelled();
     void liveChanged(bool isLive);
 
+protected:
+    void resizeEvent(QResizeEvent *) override;
+
 private:
     QWidget *buildSaveRow();
     void fillSaved();
@@ -44,6 +51,8 @@ private:
     void showProblem(const QString &problem);
 
     const ChannelId m_channel;
+    QHBoxLayout *m_row = nullptr;
+    QList<QToolButton *> m_pickers;
     FilterLine *m_line;
     QToolButton *m_saved;
     QMenu *m_savedMenu;

@@ -142,9 +142,9 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
     QString value = text.textCursor().selectedText();
     if (value.isEmpty() && field)
         value = text.content().text.mid(field->start, field->end - field->start);
-    if (text.kind() == TextKind::Xml)
-        value = authoring::plainXmlText(value);
-    value = value.section(QChar::ParagraphSeparator, 0, 0).trimmed();
+    // A text is searched as it is written, and a field by its decoded value.
+    const QString written = value.section(QChar::ParagraphSeparator, 0, 0).trimmed();
+    value = text.kind() == TextKind::Xml ? authoring::plainXmlText(written) : written;
     if (value.isEmpty())
         return;
     const QString word = contentKeyword(storedAs(stage).type);
@@ -154,7 +154,7 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
         QAction *action = menu.addAction(sentence.arg(shown, contentLabel(stage.type)));
         action->setObjectName(QLatin1String(name));
         QObject::connect(action, &QAction::triggered, &menu,
-                         [chosen, terms = contentTerm(word, value, wanted)] { chosen(terms); });
+                         [chosen, terms = contentTerm(word, written, wanted)] { chosen(terms); });
     };
     if (field && !text.textCursor().hasSelection()) {
         menu.addAction(ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, field->name()),

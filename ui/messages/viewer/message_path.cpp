@@ -113,6 +113,8 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
         QString label = connectorLabel(connector.metaDataId, connector.connectorName);
         if (connector.isSource() && !channelName.isEmpty())
             label.prepend(channelName + u": "_s);
+        if (connector.resolvedBy)
+            label += u" · "_s + outcomeLabel(MessageOutcome::Resolved);
         m_connectors.push_back({label,
                                 connector.status,
                                 messageStatusLabel(connector.status),

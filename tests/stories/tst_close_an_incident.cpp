@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A result has not arrived. The user knows only the patient's name, and has 100 channels.
+#include "engine/base/literals.h"
+#include "tests/stories/simulated_user.h"
+#include "tests/support/idle.h"
+#include "tests/support/need.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/code/script_editor.h"
+#include "ui/commands/channel_template.h"
+#include "ui/messages/browser/error_groups_view.h"
+#include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/widgets/mask_switch.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QTextBrowser>
+#include <QToolButton>
+
+namespace tst_close_an_incident {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+namespace {
+
+constexpr int failureCount = 150;
+
+// Returns a channel with the destinations Archive and EHR. The second has a step that fails for
+// messages without a date of birth.
+QByteArray channelFile(const QString &name)
+{
+    QByteArray xml = fillTemplate(channelTemplates()[1], {name, freePort(), {}});
+    const qsizetype start = xml.indexOf("<connector ");
+    const qsizetype length = xml.indexOf("</connector>") + qstrlen("</connector>") - start;
+    const auto destination =
+        [original = QString::fromUtf8(xml.mid(start, length))](int id, const QString &title) {
+            static const QRegularExpression head(uR"(<metaDataId>1</metaDataId>\s*<name>[^<]*<)"_s);
+            return QString(original)
+                .replace(head, u"<metaDataId>%1</metaDataId><name>%2<"_s.arg(id).arg(title))
+                .toUtf8();
+        };
+    QByteArray second = destination(2, u"EHR"_s);
+    const QByteArray noSteps = "<elements></elements>";
+    second.replace(second.indexOf(noSteps), noSteps.size(), R"(<elements>
+<com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2"><name>Year</name>
+<sequenceNumber>0</sequenceNumber><enabled>true</enabled>
+<script>var born = msg['PID']['PID.7']['PID.7.1'].toString();
+var year = born.match(/^\d{4}/)[0];
+</script></com.mirth.connect.plugins.javascriptstep.JavaScriptStep></elements>)");
+    return xml.replace(start, length, destination(1, u"Archive"_s) + second)
+        .replace("<nextMetaDataId>2<", "<nextMetaDataId>3<");
+}
+
+RawMessage result(int number, const QByteArray &name, const QByteArray &born)
+{
+    RawMessage message;
+    message.content = "MSH|^~\\&|LAB|HOSP|EHR|HOSP|20260102||ORU^R01|N" + QByteArray::number(number)
+        + "|P|2.5\rPID|1||" + QByteArray::number(1000 + number) + "^^^HOSP^MR||" + name + "^Robin||"
+        + born + (number % 3 == 0 ? "|F" : "|M") + "\rOBX|1|NM|2345-7^Glucose||5.4|mmol/L\r";
+    return message;
+}
+
+} // namespace
+
+class tst_CloseAnIncident : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_workspace = std::make_unique<Workspace>();
+        for (int number = 1; number <= 100; ++number) {
+            const QByteArray xml = channelFile(u"Feed %1"_s.arg(number));
+            const ChannelId id = need(await(engine().channels().importXml(xml))).channels.front();
+            if (number % 19 != 0)
+                continue;
+            need(await(engine().deployment().apply(ChannelAction::Deploy, id)));
+            need(await(engine().messages().send(id, result(0, "Sampleson", "19700101"))));
+            if (number == 57)
+                m_lab = id;
+        }
+        for (int number = 1; number <= failureCount; ++number) {
+            const RawMessage message = result(number, number == 42 ? "Sampleson" : "Other", "");
+            need(await(engine().messages().send(m_lab, message)));
+        }
+        m_person = std::make_unique<SimulatedUser>(engine());
+    }
+
+    void findsTheLineInFourActions()
+    {
+        m_person->press(Qt::Key_K, Qt::ControlModifier); // 1
+        m_person->type(u"sampleson"_s); // 2
+        m_person->press(Qt::Key_Return); // 3
+        QVERIFY(waitForIdle() && browser());
+        QCOMPARE(list()->rowCount(), 6);
+        QCOMPARE(cell(0, Column::Channel), u"Feed 57"_s);
+        QCOMPARE(cell(0, Column::Outcome), u"Failed"_s);
+        QCOMPARE(cell(1, Column::Outcome), u"Delivered"_s);
+        m_person->keepScreen("incident-1-search");
+        auto *errors = m_person->see<QTextBrowser>("errors");
+        QVERIFY(errors);
+        const QTextCursor link = errors->document()->find(u"Open step 1"_s);
+        QVERIFY2(!link.isNull(), qPrintable(errors->toPlainText()));
+        const QPoint at = errors->cursorRect(link).center() - QPoint(8, 0);
+        QVERIFY(errors->viewport()->rect().contains(at));
+        QTest::mouseClick(errors->viewport(), Qt::LeftButton, {}, at); // 4
+        auto *editor = m_person->see<ScriptEditor>("stepScript");
+        QVERIFY(editor);
+        QCOMPARE(editor->line(), 2);
+    }
+
+    void repairsAllInSixActions()
+    {
+        m_person->press(Qt::Key_End, Qt::ShiftModifier); // 1
+        m_person->type(u"var year = born.substring(0, 4);"_s); // 2
+        m_person->press(Qt::Key_Left, Qt::AltModifier); // 3
+        QVERIFY(waitForIdle() && browser());
+        m_person->press(Qt::Key_R, Qt::ControlModifier); // 4
+        QVERIFY(m_person->click("which2")); // 5
+        QVERIFY(waitForIdle());
+        QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, in"_s), qPrintable(plan()));
+        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(),
+                 u"Save, deploy and reprocess 150 messages"_s);
+        m_person->keepScreen("incident-2-plan");
+        QVERIFY(m_person->click("jobStart")); // 6
+        QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),
+                                  u"150 messages reprocessed."_s, pollTimeoutMs);
+        expectEachSentOnce();
+        QTRY_COMPARE_WITH_TIMEOUT(list()->rowCount(), 7, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(cell(1, Column::Outcome), u"Resolved"_s, pollTimeoutMs);
+        QCOMPARE(cell(0, Column::Outcome), u"Delivered"_s);
+        QVERIFY(cell(1, Column::Note).startsWith(u"Reprocessed as 193"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(m_person->find<QToolButton>("statusFailed")->text(),
+                                  u"0 failed"_s, pollTimeoutMs);
+        m_person->keepScreen("incident-3-repaired");
+    }
+
+    void repeatingItSendsNothingAfterARestart()
+    {
+        m_person.reset();
+        m_workspace->close();
+        m_workspace->reopen();
+        m_person = std::make_unique<SimulatedUser>(engine());
+        QVERIFY(m_person->click("rail.messages"));
+        QVERIFY(
+            m_person->chooseFromMenu("outcomePicker", {u"Status of a connector"_s, u"Error"_s}));
+        QVERIFY(waitForIdle() && browser());
+        QCOMPARE(list()->rowCount(), failureCount);
+        QVERIFY(m_person->click("reprocess") && m_person->click("which1") && waitForIdle());
+        QCOMPARE(plan(), u"Sends nothing. Left out: 150 resolved."_s);
+        QVERIFY(!m_person->find("jobStart")->isEnabled());
+        QVERIFY(m_person->click("jobCancel"));
+        expectEachSentOnce();
+    }
+
+    void groupsErrorsAndResolvesThem()
+    {
+        const std::vector<ChannelSnapshot> channels = engine().channels().snapshots();
+        const ChannelId other =
+            std::ranges::find(channels, u"Feed 19"_s, &ChannelSnapshot::name)->id;
+        need(await(engine().deployment().apply(ChannelAction::Deploy, other)));
+        need(await(engine().messages().send(other, result(1, "Other", ""))));
+        QVERIFY(m_person->clickSegment("messageViews", u"Errors"_s));
+        auto *groups = m_person->see<ErrorGroupsView>("errorGroups");
+        QVERIFY(groups);
+        const auto counts = [groups](int row) {
+            const QTreeWidgetItem *item = groups->topLevelItem(row);
+            return u"%1: %2 of %3"_s.arg(item->text(ErrorGroupsView::Channel),
+                                         item->text(ErrorGroupsView::Unresolved),
+                                         item->text(ErrorGroupsView::Count));
+        };
+        QCOMPARE(groups->topLevelItemCount(), 2);
+        QCOMPARE(counts(0), u"Feed 19: 1 of 1"_s);
+        QCOMPARE(counts(1), u"Feed 57: 0 of 150"_s);
+        QCOMPARE(browser()->channelId(), other);
+        m_person->keepScreen("incident-4-errors");
+
+        QVERIFY(m_person->chooseFromMenu("moreActions", {u"Mark as resolved…"_s}));
+        QVERIFY(m_person->write("jobNote", u"Phoned"_s) && m_person->click("jobStart"));
+        QVERIFY(waitForIdle());
+        QCOMPARE(counts(1), u"Feed 19: 0 of 1"_s);
+        QVERIFY(m_person->clickItem(groups, groups->model()->index(1, ErrorGroupsView::Count)));
+        QVERIFY(waitForIdle());
+        QCOMPARE(list()->rowCount(), 1);
+        QVERIFY(cell(0, Column::Note).startsWith(u"Resolved by a user · Phoned"_s));
+    }
+
+    void aFrequentValueFiltersTheList()
+    {
+        browser()->setFilterText(u"outcome:resolved"_s);
+        QVERIFY(m_person->clickSegment("messageViews", u"Fields"_s));
+        auto *fields = m_person->see<QTreeWidget>("fieldTable");
+        QVERIFY(fields && m_person->clickItem(fields, SimulatedUser::row(fields, u"PID-8"_s)));
+        auto *values = m_person->see<QTreeWidget>("valueTable");
+        QCOMPARE(values->topLevelItem(1)->text(0), u"50"_s);
+        QCOMPARE(values->topLevelItem(1)->text(2), u"Female"_s);
+        m_person->keepScreen("incident-5-fields");
+        setMasking(Masking::On);
+        QCOMPARE(m_person->cell("fieldTable", u"PID-5.1"_s, u"Most frequent"_s), u"•••••"_s);
+        setMasking(Masking::Off);
+        QVERIFY(m_person->clickItem(fields, SimulatedUser::row(fields, u"PID-8"_s)));
+        QVERIFY(m_person->clickItem(values, values->model()->index(1, 1)) && waitForIdle());
+        QCOMPARE(browser()->filterText(), u"outcome:resolved PID-8==F"_s);
+        QCOMPARE(list()->rowCount(), 50);
+    }
+
+    void cleanupTestCase()
+    {
+        m_person.reset();
+        m_workspace.reset();
+    }
+
+private:
+    using Column = MessageListModel::Column;
+
+    Engine &engine() const { return m_workspace->engine(); }
+    MessageBrowser *browser() const
+    {
+        const auto *page = qobject_cast<MessagesPage *>(m_person->page());
+        return page ? page->browser() : nullptr;
+    }
+    MessageListModel *list() const { return browser()->table()->messages(); }
+    QString cell(int row, Column column) const
+    {
+        return list()->index(row, list()->columnOf(column)).data().toString();
+    }
+    QString plan() const { return m_person->find<QLabel>("jobMeaning")->text(); }
+    void expectEachSentOnce() const
+    {
+        const std::vector<ChannelSnapshot> channels = engine().channels().snapshots();
+        const ChannelSnapshot &lab = *std::ranges::find(channels, m_lab, &ChannelSnapshot::id);
+        QCOMPARE(lab.connectors[1].statistics.lifetime.sent, failureCount + 1);
+        QCOMPARE(lab.connectors[2].statistics.lifetime.sent, failureCount + 1);
+    }
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<SimulatedUser> m_person;
+    ChannelId m_lab;
+};
+
+MILLRACE_GUI_TEST(tst_CloseAnIncident)
+
+} // namespace tst_close_an_incident
+
+#include "tst_close_an_incident.moc"

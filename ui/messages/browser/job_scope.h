@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message_query.h"
+
+#include <functional>
+#include <map>
+
+namespace millrace::ui {
+
+/// What a job needs to know about a channel.
+struct JobChannel
+{
+    ChannelConfig config; ///< The saved version.
+    bool isRunning = false; ///< Whether the channel is deployed and not stopped.
+    bool isOutdated = false; ///< Whether it runs something other than its saved version.
+    bool hasUnsavedEdits = false; ///< In the channel, or in code that it uses.
+};
+
+/// The messages that a job can apply to, captured when the panel opens.
+struct JobScope
+{
+    std::map<ChannelId, std::vector<MessageId>> selected;
+    std::vector<MessageQuery> matching; ///< The table's queries, one for each channel.
+    QString filter; ///< The filter text of `matching`; empty for all messages.
+    int found = 0; ///< The number of matches found so far.
+    bool isCounted = false; ///< Whether `found` is the final count.
+    bool hasSeveralChannels = false; ///< Whether the browser is not that of one channel.
+    /// The failures of one channel that have the same cause as the current one, if that has failed.
+    std::optional<MessageQuery> sameCause;
+    std::function<JobChannel(const ChannelId &)> channel;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/browser/message_list_model.h"
+
+#include "engine/base/literals.h"
+#include "ui/core/message_text.h"
+#include "ui/theme/status_chip.h"
+#include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/text.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+// A warning can end with the name of a file.
+QString withoutWarnings(QString note, const MessageSummary &message)
+{
+    for (const ConnectorSummary &connector : message.connectors) {
+        for (const QString &warning : connector.warnings)
+            note.replace(warning, masked(warning));
+    }
+    return note;
+}
+
+// Scripts print a number as Java does, such as 4.0012345E7.
+QString columnValueText(const Value &value)
+{
+    if (const DateValue *date = value.get<DateValue>())
+        return shortTime(date->time);
+    const double *number = value.get<double>();
+    return number ? QString::number(*number, 'f', QLocale::FloatingPointShortest) : value.toText();
+}
+
+} // namespace
+
+void MessageListModel::setColumns(std::vector<Column> kinds, std::vector<MetaDataColumn> metaData)
+{
+    const auto place = kinds.erase(std::ranges::find(kinds, Column::MetaData));
+    m_firstMetaDataColumn = int(place - kinds.begin());
+    kinds.insert(place, metaData.size(), Column::MetaData);
+    m_columns = std::move(kinds);
+    m_metaDataColumns = std::move(metaData);
+}
+
+int MessageListModel::columnOf(Column kind) const
+{
+    if (kind == Column::MetaData)
+        return m_firstMetaDataColumn;
+    const auto found = std::ranges::find(m_columns, kind);
+    return found == m_columns.end() ? -1 : int(found - m_columns.begin());
+}
+
+QModelIndex MessageListModel::indexOf(MessageId id, const ChannelId &channel) const
+{
+    const auto found = std::ranges::find_if(m_rows, [&](const Row &row) {
+        return row.id == id && (row.channelId.isEmpty() || row.channelId == channel);
+    });
+    return found == m_rows.end() ? QModelIndex() : index(int(found - m_rows.begin()), 0);
+}
+
+int MessageListModel::messageRowOf(const QModelIndex &index) const
+{
+    return index.internalId() == messageRow ? index.row() : rowOfKey(qint64(index.internalId()));
+}
+
+void MessageListModel::setTexts(Texts texts)
+{
+    m_texts = texts;
+    if (!m_rows.empty())
+        Q_EMIT dataChanged(index(0, 0), index(int(m_rows.size()) - 1, columnCount() - 1),
+                           {Qt::DisplayRole, Qt::EditRole});
+}
+
+void MessageListModel::setPatientMask(const Message &message, const PatientMask &mask)
+{
+    m_maskedMessage = {message.channelId, message.messageId};
+    m_mask = mask;
+    setTexts(m_texts);
+}
+
+void MessageListModel::updateRow(int row, MessageSummary message)
+{
+    Row &known = m_rows[size_t(row)];
+    const int oldChildren = known.summary ? int(known.summary->connectors.size()) : 0;
+    const int newChildren = int(message.connectors.size());
+    const QModelIndex first = index(row, 0);
+    if (newChildren > oldChildren)
+        beginInsertRows(first, oldChildren, newChildren - 1);
+    else if (newChildren < oldChildren)
+        beginRemoveRows(first, newChildren, oldChildren - 1);
+    known.summary = std::make_unique<MessageSummary>(std::move(message));
+    if (newChildren > oldChildren)
+        endInsertRows();
+    else if (newChildren < oldChildren)
+        endRemoveRows();
+    Q_EMIT dataChanged(first, index(row, columnCount() - 1));
+    if (newChildren > 0)
+        Q_EMIT dataChanged(index(0, 0, first), index(newChildren - 1, columnCount() - 1, first));
+}
+
+QStringList MessageListModel::valuesOf(const QString &column) const
+{
+    constexpr qsizetype maxCount = 50;
+    QHash<QString, int> counts;
+    for (const Row &row : m_rows) {
+        const Value value = row.summary ? row.summary->metaData.value(column) : Value();
+        if (!value.isNull())
+            ++counts[value.get<double>() ? columnValueText(value) : value.toText()];
+    }
+    QStringList values = counts.keys();
+    std::sort(values.begin(), values.end(), [&counts](const QString &a, const QString &b) {
+        return std::pair(-counts.value(a), a) < std::pair(-counts.value(b), b);
+    });
+    return values.first(std::min(maxCount, values.size()));
+}
+
+const MessageSummary *MessageListModel::summary(const QModelIndex &index) const
+{
+    if (!index.isValid())
+        return nullptr;
+    const int row = messageRowOf(index);
+    if (row < 0 || row >= int(m_rows.size()))
+        return nullptr;
+    const MessageSummary *found = m_rows[size_t(row)].summary.get();
+    if (!found)
+        loadAround(row);
+    return found;
+}
+
+const ConnectorSummary *MessageListModel::connector(const QModelIndex &index) const
+{
+    if (!index.isValid() || index.internalId() == messageRow)
+        return nullptr;
+    const MessageSummary *message = summary(index);
+    return message && size_t(index.row()) < message->connectors.size()
+        ? &message->connectors[size_t(index.row())]
+        : nullptr;
+}
+
+QModelIndex MessageListModel::index(int row, int column, const QModelIndex &parent) const
+{
+    if (row < 0 || column < 0 || column >= columnCount() || row >= rowCount(parent))
+        return {};
+    return parent.isValid() ? createIndex(row, column, quintptr(m_rows[size_t(parent.row())].key()))
+                            : createIndex(row, column, messageRow);
+}
+
+QModelIndex MessageListModel::parent(const QModelIndex &index) const
+{
+    if (!index.isValid() || index.internalId() == messageRow)
+        return {};
+    const int row = messageRowOf(index);
+    return row < 0 ? QModelIndex() : createIndex(row, 0, messageRow);
+}
+
+int MessageListModel::rowCount(const QModelIndex &parent) const
+{
+    if (!parent.isValid())
+        return int(m_rows.size());
+    if (parent.internalId() != messageRow || parent.column() != 0
+        || parent.row() >= int(m_rows.size()))
+        return 0;
+    const auto &message = m_rows[size_t(parent.row())].summary;
+    return message ? int(message->connectors.size()) : 0;
+}
+
+int MessageListModel::columnCount(const QModelIndex &) const
+{
+    return int(m_columns.size());
+}
+
+bool MessageListModel::hasChildren(const QModelIndex &parent) const
+{
+    return !parent.isValid() || (parent.internalId() == messageRow && parent.column() == 0);
+}
+
+QVariant MessageListModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const Column kind = kindOf(index.column());
+    if (role == Qt::TextAlignmentRole) {
+        const bool number = kind == Column::Time || kind == Column::Size;
+        return int((number ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    }
+    const int rowNumber = messageRowOf(index);
+    if (rowNumber < 0)
+        return {};
+    const Row &row = m_rows[size_t(rowNumber)];
+    if (role == MessageIdRole)
+        return qlonglong(row.id);
+    if (role == ChannelIdRole)
+        return channelAt(rowNumber);
+    const MessageSummary *message = summary(index);
+    const ConnectorSummary *child = connector(index);
+    if (role == MetaDataIdRole)
+        return child ? child->metaDataId : -1;
+    if (!message) {
+        if (role == Qt::DisplayRole && index.internalId() == messageRow && kind == Column::Id)
+            return grouped(m_rows[size_t(index.row())].id);
+        return {};
+    }
+    switch (role) {
+    case Qt::DisplayRole:
+        return child ? connectorText(*message, *child, index.column())
+                     : messageText(rowNumber, index.column());
+    case Qt::EditRole: // Used for copying, so numbers have no group separators.
+        if (kind == Column::Id && !child)
+            return qlonglong(message->messageId);
+        if (kind == Column::Size && !child && message->rawSize >= 0)
+            return qlonglong(message->rawSize);
+        return data(index, Qt::DisplayRole);
+    case Qt::ToolTipRole:
+        if (kind == Column::Received && !child)
+            return utcTime(message->receivedDate);
+        return kind == Column::Id ? QVariant() : data(index, Qt::DisplayRole);
+    case TextColorTokenRole: {
+        if (kind == Column::Outcome)
+            return int(outcomeToken(message->outcome()));
+        if (kind == Column::Note && message->outcome() == MessageOutcome::Resolved)
+            return int(Token::Text2);
+        if (kind == Column::Note && data(index, IsErrorRole).toBool())
+            return int(Token::Error);
+        const bool isQuiet = kind == Column::Received || kind == Column::Size
+            || data(index, Qt::DisplayRole).toString() == u"–"_s;
+        return int(isQuiet ? Token::Text2 : Token::Text);
+    }
+    case IsErrorRole:
+        return child ? child->errorCode != 0
+                     : !message->note.isEmpty() || !message->failedTransfers.empty();
+    default: return {};
+    }
+}
+
+QVariant MessageListModel::messageText(int row, int column) const
+{
+    const MessageSummary &message = *m_rows[size_t(row)].summary;
+    switch (kindOf(column)) {
+    case Column::Id: return grouped(message.messageId);
+    case Column::Received: return shortTime(message.receivedDate);
+    case Column::MetaData: {
+        const auto value = message.metaData.constFind(
+            m_metaDataColumns[size_t(column - m_firstMetaDataColumn)].name);
+        if (value == message.metaData.constEnd() || value->isNull())
+            return QString();
+        const QString text = columnValueText(*value);
+        // The data type fills these variables from the message's header.
+        static const QStringList headerVariables{u"mirth_source"_s, u"mirth_type"_s,
+                                                 u"mirth_version"_s};
+        const bool isShown = m_texts == Texts::Shown || value->get<bool>()
+            || headerVariables.contains(
+                m_metaDataColumns[size_t(column - m_firstMetaDataColumn)].mappingName);
+        return isShown ? text : masked(text);
+    }
+    case Column::Source:
+        return message.connectors.empty()
+                || message.connectors.front().metaDataId != sourceMetaDataId
+            ? QString()
+            : messageStatusLabel(message.connectors.front().status);
+    case Column::Destinations: return destinationsText(message);
+    case Column::Time: {
+        const qint64 duration = messageDuration(message);
+        return duration < 0 ? u"–"_s : durationText(duration);
+    }
+    case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
+    case Column::Channel: return m_channelNames.value(channelAt(row));
+    case Column::Outcome: return outcomeLabel(message.outcome());
+    case Column::Note: return noteText(row);
+    }
+    return {};
+}
+
+QString MessageListModel::noteText(int row) const
+{
+    const MessageSummary &message = *m_rows[size_t(row)].summary;
+    QStringList parts;
+    if (message.originalId)
+        parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
+    parts += resolutionText(message);
+    parts += m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote);
+    if (m_texts == Texts::Shown)
+        parts += messageNote(message);
+    else if (message.note.isEmpty())
+        parts += withoutWarnings(messageNote(message), message);
+    else
+        parts += std::pair(channelAt(row), message.messageId) == m_maskedMessage
+            ? m_mask.hidden(message.note)
+            : maskedError(message.note);
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+QVariant MessageListModel::connectorText(const MessageSummary &message,
+                                         const ConnectorSummary &connector, int column) const
+{
+    const bool isSource = connector.metaDataId == sourceMetaDataId;
+    switch (kindOf(column)) {
+    case Column::Id: return isSource ? tr("Source") : u"D%1"_s.arg(connector.metaDataId);
+    case Column::Received: return connector.sendDate ? shortTime(connector.sendDate) : QString();
+    case Column::Source: return isSource ? messageStatusLabel(connector.status) : QString();
+    case Column::Destinations:
+        return isSource ? QString()
+                        : connector.connectorName + u": "_s + messageStatusLabel(connector.status);
+    case Column::Time: {
+        const Timestamp end = connector.responseDate ? connector.responseDate : connector.sendDate;
+        const Timestamp begin = connector.sendDate ? connector.sendDate : message.receivedDate;
+        return end >= begin && end ? durationText(end - begin) : u"–"_s;
+    }
+    case Column::Note:
+        return m_texts == Texts::Shown ? connectorNote(connector)
+                                       : withoutWarnings(connectorNote(connector), message);
+    case Column::Channel:
+    case Column::MetaData:
+    case Column::Outcome:
+    case Column::Size: break;
+    }
+    return {};
+}
+
+QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal)
+        return {};
+    if (role == Qt::TextAlignmentRole)
+        return data(createIndex(0, section, messageRow), role);
+    if (role == Qt::ToolTipRole && kindOf(section) == Column::Destinations)
+        return tr("Destinations by chain");
+    if (role == Qt::ToolTipRole && kindOf(section) == Column::Time)
+        return tr("Time from receipt to the last response");
+    if (role == Qt::ToolTipRole && kindOf(section) == Column::Size)
+        return tr("Size of the raw message in bytes");
+    if (role != Qt::DisplayRole)
+        return {};
+    switch (kindOf(section)) {
+    case Column::Id: return tr("ID");
+    case Column::Received: return tr("Received");
+    case Column::MetaData: return m_metaDataColumns[size_t(section - m_firstMetaDataColumn)].name;
+    case Column::Source: return tr("Source");
+    case Column::Destinations: return tr("Destinations");
+    case Column::Time: return tr("Time");
+    case Column::Size: return tr("Size");
+    case Column::Channel: return tr("Channel");
+    case Column::Outcome: return tr("Outcome");
+    case Column::Note: return tr("Note");
+    }
+    return {};
+}
+
+} // namespace millrace::ui
+
+#include "moc_message_list_model.cpp"

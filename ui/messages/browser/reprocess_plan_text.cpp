@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/browser/reprocess_plan_text.h"
+
+#include "engine/base/literals.h"
+#include "ui/widgets/text.h"
+
+#include <QCoreApplication>
+
+namespace millrace::ui {
+
+namespace {
+
+struct ReprocessPlanTr
+{
+    Q_DECLARE_TR_FUNCTIONS(ReprocessPlan)
+};
+
+qint64 sumOverPlans(const std::vector<ReprocessPlan> &plans, qint64 ReprocessPlan::*figure)
+{
+    qint64 sum = 0;
+    for (const ReprocessPlan &plan : plans)
+        sum += plan.*figure;
+    return sum;
+}
+
+} // namespace
+
+QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
+{
+    constexpr qsizetype maxDestinations = 6;
+    QStringList sends;
+    for (const ReprocessPlan &plan : plans) {
+        const ChannelConfig channel = plan.sends.empty() ? ChannelConfig()
+                                                         : scope.channel(plan.channelId).config;
+        for (const auto &[id, count] : plan.sends) {
+            QString name = channel.connector(id) ? channel.connector(id)->name
+                                                 : QString::number(id);
+            if (scope.hasSeveralChannels)
+                name.prepend(channel.name + u" / "_s);
+            sends += ReprocessPlanTr::tr("%1 to “%2”").arg(grouped(count), name);
+        }
+    }
+    if (const qsizetype more = sends.size() - maxDestinations; more > 1) {
+        sends.resize(maxDestinations);
+        sends += ReprocessPlanTr::tr("and to %1 more destinations").arg(more);
+    }
+    QStringList leftOut;
+    const std::pair<qint64 ReprocessPlan::*, QString> reasons[] = {
+        {&ReprocessPlan::delivered, ReprocessPlanTr::tr("%1 already sent or queued")},
+        {&ReprocessPlan::resolved, ReprocessPlanTr::tr("%1 resolved")},
+        {&ReprocessPlan::inProgress, ReprocessPlanTr::tr("%1 still being processed")},
+        {&ReprocessPlan::unreadable, ReprocessPlanTr::tr("%1 without readable raw content")}};
+    for (const auto &[figure, pattern] : reasons) {
+        if (const qint64 count = sumOverPlans(plans, figure); count > 0)
+            leftOut += pattern.arg(grouped(count));
+    }
+    QString text = sends.isEmpty()
+        ? ReprocessPlanTr::tr("Sends nothing.")
+        : ReprocessPlanTr::tr("Sends %1, in the original order.").arg(sends.join(u", "_s));
+    if (!leftOut.isEmpty())
+        text += u' ' + ReprocessPlanTr::tr("Left out: %1.").arg(leftOut.join(u", "_s));
+    return text;
+}
+
+QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans)
+{
+    qint64 repeats = 0;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[id, count] : plan.repeats)
+            repeats += count;
+    }
+    if (repeats > 0)
+        return ReprocessPlanTr::tr("Deliveries that will be repeated: %1.").arg(grouped(repeats));
+    if (const qint64 lacking = sumOverPlans(plans, &ReprocessPlan::lackingMaps); lacking > 0) {
+        return ReprocessPlanTr::tr(
+                   "Later destinations of a chain will not see the responses and "
+                   "maps of skipped ones, which are not stored. Messages affected: %1.")
+            .arg(grouped(lacking));
+    }
+    return {};
+}
+
+} // namespace millrace::ui

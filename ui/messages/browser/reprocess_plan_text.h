@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/message_jobs.h"
+#include "ui/messages/browser/job_scope.h"
+
+namespace millrace::ui {
+
+/// Says what `plans` would send where, and what they leave out.
+QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
+/// Says what is risky about `plans`, or returns an empty string.
+QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans);
+
+} // namespace millrace::ui

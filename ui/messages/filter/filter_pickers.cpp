@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/filter/filter_pickers.h"
+
+#include "engine/base/literals.h"
+#include "engine/search/filter_words.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/filter/filter_line.h"
+#include "ui/theme/icons.h"
+#include "ui/theme/status_chip.h"
+
+#include <QCoreApplication>
+#include <QDateTimeEdit>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QMenu>
+#include <QToolButton>
+
+namespace millrace::ui {
+
+namespace {
+
+struct FilterPickerTr
+{
+    Q_DECLARE_TR_FUNCTIONS(FilterPicker)
+};
+
+const QStringList timeKeys{u"after"_s, u"before"_s, u"on"_s};
+const QStringList outcomeKeys{u"outcome"_s, u"status"_s, u"has"_s};
+
+enum class KeyedTerms { Only, AllOthers };
+
+QString termsOfLine(const QString &line, const QStringList &keys, KeyedTerms which)
+{
+    QStringList kept;
+    for (const FilterTerm &term : splitFilter(line)) {
+        const bool hasKey = term.op == FilterOperator::Colon
+            && keys.contains(term.key, Qt::CaseInsensitive);
+        if (hasKey == (which == KeyedTerms::Only))
+            kept += line.mid(term.start, term.length);
+    }
+    return kept.join(u' ');
+}
+
+void replaceTerms(FilterLine *line, const QStringList &keys, const QString &terms)
+{
+    line->setText(
+        (termsOfLine(line->text(), keys, KeyedTerms::AllOthers) + u' ' + terms).trimmed());
+    if (!line->text().isEmpty()) // Clearing the text has already run the filter.
+        Q_EMIT line->run();
+}
+
+void addChoice(QMenu *menu, FilterLine *line, const QStringList &keys, const QString &label,
+               const QString &terms)
+{
+    QAction *action = menu->addAction(label, line, [=] { replaceTerms(line, keys, terms); });
+    action->setData(terms);
+    action->setCheckable(true);
+    QObject::connect(menu, &QMenu::aboutToShow, action, [=] {
+        action->setChecked(termsOfLine(line->text(), keys, KeyedTerms::Only) == terms);
+    });
+}
+
+QToolButton *createPicker(const QString &name, const QString &text, const QString &iconName)
+{
+    auto *button = new QToolButton;
+    button->setObjectName(name);
+    button->setText(text);
+    button->setAccessibleName(text);
+    button->setIcon(icon(iconName));
+    button->setToolTip(text);
+    button->setPopupMode(QToolButton::InstantPopup);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setMenu(new QMenu(button));
+    return button;
+}
+
+void askForDates(FilterLine *line)
+{
+    auto *dialog = new QDialog(line->window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(FilterPickerTr::tr("Received between"));
+    auto *form = new QFormLayout(dialog);
+    const auto addField = [form](const QString &label, std::optional<Timestamp> time, QDate day) {
+        auto *field = new QDateTimeEdit(time ? QDateTime::fromMSecsSinceEpoch(*time)
+                                             : day.startOfDay());
+        field->setCalendarPopup(true);
+        field->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
+        form->addRow(label, field);
+        return field;
+    };
+    const MessageQuery now = line->filter().conditions;
+    const QDate today = QDate::currentDate();
+    QDateTimeEdit *from = addField(FilterPickerTr::tr("&From"), now.receivedFrom, today);
+    QDateTimeEdit *before = addField(FilterPickerTr::tr("&Before"), now.receivedBefore,
+                                     today.addDays(1));
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
+    form->addRow(buttons);
+    QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    QObject::connect(dialog, &QDialog::accepted, line, [=] {
+        replaceTerms(line, timeKeys,
+                     u"after:\"%1\" before:\"%2\""_s.arg(from->text(), before->text()));
+    });
+    dialog->open();
+}
+
+} // namespace
+
+QToolButton *createTimePicker(FilterLine *line)
+{
+    QToolButton *button = createPicker(u"timePicker"_s, FilterPickerTr::tr("Time"), u"clock"_s);
+    const std::pair<QString, QString> choices[] = {
+        {FilterPickerTr::tr("Any time"), {}},
+        {FilterPickerTr::tr("Last hour"), u"after:1h"_s},
+        {FilterPickerTr::tr("Today"), u"on:today"_s},
+        {FilterPickerTr::tr("Yesterday"), u"on:yesterday"_s},
+        {FilterPickerTr::tr("Last 7 days"), u"after:7d"_s},
+        {FilterPickerTr::tr("Last 30 days"), u"after:30d"_s}};
+    for (const auto &[label, terms] : choices)
+        addChoice(button->menu(), line, timeKeys, label, terms);
+    button->menu()->addSeparator();
+    button->menu()->addAction(FilterPickerTr::tr("Choose dates…"), line,
+                              [line] { askForDates(line); });
+    return button;
+}
+
+QToolButton *createOutcomePicker(FilterLine *line)
+{
+    QToolButton *button = createPicker(u"outcomePicker"_s, FilterPickerTr::tr("Outcome"),
+                                       u"filter"_s);
+    QMenu *menu = button->menu();
+    addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("Any outcome"), {});
+    for (const MessageOutcome outcome : allMessageOutcomes) {
+        addChoice(menu, line, outcomeKeys, outcomeLabel(outcome),
+                  outcomeTerm(outcome, Wanted::Present));
+    }
+    menu->addSeparator();
+    addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("With warnings"), u"has:warning"_s);
+    QMenu *statuses = menu->addMenu(FilterPickerTr::tr("Status of a connector"));
+    for (const MessageStatus status : allMessageStatuses) {
+        addChoice(statuses, line, outcomeKeys, messageStatusLabel(status),
+                  messageFilterLine({status}, std::nullopt, QString()));
+    }
+    return button;
+}
+
+} // namespace millrace::ui
