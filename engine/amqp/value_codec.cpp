@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/amqp/value_codec.h"
+#include "engine/base/nesting.h"
 
 #include <QDateTime>
 #include <QStringDecoder>
@@ -175,7 +176,7 @@ std::optional<QVariant> decodeNested(const EncodedValue &value, Decoding decodin
     if (value.code < 0xc0 && !value.isList())
         return decoding == Decoding::KeepContent ? decodeScalarExactly(value) : decodeScalar(value);
     const auto items = itemsOf(value);
-    if (!items || depth == maxValueDepth)
+    if (!items || isNestedTooDeeply(depth + 1, maxValueDepth))
         return std::nullopt;
     budget -= qsizetype(items->size());
     if (budget < 0)

@@ -2,6 +2,7 @@
 #include "engine/broker/selector.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -318,7 +319,7 @@ private:
 
     NodePointer nested(NodePointer (SelectorParser::*part)())
     {
-        if (m_nesting >= maxSelectorDepth)
+        if (isNestedTooDeeply(m_nesting + 1, maxSelectorDepth))
             return fail(u"less nesting"_s);
         ++m_nesting;
         const NodePointer node = (this->*part)();

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 
 #include <algorithm>
 #include <limits>
@@ -114,7 +115,8 @@ class TemplateParser::Nesting
 public:
     explicit Nesting(TemplateParser &parser) : m_parser(parser)
     {
-        m_isAllowed = ++parser.m_depth <= maxDepth || parser.fail(u"it is nested too deep"_s);
+        m_isAllowed = !isNestedTooDeeply(++parser.m_depth, maxDepth)
+            || parser.fail(u"it is nested too deep"_s);
     }
     ~Nesting() { --m_parser.m_depth; }
     Nesting(const Nesting &) = delete;

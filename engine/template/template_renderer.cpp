@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 #include "engine/template/template_methods.h"
 #include "engine/template/template_operators.h"
 #include "engine/template/template_parser.h"
@@ -80,7 +81,7 @@ class TemplateRenderer::Depth
 public:
     explicit Depth(TemplateRenderer &renderer) : m_renderer(renderer)
     {
-        if (++renderer.m_depth > maxDepth)
+        if (isNestedTooDeeply(++renderer.m_depth, maxDepth))
             renderer.fail(u"the recursion is too deep"_s);
     }
     ~Depth() { --m_renderer.m_depth; }

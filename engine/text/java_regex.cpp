@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 
 #include <unicode/uniset.h>
 
@@ -150,7 +151,7 @@ private:
                 operands += u"(?=%1)"_s.arg(std::exchange(alternatives, {}).join(u'|'));
         };
         while (!skip(u"]")) {
-            if (m_rest.isEmpty() || depth > maxDepth) {
+            if (m_rest.isEmpty() || isNestedTooDeeply(depth, maxDepth)) {
                 m_rest = {};
                 return u"["_s;
             }

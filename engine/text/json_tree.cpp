@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 #include "engine/text/json_text.h"
 #include "engine/text/json_tokenizer.h"
 
@@ -49,7 +50,7 @@ private:
 
     bool readValue(JsonNode &node, int depth)
     {
-        if (depth > JsonNode::maxDepth || ++m_nodeCount > JsonNode::maxNodes) {
+        if (isNestedTooDeeply(depth, JsonNode::maxDepth) || ++m_nodeCount > JsonNode::maxNodes) {
             m_problem = u"too large or too deeply nested"_s;
             return false;
         }

@@ -2,6 +2,7 @@
 #include "engine/connectors/http/http_xml.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 #include "engine/net/mime.h"
 #include "engine/xml/xml_escaping.h"
 
@@ -92,7 +93,7 @@ private:
     {
         ASSIGN_OR_RETURN(MimeMultipart parsed, readMultipart(body, boundary));
         m_partCount += parsed.parts.size();
-        if (depth >= maxMultipartDepth || m_partCount > maxPartCount)
+        if (isNestedTooDeeply(depth + 1, maxMultipartDepth) || m_partCount > maxPartCount)
             return Error{ErrorCode::Invalid, u"the multipart body has too many parts or levels"_s};
         open(name, " boundary=\"" + xmlAttributeEscaper.escaped(boundary) + "\" multipart=\"yes\"");
         if (!parsed.preamble.trimmed().isEmpty())

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 
 #include <qendian.h>
 
@@ -202,7 +203,7 @@ bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int
 
 bool Scanner::sequence(const Head &of, qsizetype end, DicomEncoding encoding, int depth)
 {
-    if (depth > maxDicomSequenceDepth)
+    if (isNestedTooDeeply(depth, maxDicomSequenceDepth))
         return fail(
             of.tag, of.start,
             u"is nested too deep: more than %1 levels are not read"_s.arg(maxDicomSequenceDepth));

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_values.h"
@@ -159,7 +160,7 @@ private:
     // Reads from after the container's start tag through its end tag.
     bool elements(std::vector<DicomElement> &into, int depth)
     {
-        if (depth > maxDicomSequenceDepth)
+        if (isNestedTooDeeply(depth, maxDicomSequenceDepth))
             return fail(u"sequences are nested too deep"_s);
         for (;;) {
             switch (m_reader.next()) {

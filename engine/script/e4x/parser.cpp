@@ -2,6 +2,7 @@
 #include "engine/script/e4x/parser.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/nesting.h"
 #include "engine/script/e4x/xml_methods.h"
 
 #include <QRegularExpression>
@@ -140,8 +141,18 @@ void ScriptParser::advance()
     moveTo(m_token.end);
 }
 
+void ScriptParser::checkStack(qsizetype position) const
+{
+    constexpr qint64 maxStackBytes = 1 << 20;
+    if (isNestedTooDeeply(qint64(m_stackStart - quintptr(__builtin_frame_address(0))),
+                          maxStackBytes))
+        throw ScriptSyntaxError{position, u"the script is nested too deeply"_s};
+}
+
+// Every recursion reads a token, so checking here covers all rules of the grammar.
 void ScriptParser::moveTo(qsizetype position)
 {
+    checkStack(position);
     m_lastEnd = m_token.end;
     m_token = m_lexer.next(position);
     if (m_observer)
@@ -186,7 +197,6 @@ void ScriptParser::unexpected()
 
 void ScriptParser::statement(Placement placement)
 {
-    checkStack(m_token.start);
     const Token first = m_token;
     if (at("{")) {
         block();
@@ -625,7 +635,6 @@ void ScriptParser::recordFunctionSource(qsizetype start, size_t firstEdit)
 void ScriptParser::functionRest()
 {
     observe(Construct::Parameters, m_token.start);
-    checkStack(m_token.start);
     expect("(");
     while (!at(")")) {
         take("...");
@@ -813,7 +822,6 @@ ScriptParser::Expression ScriptParser::expression(In in)
 
 ScriptParser::Expression ScriptParser::assignment(In in)
 {
-    checkStack(m_token.start);
     if (at("yield") && !peek().is("=>") && !peek().is("=")) {
         Expression result;
         result.start = m_token.start;
@@ -921,7 +929,6 @@ ScriptParser::Expression ScriptParser::unary()
     Expression result;
     result.start = m_token.start;
     result.mayBeXml = false;
-    checkStack(m_token.start);
     const Token op = m_token;
     const size_t targets = m_scopes.mark();
     const bool isUpdate = op.is("++") || op.is("--");

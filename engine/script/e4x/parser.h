@@ -64,14 +64,8 @@ public:
     ScriptProbes probes() const;
 
 private:
-    /// Throws ScriptSyntaxError if deeply nested source has used more than maxStackBytes of stack.
-    void checkStack(qsizetype position) const
-    {
-        const auto here = reinterpret_cast<quintptr>(__builtin_frame_address(0));
-        if ((m_stackStart > here ? m_stackStart - here : here - m_stackStart) > maxStackBytes)
-            throw ScriptSyntaxError{position, u"the script is nested too deeply"_s};
-    }
-    static constexpr quintptr maxStackBytes = 1u << 20;
+    /// Throws ScriptSyntaxError if deeply nested source has used too much of the stack.
+    void checkStack(qsizetype position) const;
 
     /// Describes the expression that was just parsed.
     struct Expression
