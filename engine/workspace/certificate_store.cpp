@@ -5,9 +5,11 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
+#include "engine/model/damaged_certificate.h"
 #include "engine/net/certificates.h"
 #include "engine/net/key_store.h"
 #include "engine/store/configuration_store.h"
+#include "engine/store/separate_settings.h"
 #include "engine/workspace/event_log.h"
 
 #include <QJsonDocument>
@@ -39,6 +41,8 @@ CertificateBundle bundleFromSetting(const QString &setting)
 
 QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time)
 {
+    if (isDamaged(certificate))
+        return u"Certificate damaged"_s;
     switch (certificate.validityAt(time)) {
     case CertificateInfo::Validity::ExpiresSoon: return u"Certificate expires soon"_s;
     case CertificateInfo::Validity::Expired: return u"Certificate expired"_s;
@@ -52,16 +56,13 @@ QString expiryWarning(const CertificateInfo &certificate, const QDateTime &time)
 
 Result<void> CertificateStore::load()
 {
-    ASSIGN_OR_RETURN(const auto stored, m_settings.settings(certificateCategory));
+    ASSIGN_OR_RETURN(const auto stored, separateSettings(m_settings, certificateCategory));
     const std::lock_guard lock(m_mutex);
     for (const auto &[alias, setting] : stored) {
-        const CertificateBundle bundle = bundleFromSetting(setting);
+        const CertificateBundle bundle = setting ? bundleFromSetting(*setting)
+                                                 : CertificateBundle();
         const Result<CertificateInfo> info = describeCertificates(alias, bundle);
-        if (!info)
-            return Error{
-                ErrorCode::Corrupt,
-                u"The stored certificate \"%1\" is damaged: %2"_s.arg(alias, info.error().message)};
-        m_entries[alias] = {*info, bundle};
+        m_entries[alias] = info ? Entry{*info, bundle} : Entry{{.alias = alias}, {}};
     }
     return {};
 }
@@ -106,6 +107,9 @@ Result<CertificateBundle> CertificateStore::find(const QString &alias) const
     if (found == m_entries.end())
         return Error{ErrorCode::NotFound,
                      u"the workspace has no certificate with the alias \"%1\""_s.arg(alias)};
+    if (isDamaged(found->second.info))
+        return Error{ErrorCode::Corrupt,
+                     u"the stored certificate \"%1\" is damaged; import it again"_s.arg(alias)};
     return found->second.bundle;
 }
 
@@ -122,10 +126,11 @@ Result<void> CertificateStore::add(const CertificateImport &request)
     ASSIGN_OR_RETURN(const CertificateBundle bundle,
                      parseKeyStore(request.files.join('\n'), request.access));
     ASSIGN_OR_RETURN(const CertificateInfo info, describeCertificates(alias, bundle));
-    if (const Result<CertificateBundle> existing = find(alias)) {
+    if (const auto existing = find(alias);
+        existing || existing.error().code != ErrorCode::NotFound) {
         if (!request.replaces)
             return Error{ErrorCode::Invalid, u"the alias \"%1\" is already in use"_s.arg(alias)};
-        if (!existing->privateKey.isEmpty() && !info.hasPrivateKey)
+        if (existing && !existing->privateKey.isEmpty() && !info.hasPrivateKey)
             return Error{
                 ErrorCode::Invalid,
                 u"the file has no private key, so that of \"%1\" would be lost"_s.arg(alias)};
@@ -147,7 +152,8 @@ Result<void> CertificateStore::createSelfSigned(const QString &alias, const QStr
 
 Result<void> CertificateStore::remove(const QString &alias)
 {
-    RETURN_IF_ERROR(find(alias));
+    if (const auto found = find(alias); !found && found.error().code == ErrorCode::NotFound)
+        return found.error();
     RETURN_IF_ERROR(m_settings.removeSetting(certificateCategory, alias));
     const std::lock_guard lock(m_mutex);
     m_entries.erase(alias);

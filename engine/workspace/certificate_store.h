@@ -26,14 +26,14 @@ public:
         : m_settings(settings), m_events(events)
     {}
 
-    /// Reads the stored entries. Fails with Corrupt or Io.
+    /// Reads the stored entries, and keeps damaged ones by their alias. Fails with Io.
     Result<void> load();
-    /// Reports expiring entries to the log and the event log, now and then daily.
+    /// Reports damaged and expiring entries to the log and the event log, now and then daily.
     void startWatching();
 
     /// Returns all entries, sorted by alias.
     std::vector<CertificateInfo> list() const;
-    /// Returns an entry with its private key. Fails with NotFound.
+    /// Returns an entry with its private key. Fails with NotFound or Corrupt.
     Result<CertificateBundle> find(const QString &alias) const;
     Result<void> add(const CertificateImport &request);
     Result<void> createSelfSigned(const QString &alias, const QStringList &hosts);

@@ -7,6 +7,7 @@
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/store/separate_settings.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
@@ -39,7 +40,7 @@ Error noSuchChannel(const ChannelId &id)
 Result<void> ChannelRepository::load()
 {
     ASSIGN_OR_RETURN(const auto stored, m_store.channels());
-    ASSIGN_OR_RETURN(auto modified, m_store.settings(modifiedCategory));
+    ASSIGN_OR_RETURN(const auto modified, separateSettings(m_store, modifiedCategory));
     for (const StoredChannel &row : stored) {
         auto file = readChannels(row.xml);
         if (!file || file->channels.size() != 1) {
@@ -51,7 +52,9 @@ Result<void> ChannelRepository::load()
             continue;
         }
         ChannelConfig &config = file->channels.front();
-        config.lastModified = modified[row.id].toLongLong();
+        const auto date = modified.find(row.id);
+        config.lastModified = date != modified.end() && date->second ? date->second->toLongLong()
+                                                                     : 0;
         Result<QStringList> warnings = migrate(config, row);
         if (!warnings)
             warnings = QStringList(u"Code templates and tags stay with the channel: "_s

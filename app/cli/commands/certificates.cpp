@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "engine/base/literals.h"
+#include "engine/model/damaged_certificate.h"
 
 #include <QJsonArray>
 
@@ -11,9 +12,11 @@ namespace millrace::commands {
 
 namespace {
 
-QString validityName(CertificateInfo::Validity validity)
+QString certificateStatusName(const CertificateInfo &certificate)
 {
-    switch (validity) {
+    if (isDamaged(certificate))
+        return u"DAMAGED"_s;
+    switch (certificate.validityAt(QDateTime::currentDateTimeUtc())) {
     case CertificateInfo::Validity::ExpiresSoon: return u"EXPIRES_SOON"_s;
     case CertificateInfo::Validity::Expired: return u"EXPIRED"_s;
     case CertificateInfo::Validity::NotYetValid: return u"NOT_YET_VALID"_s;
@@ -27,16 +30,15 @@ Result<ExitCode> certificates(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     Listing listing(line);
     for (const CertificateInfo &each : services.configuration.certificates()) {
-        listing.print(
-            {{u"alias"_s, each.alias},
-             {u"subject"_s, each.subject},
-             {u"issuer"_s, each.issuer},
-             {u"hosts"_s, QJsonArray::fromStringList(each.hosts)},
-             {u"fingerprint"_s, QString::fromLatin1(each.fingerprint)},
-             {u"validFrom"_s, each.validFrom.toString(Qt::ISODate)},
-             {u"validUntil"_s, each.validUntil.toString(Qt::ISODate)},
-             {u"status"_s, validityName(each.validityAt(QDateTime::currentDateTimeUtc()))},
-             {u"hasPrivateKey"_s, each.hasPrivateKey}});
+        listing.print({{u"alias"_s, each.alias},
+                       {u"subject"_s, each.subject},
+                       {u"issuer"_s, each.issuer},
+                       {u"hosts"_s, QJsonArray::fromStringList(each.hosts)},
+                       {u"fingerprint"_s, QString::fromLatin1(each.fingerprint)},
+                       {u"validFrom"_s, each.validFrom.toString(Qt::ISODate)},
+                       {u"validUntil"_s, each.validUntil.toString(Qt::ISODate)},
+                       {u"status"_s, certificateStatusName(each)},
+                       {u"hasPrivateKey"_s, each.hasPrivateKey}});
     }
     return ExitCode::Done;
 }
@@ -83,6 +85,9 @@ Result<ExitCode> exportCertificate(const CommandLine &line, EngineAccess &engine
     const QString alias = line.value(u"--alias"_s);
     for (const CertificateInfo &each : services.configuration.certificates()) {
         if (each.alias == alias) {
+            if (isDamaged(each))
+                return failed(
+                    {ErrorCode::Corrupt, u"the stored certificate \"%1\" is damaged"_s.arg(alias)});
             printOut(each.pem.trimmed());
             return ExitCode::Done;
         }

@@ -8,6 +8,7 @@
 #include "engine/model/alert_event.h"
 #include "engine/runtime/message_router.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
+#include "engine/store/separate_settings.h"
 #include "engine/text/java_regex.h"
 #include "engine/workspace/event_log.h"
 
@@ -119,10 +120,10 @@ Result<void> AlertManager::load()
 {
     if (const auto id = m_store.setting(u"core"_s, u"server.id"_s); id && *id)
         m_serverId = **id;
-    ASSIGN_OR_RETURN(const auto stored, m_store.settings(alertCategory));
+    ASSIGN_OR_RETURN(const auto stored, separateSettings(m_store, alertCategory));
     Alerts alerts;
     for (const auto &[id, xml] : stored) {
-        auto alert = readStoredAlert(xml.toUtf8());
+        auto alert = xml ? readStoredAlert(xml->toUtf8()) : xml.error();
         if (alert)
             alerts.push_back(std::move(*alert));
         else
