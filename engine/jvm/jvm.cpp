@@ -2,6 +2,7 @@
 #include "engine/jvm/jvm.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/jvm/java_classes.h"
 #include "engine/jvm/java_installation.h"
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include <dlfcn.h>
+#include <unistd.h>
 
 namespace millrace {
 
@@ -25,6 +27,33 @@ constexpr std::chrono::milliseconds interruptInterval{50};
 Error javaError(JNIEnv *env, const QString &what)
 {
     return {ErrorCode::Io, what + u": "_s + jni::takeException(env)};
+}
+
+void JNICALL refuseExit(JNIEnv *env, jclass)
+{
+    if (const jclass exception = env->FindClass("java/lang/SecurityException"))
+        env->ThrowNew(exception, "A script may not end the program");
+}
+
+// System.exit(), Runtime.exit() and Runtime.halt() all call Shutdown.beforeHalt() before they have
+// any effect. Replacing that also covers libraries, and needs no security manager, which Java 24
+// has removed.
+void preventExit(JNIEnv *env)
+{
+    const jni::Frame frame(env);
+    char name[] = "beforeHalt";
+    char signature[] = "()V";
+    const JNINativeMethod method{name, signature, reinterpret_cast<void *>(&refuseExit)};
+    const jclass shutdown = env->FindClass("java/lang/Shutdown");
+    if (!shutdown || env->RegisterNatives(shutdown, &method, 1) != JNI_OK)
+        Log::warning("java", javaError(env, u"System.exit() cannot be prevented"_s).message);
+}
+
+// The JVM calls this if it ends nevertheless. A service is restarted only after a failure.
+[[noreturn]] void JNICALL exitAsFailure(jint status)
+{
+    Log::error("java", u"Java has ended the program"_s, {{"status", QString::number(status)}});
+    ::_exit(EXIT_FAILURE);
 }
 
 Result<JavaVM *> createJvm(const QString &library)
@@ -39,6 +68,7 @@ Result<JavaVM *> createJvm(const QString &library)
                          "-Xrs", // SIGINT, SIGTERM and SIGHUP stay ours.
                          "-Xss4m", // Java's threads may run scripts.
                          "-XX:-UsePerfData", // No file in /tmp, which nothing would remove.
+                         "-Xlog:jni*=off", // It would warn of preventExit() on standard output.
                          "-XX:+DisplayVMOutputToStderr"};
     // OIE opens these packages, so channels may use their hidden classes.
     for (const char *package : {"java.lang", "java.lang.reflect", "java.math", "java.net",
@@ -48,6 +78,8 @@ Result<JavaVM *> createJvm(const QString &library)
     std::vector<JavaVMOption> options;
     for (QByteArray &text : texts)
         options.push_back({text.data(), nullptr});
+    char exitHook[] = "exit";
+    options.push_back({exitHook, reinterpret_cast<void *>(&exitAsFailure)});
     JavaVMInitArgs arguments{JNI_VERSION_10, jint(options.size()), options.data(), JNI_FALSE};
     JavaVM *vm = nullptr;
     void *env = nullptr;
@@ -136,6 +168,7 @@ Result<void> RunningJvm::start(const QString &library)
     ASSIGN_OR_RETURN(JavaVM *const vm, createJvm(library));
     m_vm = vm;
     JNIEnv *env = *attach();
+    preventExit(env);
     m_threadClass = jclass(env->NewGlobalRef(env->FindClass("java/lang/Thread")));
     ASSIGN_OR_RETURN(const jclass defined,
                      Jvm::define(env, jvmJavaClasses, "millrace/ResourceLoader"));
