@@ -26,7 +26,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             "LIST" if "list-type" in self.path or self.headers["Depth"] == "1" else self.command
         )
         gateway.uploads += method == "PUT"
-        status, headers, body = gateway.intercepted.get(method) or gateway.serve(method)
+        status, headers, body = gateway.answer(method, self.path)
         self.send_response(status)
         for header in (
             {"Content-Type": "text/html", "Content-Length": len(body)} | headers
@@ -55,6 +55,9 @@ class Gateway(files.FileServer):
         server.gateway = self
         threading.Thread(target=server.serve_forever, args=(0.05,)).start()
         self.box.callback(server.shutdown)
+
+    def answer(self, method, path):
+        return self.intercepted.get(method) or self.serve(method)
 
     def serve(self, method):
         if method in ("LIST", "PROPFIND"):
@@ -162,8 +165,48 @@ def an_accepted_upload_is_not_repeated(box, server):
     )
 
 
+def one_failing_file_holds_up_the_others_only_for_a_while(box, server):
+    names, failures = ["a", "b", "c"], {}
+
+    def answer(method, path):
+        name = path.rsplit("/", 1)[1]
+        if failures.get((method, name)):
+            failures[method, name] -= 1
+            return 500, {}, b""
+        if method == "DELETE":
+            names.remove(name)
+            return 204, {}, b""
+        if method in ("GET", "HEAD"):
+            return 200, {"Content-Type": "text/plain"}, name.encode()
+        listed = names if method == "LIST" else [name]
+        if server.scheme == "S3":
+            status, item = 200, "<Contents><Key>in/{}</Key><Size>1</Size></Contents>"
+            text = f"<ListBucketResult>{''.join(map(item.format, listed))}</ListBucketResult>"
+        else:
+            item = "<response><href>/bucket/in/{}</href><getcontentlength>1</getcontentlength></response>"
+            status, text = 207, f"<multistatus>{''.join(map(item.format, listed))}</multistatus>"
+        return status, {"Content-Type": "application/xml"}, text.encode()
+
+    server.start()
+    server.answer = answer
+    examine = "HEAD" if server.scheme == "S3" else "PROPFIND"
+    failures["GET", "a"] = 3
+    box.serve(server.reader())
+    until(lambda: not names, "all files to be taken")
+    expect(files.received(box), ["a", "b", "c"])
+
+    failures.update({("GET", "d"): 10**6, (examine, "e"): 10**6})
+    names += ["d", "e", "f"]
+    until(lambda: names == ["d", "e"], "the file behind the failing ones")
+    assert "A file failed" in (box.data / "serve.log").read_text()
+    failures.clear()
+    until(lambda: not names, "the files that failed")
+    expect(sorted(files.received(box)), list("abcdef"))
+
+
 files.check_server(WebDav, [a_plain_200_is_verified, an_accepted_upload_is_not_repeated])
 for kind in WebDav, S3:
     files.check_server(kind, [a_page_is_no_successful_write, a_page_is_no_listing_or_content])
+    files.check_server(kind, [one_failing_file_holds_up_the_others_only_for_a_while])
 if __name__ == "__main__":
     sys.exit(main(__doc__))

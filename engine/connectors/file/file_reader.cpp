@@ -480,6 +480,8 @@ Result<void> FileReader::poll(const std::stop_token &stop)
     m_files->setStopToken(context().haltToken());
     m_missing.clear();
     m_stuck.clear();
+    m_earlierOutages = std::exchange(m_outages, {});
+    m_lastPath = files.empty() ? QByteArray() : files.back().path();
     RETURN_IF_ERROR(processAll(files, stop));
     m_files->setStopToken(stop);
     return reportUnreachable();
@@ -509,7 +511,7 @@ Result<size_t> FileReader::nextReady(std::vector<FoundFile> &files, size_t index
     for (; index < files.size(); ++index) {
         FoundFile &file = files[index];
         const Result<FileEntry> entry = m_files->entryAt(file.path());
-        if (!entry && m_files->isOutage(entry.error()))
+        if (!entry && endsPoll(file, entry.error()))
             return entry.error();
         if (!entry && entry.error().code != ErrorCode::NotFound)
             failed(file, entry.error().message);
@@ -720,12 +722,30 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     return &m_settings.afterProcessing;
 }
 
+// An outage ends the poll, which keeps the files in order. But a server on HTTP can fail forever
+// for one file and serve the others, so that file is passed over in the end.
+bool FileReader::endsPoll(const FoundFile &file, const Error &error)
+{
+    constexpr int maxEndedPolls = 3;
+    if (!m_files->isOutage(error))
+        return false;
+    const bool isHttp = m_remote
+        && (std::holds_alternative<WebDavOptions>(m_remote->server.protocol)
+            || std::holds_alternative<S3Options>(m_remote->server.protocol));
+    if (!isHttp || error.code == ErrorCode::Stopped || file.path() == m_lastPath)
+        return true;
+    const int endedPolls = m_earlierOutages[file.path()];
+    m_outages[file.path()] = std::min(endedPolls + 1, maxEndedPolls);
+    return endedPolls < maxEndedPolls;
+}
+
 Result<const AfterProcessingAction *> FileReader::unreadable(const FoundFile &file,
                                                              const Error &error)
 {
-    if (m_files->isOutage(error))
+    if (endsPoll(file, error))
         return error;
-    if (m_remote && error.code == ErrorCode::Busy) { // It may also be a lasting refusal.
+    // Busy may also be a lasting refusal.
+    if (m_files->isOutage(error) || (m_remote && error.code == ErrorCode::Busy)) {
         failed(file, u"it is left for the next poll: "_s + error.message);
         return nullptr;
     }

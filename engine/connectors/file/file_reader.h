@@ -82,6 +82,7 @@ private:
     Result<void> processAll(std::vector<FoundFile> &files, const std::stop_token &stop);
     Result<size_t> nextReady(std::vector<FoundFile> &files, size_t index);
     Result<void> reportUnreachable();
+    bool endsPoll(const FoundFile &file, const Error &error);
     Result<void> checkPath(const QByteArray &path) const;
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
@@ -112,6 +113,10 @@ private:
     std::set<QByteArray> m_missing; ///< The paths that the current poll listed but did not find.
     std::set<QByteArray> m_unreachable; ///< The missing paths that have been reported.
     std::set<QByteArray> m_stuck; ///< The paths that failed in the current poll and remain.
+    /// By path, how many polls in a row a file has ended, up to the current and the previous one.
+    std::map<QByteArray, int> m_outages;
+    std::map<QByteArray, int> m_earlierOutages;
+    QByteArray m_lastPath; ///< The last file of the current poll, which holds up no other.
 };
 
 } // namespace millrace
