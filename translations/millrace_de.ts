@@ -2508,10 +2508,6 @@
         <translation>Wartezeit auf Daten in Millisekunden. Eine offen gehaltene Verbindung darf zwischen Nachrichten länger ruhen. 0 bedeutet kein Zeitlimit.</translation>
     </message>
     <message>
-        <source>At this limit, a new connection replaces one that has never sent data, or else is closed.</source>
-        <translation>An dieser Grenze ersetzt eine neue Verbindung eine, die nie Daten gesendet hat. Andernfalls wird sie geschlossen.</translation>
-    </message>
-    <message>
         <source>SQL</source>
         <translation>SQL</translation>
     </message>
@@ -4266,6 +4262,10 @@
     <message>
         <source>The type attribute of the message or part property with this name.</source>
         <translation>Das Attribut „type“ der gleichnamigen Eigenschaft der Nachricht oder eines Nutzdatenteils.</translation>
+    </message>
+    <message>
+        <source>At this limit, a new connection replaces one that has never sent a message and makes no progress, or else is closed.</source>
+        <translation>An dieser Grenze ersetzt eine neue Verbindung eine, die noch keine Nachricht gesendet hat und nicht vorankommt, oder wird geschlossen.</translation>
     </message>
 </context>
 <context>

@@ -27,6 +27,8 @@ millrace_add_module(millrace_net
         openssl_objects.cpp
         smtp.cpp
         socket.cpp
+        tcp_connection.cpp
+        tcp_server.cpp
         tls.cpp
 )
 

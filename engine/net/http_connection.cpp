@@ -13,7 +13,6 @@ namespace millrace {
 namespace {
 
 constexpr qsizetype httpPieceBytes = 64 << 10;
-constexpr std::chrono::seconds evictableAfter{1};
 constexpr Socket::Timeout defaultResponseStall{30000};
 constexpr Socket::Timeout lateBodyWait{500};
 constexpr Socket::Timeout maxDrainSilence{2000};
@@ -54,24 +53,17 @@ QByteArray currentHttpDate()
 
 } // namespace
 
-HttpConnection::HttpConnection(Socket socket, const HttpServerOptions &options,
+HttpConnection::HttpConnection(TcpConnection &connection, const HttpServerOptions &options,
                                const StopSignal &stop, const StopSignal &abort)
-    : m_socket(std::move(socket)), m_options(options), m_stop(stop), m_abort(abort),
-      m_idleSince(Clock::now())
+    : m_connection(connection), m_socket(connection.socket()), m_options(options), m_stop(stop),
+      m_abort(abort)
 {
     m_head.local = m_socket.localAddress();
-    m_head.peer = m_socket.peerAddress();
+    m_head.peer = connection.peer();
 }
 
 void HttpConnection::serve()
 {
-    const Result<void> secured = m_socket.startTls(m_options.tls, {}, tlsHandshakeTimeout, m_stop);
-    if (!secured) {
-        if (secured.error().code != ErrorCode::NotFound && !m_stop.isRaised())
-            m_options.failed(peer(), secured.error());
-        m_socket.finishSending();
-        return;
-    }
     m_buffer.resize(httpPieceBytes);
     while (m_staysOpen && waitForRequest()) {
         if (const std::optional<HttpRefusal> refusal = readHead()) {
@@ -84,14 +76,6 @@ void HttpConnection::serve()
     m_socket.finishSending();
     if (!m_staysOpen)
         drain();
-}
-
-bool HttpConnection::evictIfIdle()
-{
-    if (m_idleSince.load() > Clock::now() - evictableAfter || m_isEvicted.exchange(true))
-        return false;
-    m_socket.finishReceiving();
-    return true;
 }
 
 // Empty lines between requests are allowed (RFC 9112, section 2.2).
@@ -147,8 +131,8 @@ bool HttpConnection::hasUnannouncedBody()
 
 void HttpConnection::handleRequest()
 {
-    m_bodyProgress = Clock::now();
-    m_idleSince = Clock::time_point::max();
+    m_connection.expectMessage(); // The body's progress counts from now.
+    m_connection.keep();
     try {
         m_options.handle(*this);
     } catch (const std::bad_alloc &) {
@@ -159,7 +143,7 @@ void HttpConnection::handleRequest()
         refuse({500, {ErrorCode::Io, u"no response could be built"_s}});
     m_wholeBodySource.reset();
     m_wholeBody.reset();
-    m_idleSince = Clock::now();
+    m_connection.expectMessage();
 }
 
 ByteSource &HttpConnection::body()
@@ -177,13 +161,11 @@ Result<qsizetype> HttpConnection::read(char *buffer, qsizetype size)
             return length;
         if (std::exchange(m_owesContinue, false) && !m_hasResponded)
             RETURN_IF_ERROR(send("HTTP/1.1 100 Continue\r\n\r\n"));
-        // A body that trickles in at less than a byte per millisecond counts as idle.
         const qsizetype pending = m_input.size();
-        m_idleSince = m_bodyProgress;
+        m_connection.noteProgress(0);
         const Result<void> received = receive();
-        m_bodyProgress = std::min<Clock::time_point>(
-            Clock::now(), m_bodyProgress + std::chrono::milliseconds(m_input.size() - pending));
-        m_idleSince = Clock::time_point::max();
+        m_connection.noteProgress(m_input.size() - pending);
+        m_connection.keep();
         if (!received)
             return received.error();
     }
@@ -254,7 +236,8 @@ Result<void> HttpConnection::respond(const HttpReply &reply)
 
 Result<void> HttpConnection::respond(const HttpReply &reply, ByteSource &content, qint64 size)
 {
-    m_staysOpen = m_staysOpen && m_parser->keepsAlive() && !m_stop.isRaised() && !m_isEvicted
+    m_staysOpen = m_staysOpen && m_parser->keepsAlive() && !m_stop.isRaised()
+        && !m_connection.wasReplaced()
         && headerValue(reply.headers, "Connection").toLower() != "close";
     ASSIGN_OR_RETURN(QByteArray head, formatHead(reply, size));
     m_hasResponded = true;
@@ -280,7 +263,7 @@ Result<void> HttpConnection::respond(const HttpReply &reply, ByteSource &content
 void HttpConnection::refuse(const HttpRefusal &refusal)
 {
     if (refusal.code != ErrorCode::Stopped)
-        m_options.failed(peer(), refusal);
+        m_options.failed(m_head.peer, refusal);
     if (m_hasResponded)
         return;
     HttpReply reply{.statusCode = refusal.statusCode, .body = httpReasonPhrase(refusal.statusCode)};
@@ -293,7 +276,7 @@ void HttpConnection::refuse(const HttpRefusal &refusal)
 
 Result<void> HttpConnection::receive()
 {
-    if (m_isEvicted)
+    if (m_connection.wasReplaced())
         return Error{ErrorCode::Timeout, u"a new connection replaced this one"_s};
     m_joined = m_input.toByteArray();
     const SocketOutcome outcome = m_socket.receive(m_buffer, m_input, m_options.idleTimeout,
@@ -332,7 +315,7 @@ Error HttpConnection::errorOf(SocketOutcome outcome) const
 void HttpConnection::drain()
 {
     const Clock::time_point end = Clock::now() + maxDrainTime;
-    while (Clock::now() < end && !m_isEvicted) {
+    while (Clock::now() < end && !m_connection.wasReplaced()) {
         if (m_socket.receive(m_buffer, m_input, maxDrainSilence, m_stop) != SocketOutcome::Done)
             return;
     }

@@ -4,8 +4,6 @@
 #include "engine/net/http_parser.h"
 #include "engine/net/http_server.h"
 
-#include <atomic>
-
 namespace millrace {
 
 /// One connection of an HttpServer, and the exchange in progress on it. This header is private to
@@ -13,16 +11,12 @@ namespace millrace {
 class HttpConnection final : private HttpExchange, private ByteSource
 {
 public:
-    /// `stop` ends receiving and `abort` ends sending. They and `options` must outlive this object.
-    HttpConnection(Socket socket, const HttpServerOptions &options, const StopSignal &stop,
-                   const StopSignal &abort);
+    /// `stop` ends receiving and `abort` ends sending. All arguments must outlive this object.
+    HttpConnection(TcpConnection &connection, const HttpServerOptions &options,
+                   const StopSignal &stop, const StopSignal &abort);
 
     /// Handles requests until the connection ends.
     void serve();
-    /// Ends the connection if it has been waiting for its client. Returns true at most
-    /// once. Thread-safe.
-    bool evictIfIdle();
-    const SocketAddress &peer() const { return m_head.peer; }
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -46,12 +40,11 @@ private:
     Error errorOf(SocketOutcome outcome) const;
     void drain();
 
-    Socket m_socket;
+    TcpConnection &m_connection;
+    Socket &m_socket;
     const HttpServerOptions &m_options;
     const StopSignal &m_stop;
     const StopSignal &m_abort;
-    std::atomic<Clock::time_point> m_idleSince; ///< The maximum unless waiting for the client.
-    std::atomic<bool> m_isEvicted = false;
     QByteArray m_buffer;
     QByteArray m_joined; ///< Holds `m_input` if that spans several reads.
     QByteArrayView m_input; ///< Received, but not parsed yet.
@@ -63,7 +56,6 @@ private:
     HttpHeaders m_addedHeaders;
     std::optional<QByteArray> m_wholeBody;
     std::optional<MemorySource> m_wholeBodySource;
-    Clock::time_point m_bodyProgress;
     bool m_owesContinue = false;
     bool m_hasResponded = false;
 };

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/worker_pool.h"
 #include "engine/net/http_exchange.h"
+#include "engine/net/tcp_server.h"
 
 #include <functional>
-#include <memory>
-#include <mutex>
-#include <thread>
 
 namespace millrace {
-
-class HttpConnection;
 
 /// The settings and callbacks of an HttpServer. The callbacks run on its threads, several at once.
 struct HttpServerOptions
@@ -45,25 +40,20 @@ public:
     Result<void> start(HttpServerOptions options);
     /// Closes the port and waits for the handlers and their responses. Requests that are still
     /// arriving are refused with status 503. Returns whether the server was running.
-    bool stop();
+    bool stop() { return m_server.stop(); }
     /// Makes responses fail instead of waiting for their clients, until the next start().
     void interrupt() { m_abort.raise(); }
 
     bool isStopping() const { return m_stop.isRaised(); }
-    int connectionCount() const;
+    int connectionCount() const { return m_server.connectionCount(); }
 
 private:
-    void acceptConnections(Socket listening);
-    bool makeRoom();
-    void remove(const HttpConnection *connection);
+    void serve(TcpConnection &connection);
 
     HttpServerOptions m_options;
     StopSignal m_stop;
     StopSignal m_abort;
-    mutable std::mutex m_mutex;
-    std::vector<std::shared_ptr<HttpConnection>> m_connections; ///< Guarded by m_mutex.
-    std::unique_ptr<WorkerPool> m_pool;
-    std::thread m_acceptor;
+    TcpServer m_server{m_stop};
 };
 
 } // namespace millrace

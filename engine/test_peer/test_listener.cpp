@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/test_peer/test_listener.h"
 
-#include "engine/base/thread_name.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/net/http_parser.h"
@@ -49,57 +48,41 @@ Result<void> TestListener::start(const TestListenerAddress &address)
                      u"The port must be between 1 and 65535, not %1"_s.arg(address.port)};
     if (address.host.isEmpty()) // That would mean all interfaces.
         return Error{ErrorCode::Invalid, u"The local address is empty"_s};
+    const auto failed = [this](const SocketAddress &peer, const Error &error) {
+        TestExchange refused = beginExchange(peer);
+        finish(refused, error.message);
+    };
     if (address.protocol == TestProtocol::Http) {
         const auto ignore = [](const SocketAddress &) {};
         return m_httpServer.start({.address = {address.host, quint16(address.port)},
                                    .name = u"Test Listener"_s,
                                    .handle = [this](HttpExchange &http) { answerHttp(http); },
-                                   .failed =
-                                       [this](const SocketAddress &peer, const Error &error) {
-                                           TestExchange refused = beginExchange(peer);
-                                           finish(refused, error.message);
-                                       },
+                                   .failed = failed,
                                    .connected = ignore,
                                    .disconnected = ignore});
     }
     ASSIGN_OR_RETURN(Socket opened, Socket::listenOn(address.host, quint16(address.port)));
-    const auto listening = std::make_shared<Socket>(std::move(opened));
-    if (!m_mllpThreads.run([this, listening] { acceptMllp(*listening); }).valid())
-        return Error{ErrorCode::Busy, u"No thread could be started for the listener"_s};
-    return {};
+    const auto serve = [this](TcpConnection &connection) {
+        serveMllp(connection);
+        connection.socket().finishSending();
+    };
+    return m_mllpServer.start(std::move(opened),
+                              {.maxConnections = 64,
+                               .whenFull = TcpServerOptions::WhenFull::Close,
+                               .acceptorName = u"Test Listener Acceptor Thread"_s,
+                               .threadName = u"Test Listener Thread"_s,
+                               .serve = serve,
+                               .failed = failed});
 }
 
-void TestListener::acceptMllp(Socket &listening)
-{
-    constexpr int maxConnections = 64;
-    const ThreadName name(u"Test Listener Acceptor Thread"_s);
-    while (!m_stop.isRaised()) {
-        std::optional<Socket> accepted = listening.accept(m_stop);
-        if (!accepted) { // Stopped, or out of file descriptors.
-            m_stop.waitFor(std::chrono::seconds(1));
-            continue;
-        }
-        const auto socket = std::make_shared<Socket>(std::move(*accepted));
-        const auto serve = [this, socket] {
-            serveMllp(*socket);
-            socket->finishSending();
-            --m_mllpConnections;
-        };
-        if (++m_mllpConnections > maxConnections || !m_mllpThreads.run(serve).valid()) {
-            --m_mllpConnections;
-            TestExchange refused = beginExchange(socket->peerAddress());
-            finish(refused, u"there are too many connections"_s);
-        }
-    }
-}
-
-void TestListener::serveMllp(Socket &socket)
+void TestListener::serveMllp(TcpConnection &connection)
 {
     // After this silence, bytes that are not a frame yet are shown: the sender may be waiting.
     constexpr Socket::Timeout incompleteAfter{500};
     const QString incomplete = u"the bytes are not a complete MLLP frame"_s;
-    const ThreadName name(u"Test Listener Thread"_s);
-    const SocketAddress peer = socket.peerAddress();
+    Socket &socket = connection.socket();
+    const SocketAddress &peer = connection.peer();
+    bool isSender = false;
     const FrameFormat format;
     FrameReader reader(format, maxTestMessageBytes);
     QByteArray buffer(64 << 10, Qt::Uninitialized);
@@ -123,7 +106,11 @@ void TestListener::serveMllp(Socket &socket)
             exchange = beginExchange(peer);
         pending.append(received);
         reader.feed(received);
+        if (!isSender)
+            connection.noteProgress(received.size());
         while (const std::optional<QByteArray> content = reader.takeFrame()) {
+            isSender = true;
+            connection.keep();
             const qsizetype end = pending.indexOf(format.end, pending.indexOf(format.start))
                 + format.end.size();
             exchange.message = mllpTestMessage(*content, pending.left(end));

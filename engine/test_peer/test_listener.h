@@ -22,8 +22,7 @@ public:
     const ExchangeLog &log() const { return m_log; }
 
 private:
-    void acceptMllp(Socket &listening);
-    void serveMllp(Socket &socket);
+    void serveMllp(TcpConnection &connection);
     bool answerMllp(Socket &socket, TestExchange &exchange);
     void answerHttp(HttpExchange &http);
     bool waitBeforeReply(TestExchange &exchange, const TestReply &reply);
@@ -32,10 +31,9 @@ private:
     const std::function<TestReply()> m_reply;
     ExchangeLog m_log;
     StopSignal m_stop;
-    std::atomic<int> m_mllpConnections = 0;
     // Declared last because their threads use the other members.
     HttpServer m_httpServer;
-    WorkerPool m_mllpThreads;
+    TcpServer m_mllpServer{m_stop};
 };
 
 } // namespace millrace

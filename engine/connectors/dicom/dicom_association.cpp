@@ -46,15 +46,26 @@ Error peerSent(const QString &what)
 } // namespace
 
 DicomAssociation::DicomAssociation(Socket socket, const DicomLimits &limits, const StopSignal &stop)
-    : m_socket(std::move(socket)), m_limits(limits), m_stop(stop),
-      m_buffer(64 << 10, Qt::Uninitialized)
+    : m_ownSocket(std::move(socket)), m_socket(*m_ownSocket), m_limits(limits), m_stop(stop)
+{
+    setBufferSizes();
+}
+
+DicomAssociation::DicomAssociation(Socket *socket, const DicomLimits &limits,
+                                   const StopSignal &stop)
+    : m_socket(*socket), m_limits(limits), m_stop(stop)
+{
+    setBufferSizes();
+}
+
+void DicomAssociation::setBufferSizes()
 {
     const auto setBufferSize = [this](int option, int bytes) {
         if (bytes > 0)
             setsockopt(m_socket.descriptor(), SOL_SOCKET, option, &bytes, sizeof bytes);
     };
-    setBufferSize(SO_SNDBUF, limits.sendBufferBytes);
-    setBufferSize(SO_RCVBUF, limits.receiveBufferBytes);
+    setBufferSize(SO_SNDBUF, m_limits.sendBufferBytes);
+    setBufferSize(SO_RCVBUF, m_limits.receiveBufferBytes);
 }
 
 DicomAssociation::~DicomAssociation()

@@ -37,6 +37,8 @@ public:
     /// `stop` interrupts all waiting and must outlive this object. A short response is still sent
     /// after it is raised, unless the peer has stopped reading.
     DicomAssociation(Socket socket, const DicomLimits &limits, const StopSignal &stop);
+    /// Uses a socket that must outlive this object too.
+    DicomAssociation(Socket *socket, const DicomLimits &limits, const StopSignal &stop);
     ~DicomAssociation();
     Q_DISABLE_COPY_MOVE(DicomAssociation)
 
@@ -79,6 +81,7 @@ private:
     };
     enum class Part : quint8 { Data, Command };
 
+    void setBufferSizes();
     Result<void> fill(qsizetype size, Socket::Timeout timeout);
     Result<Pdu> readPdu(Socket::Timeout timeout);
     Result<void> writePdu(PduType type, const QByteArray &body);
@@ -91,7 +94,8 @@ private:
     Error reject(quint16 sourceAndReason);
     Error errorOf(SocketOutcome outcome, Socket::Timeout timeout) const;
 
-    Socket m_socket;
+    std::optional<Socket> m_ownSocket;
+    Socket &m_socket;
     const DicomLimits m_limits;
     const StopSignal &m_stop;
     AssociatePdu m_request;
@@ -99,7 +103,7 @@ private:
     quint32 m_peerPduBytes = 0;
     quint16 m_lastMessageId = 0;
     enum class State { Open, Released, Rejected, Ended } m_state = State::Open;
-    QByteArray m_buffer;
+    QByteArray m_buffer{64 << 10, Qt::Uninitialized};
     QByteArray m_input; ///< Received, but not yet taken as a PDU.
     QByteArray m_fragments; ///< The current P-DATA-TF, which is read up to m_fragmentOffset.
     qsizetype m_fragmentOffset = 0;

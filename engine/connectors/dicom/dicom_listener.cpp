@@ -4,8 +4,6 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/base/thread_name.h"
-#include "engine/base/worker_pool.h"
 #include "engine/connectors/dicom/dicom_object.h"
 #include "engine/connectors/dicom/dicom_settings.h"
 #include "engine/connectors/shared_properties.h"
@@ -177,64 +175,50 @@ Result<void> DicomListener::start()
     m_tls = tls;
     m_stop.reset();
     context().connectionChanged(ConnectionState::Idle, endpoint());
-    m_acceptor = std::thread(&DicomListener::acceptConnections, this, std::move(listening));
-    return {};
+    const auto failed = [this](const SocketAddress &peer, const Error &error) {
+        report(peer.text(), error);
+    };
+    const auto closed = [this](const SocketAddress &peer) {
+        context().connectionChanged(ConnectionState::Disconnected, peer.text());
+    };
+    return m_server.start(std::move(listening),
+                          {.maxConnections = maxAssociations,
+                           .acceptorName = threadName(u"Receiver Acceptor"_s),
+                           .threadName = threadName(u"Receiver"_s),
+                           .serve = [this](TcpConnection &connection) { serve(connection); },
+                           .failed = failed,
+                           .closed = closed});
 }
 
 void DicomListener::stop()
 {
     const std::lock_guard lock(m_lifecycle);
-    if (!m_acceptor.joinable())
-        return;
-    m_stop.raise();
-    m_acceptor.join();
-    context().connectionChanged(ConnectionState::Disconnected, endpoint());
+    if (m_server.stop())
+        context().connectionChanged(ConnectionState::Disconnected, endpoint());
 }
 
-void DicomListener::acceptConnections(Socket listening)
+void DicomListener::serve(TcpConnection &connection)
 {
-    const ThreadName name(threadName(u"Receiver Acceptor"_s));
-    WorkerPool receivers;
-    while (!m_stop.isRaised()) {
-        // Beyond the limit, peers wait in the system's backlog.
-        std::optional<Socket> accepted = m_connections < maxAssociations ? listening.accept(m_stop)
-                                                                         : std::nullopt;
-        if (!accepted) {
-            m_stop.waitFor(std::chrono::milliseconds(100));
-            continue;
-        }
-        ++m_connections;
-        const auto socket = std::make_shared<Socket>(std::move(*accepted)); // Tasks are copyable.
-        if (!receivers.run([this, socket] { serve(std::move(*socket)); }).valid()) {
-            --m_connections;
-            report(socket->peerAddress().text(), {ErrorCode::Io, u"no thread could be started"_s});
-        }
-    }
-}
-
-void DicomListener::serve(Socket socket)
-{
-    const ThreadName name(threadName(u"Receiver"_s));
-    const QString peer = socket.peerAddress().text();
+    const QString peer = connection.peer().text();
     context().connectionChanged(ConnectionState::Connected, peer);
-    const Result<void> done = unlessOutOfMemory([&] { return converse(std::move(socket)); });
+    if (!m_server.startTls(connection, m_tls))
+        return;
+    const Result<void> done = unlessOutOfMemory([&] { return converse(connection); });
     // NotFound is a health check that only opens the port.
     if (!done && done.error().code != ErrorCode::Stopped
         && done.error().code != ErrorCode::NotFound)
         report(peer, done.error());
-    --m_connections;
-    context().connectionChanged(ConnectionState::Disconnected, peer);
 }
 
-Result<void> DicomListener::converse(Socket socket)
+Result<void> DicomListener::converse(TcpConnection &connection)
 {
-    RETURN_IF_ERROR(socket.startTls(m_tls, {}, tlsHandshakeTimeout, m_stop));
     DicomAssociation association(
-        std::move(socket), readDicomLimits(properties(), context().limits(), ConnectorMode::Source),
-        m_stop);
+        &connection.socket(),
+        readDicomLimits(properties(), context().limits(), ConnectorMode::Source), m_stop);
     Result<void> outcome = association.accept(m_title, [this](const PresentationContext &proposed) {
         return chooseStorageSyntax(properties(), proposed);
     });
+    connection.keep(); // From here on, the idle timeout applies.
     const ValueMap sourceMap = sourceMapOf(association);
     while (outcome && !m_stop.isRaised()) {
         ASSIGN_OR_RETURN(std::optional<DimseMessage> received, association.receive());

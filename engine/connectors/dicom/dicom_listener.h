@@ -3,10 +3,9 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/dicom/dicom_association.h"
+#include "engine/net/tcp_server.h"
 
-#include <atomic>
 #include <mutex>
-#include <thread>
 
 namespace millrace {
 
@@ -29,14 +28,13 @@ public:
     Result<void> start() override;
     void stop() override;
     QString endpoint() const override { return m_address.text(); }
-    int connectionCount() const override { return m_connections; }
+    int connectionCount() const override { return m_server.connectionCount(); }
 
 private:
     static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);
 
-    void acceptConnections(Socket listening);
-    void serve(Socket socket);
-    Result<void> converse(Socket socket);
+    void serve(TcpConnection &connection);
+    Result<void> converse(TcpConnection &connection);
     Result<void> store(DicomAssociation &association, DimseMessage request,
                        const ValueMap &sourceMap);
     void report(const QString &peer, const Error &error);
@@ -45,10 +43,9 @@ private:
     const SocketAddress m_address;
     const QByteArray m_title;
     std::mutex m_lifecycle; ///< Held while starting and stopping.
-    std::thread m_acceptor;
     SharedTls m_tls; ///< Constant while started.
     StopSignal m_stop;
-    std::atomic<int> m_connections = 0;
+    TcpServer m_server{m_stop};
 };
 
 } // namespace millrace

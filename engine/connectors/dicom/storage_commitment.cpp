@@ -2,10 +2,11 @@
 #include "engine/connectors/dicom/storage_commitment.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/base/thread_name.h"
-#include "engine/base/worker_pool.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_scan.h"
+#include "engine/net/tcp_server.h"
 
 #include <QRandomGenerator>
 #include <QScopeGuard>
@@ -57,16 +58,33 @@ Result<void> StorageCommitment::confirm(DicomAssociation &association, quint8 co
 {
     RETURN_IF_ERROR(request(association, contextId));
     const DicomLimits limits = association.limits();
+    std::mutex reportMutex;
     std::optional<DicomFile> separateReport;
-    WorkerPool pool;
+    TcpServer server(stop);
     const auto endListening = qScopeGuard([&stop] { stop.raise(); });
-    const auto acceptor = [&, name = u"Storage Commitment Thread < "_s + ThreadName::current()] {
-        const ThreadName threadName(name);
-        separateReport = acceptReport(limits, stop);
-        stop.raise();
-    };
-    if (m_listening && !pool.run(acceptor).valid())
-        return Error{ErrorCode::Io, u"no thread could be started"_s};
+    if (m_listening) {
+        constexpr int maxConnections = 16;
+        const auto serve = [&](TcpConnection &connection) {
+            if (!server.startTls(connection, m_tls))
+                return;
+            if (std::optional<DicomFile> received = acceptReport(connection, limits, stop)) {
+                const std::lock_guard lock(reportMutex);
+                separateReport = std::move(received);
+                stop.raise();
+            }
+        };
+        const auto failed = [](const SocketAddress &peer, const Error &error) {
+            Log::warning("connector.dicom", u"Association failure"_s,
+                         {{"peer", peer.text()}, Log::reason(error)});
+        };
+        const QString name = u"Storage Commitment Thread < "_s + ThreadName::current();
+        RETURN_IF_ERROR(server.start(std::move(*m_listening),
+                                     {.maxConnections = maxConnections,
+                                      .acceptorName = name,
+                                      .threadName = name,
+                                      .serve = serve,
+                                      .failed = failed}));
+    }
 
     const Result<DicomFile> report = receiveReport(association);
     if (report)
@@ -74,8 +92,7 @@ Result<void> StorageCommitment::confirm(DicomAssociation &association, quint8 co
     if (m_listening && report.error().code == ErrorCode::Io) // The archive hung up to call back.
         stop.waitFor(limits.messageTimeout.count() > 0 ? limits.messageTimeout
                                                        : Socket::Timeout(-1));
-    stop.raise();
-    pool.shutDown();
+    server.stop();
     return separateReport ? evaluate(*separateReport) : Result<void>(report.error());
 }
 
@@ -116,21 +133,19 @@ Result<DicomFile> StorageCommitment::receiveReport(DicomAssociation &association
     }
 }
 
-std::optional<DicomFile> StorageCommitment::acceptReport(const DicomLimits &limits,
-                                                         const StopSignal &stop)
+std::optional<DicomFile> StorageCommitment::acceptReport(TcpConnection &connection,
+                                                         const DicomLimits &limits,
+                                                         const StopSignal &stop) const
 {
-    while (std::optional<Socket> socket = m_listening->accept(stop)) {
-        if (!socket->startTls(m_tls, {}, tlsHandshakeTimeout, stop))
-            continue;
-        DicomAssociation association(std::move(*socket), limits, stop);
-        if (!association.accept({}, chooseReportSyntax))
-            continue;
-        if (const Result<DicomFile> report = receiveReport(association)) {
-            (void)association.receive(); // Lets the archive release the association.
-            return *report;
-        }
-    }
-    return std::nullopt;
+    DicomAssociation association(&connection.socket(), limits, stop);
+    if (!association.accept({}, chooseReportSyntax))
+        return std::nullopt;
+    connection.keep();
+    const Result<DicomFile> report = receiveReport(association);
+    if (!report)
+        return std::nullopt;
+    (void)association.receive(); // Lets the archive release the association.
+    return *report;
 }
 
 Result<void> StorageCommitment::evaluate(const DicomFile &report) const

@@ -3,6 +3,7 @@
 
 #include "engine/connectors/dicom/dicom_association.h"
 #include "engine/connectors/dicom/dicom_object.h"
+#include "engine/net/tcp_connection.h"
 
 namespace millrace {
 
@@ -26,7 +27,8 @@ public:
 private:
     Result<void> request(DicomAssociation &association, quint8 contextId) const;
     Result<DicomFile> receiveReport(DicomAssociation &association) const;
-    std::optional<DicomFile> acceptReport(const DicomLimits &limits, const StopSignal &stop);
+    std::optional<DicomFile> acceptReport(TcpConnection &connection, const DicomLimits &limits,
+                                          const StopSignal &stop) const;
     Result<void> evaluate(const DicomFile &report) const;
 
     const DicomObject &m_object;

@@ -3,65 +3,51 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/base/thread_name.h"
 
 #include <QScopeGuard>
 
 namespace millrace {
 
-TcpClients::TcpClients(ConnectorContext &context, Socket listening, SharedTls tls, int maxClients)
-    : m_context(context), m_listening(std::move(listening)), m_address(m_listening.localAddress()),
-      m_tls(std::move(tls)), m_maxClients(size_t(maxClients)),
-      m_acceptor([this] { acceptConnections(); })
+TcpClients::TcpClients(ConnectorContext &context, SharedTls tls, int maxClients)
+    : m_context(context), m_tls(std::move(tls)), m_maxClients(size_t(maxClients))
 {}
 
 TcpClients::~TcpClients()
 {
-    m_stop.raise();
-    m_acceptor.join();
-    m_handshakeThreads.shutDown();
+    m_server.stop();
     for (Client &client : m_idle) {
         client.connection.socket.finishSending();
         m_context.connectionChanged(ConnectionState::Disconnected, client.peer);
     }
 }
 
-void TcpClients::acceptConnections()
+Result<void> TcpClients::start(Socket listening)
 {
+    using enum TcpServerOptions::Serving;
     constexpr int maxHandshakes = 64;
-    const ThreadName name(u"TCP Sender Server Acceptor Thread on %1 (%2)"_s.arg(
-        m_context.channelName(), m_context.channelId()));
-    while (!m_stop.isRaised()) {
-        std::optional<Socket> accepted = m_listening.accept(m_stop);
-        if (!accepted) {
-            if (!m_stop.waitFor(Socket::Timeout(100))) // Probably out of file descriptors.
-                reportRejected(m_address.text(), m_listening.errorText());
-            continue;
-        }
-        if (!m_tls) {
-            admit(*std::move(accepted));
-            continue;
-        }
-        const auto socket = std::make_shared<Socket>(*std::move(accepted));
-        const auto handshake = [this, socket] {
-            admit(std::move(*socket));
-            --m_handshakes;
-        };
-        if (++m_handshakes > maxHandshakes || !m_handshakeThreads.run(handshake).valid()) {
-            --m_handshakes;
-            reportRejected(socket->peerAddress().text(), u"too many handshakes are in progress"_s);
-        }
-    }
+    m_address = listening.localAddress();
+    const QString name = u"TCP Sender Server Acceptor Thread on %1 (%2)"_s.arg(
+        m_context.channelName(), m_context.channelId());
+    const auto report = [this](const SocketAddress &peer, const Error &error) {
+        reportRejected(peer.text(), error.message);
+    };
+    return m_server.start(std::move(listening),
+                          {.maxConnections = maxHandshakes,
+                           .serving = m_tls ? InParallel : InOrder,
+                           .acceptorName = name,
+                           .threadName = name,
+                           .serve = [this](TcpConnection &connection) { admit(connection); },
+                           .failed = report});
 }
 
-void TcpClients::admit(Socket socket)
+void TcpClients::admit(TcpConnection &connection)
 {
-    const QString peer = socket.peerAddress().text();
-    if (const auto secured = socket.startTls(m_tls, {}, tlsHandshakeTimeout, m_stop); !secured) {
-        if (secured.error().code != ErrorCode::NotFound && !m_stop.isRaised())
-            reportRejected(peer, secured.error().message);
+    if (!m_server.startTls(connection, m_tls))
         return;
-    }
+    connection.keep();
+    if (connection.wasReplaced())
+        return;
+    const QString peer = connection.peer().text();
     QStringList gone;
     std::unique_lock lock(m_mutex);
     m_idle.remove_if([&gone](Client &client) {
@@ -72,7 +58,7 @@ void TcpClients::admit(Socket socket)
     });
     const bool hasRoom = m_idle.size() + m_inUse < m_maxClients;
     if (hasRoom)
-        m_idle.push_back({PooledConnection{std::move(socket)}, peer});
+        m_idle.push_back({PooledConnection{std::move(connection.socket())}, peer});
     lock.unlock();
 
     for (const QString &each : std::as_const(gone))

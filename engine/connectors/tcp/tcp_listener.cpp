@@ -12,8 +12,6 @@
 #include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
 
-#include <QScopeGuard>
-
 #include <limits>
 
 namespace millrace {
@@ -24,7 +22,6 @@ constexpr char logger[] = "connector.tcp";
 // A stalled peer must not block a thread, or stop(), forever.
 constexpr Socket::Timeout replyStall{30000};
 constexpr Socket::Timeout frameStall{30000};
-constexpr Socket::Timeout acceptPause{100};
 // By default, a TCP Sender waits five seconds for a response.
 constexpr std::chrono::seconds batchPrecedence{3};
 
@@ -187,7 +184,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .defaultValue = "10",
          .label = SpecText::tr("Max connections"),
          .help = SpecText::tr("At this limit, a new connection replaces one that has never sent "
-                              "data, or else is closed."),
+                              "a message and makes no progress, or else is closed."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),
@@ -273,21 +270,29 @@ Result<std::unique_ptr<SourceConnector>> TcpListener::create(ConnectorContext &c
 class TcpListener::Connection
 {
 public:
-    Connection(Socket s, const TcpListenerSettings &settings)
-        : socket(std::move(s)), local(socket.localAddress()), peer(socket.peerAddress()),
+    Connection(TcpConnection &tcp, const TcpListenerSettings &settings)
+        : link(tcp), socket(tcp.socket()), local(socket.localAddress()), peer(tcp.peer()),
           reader(settings.frame, settings.maxFrameBytes),
           buffer(settings.bufferSize, Qt::Uninitialized)
     {}
 
-    Socket socket;
+    // A sender may be idle for any time, so it is never replaced.
+    void markAsSender()
+    {
+        if (!std::exchange(isSender, true))
+            link.keep();
+    }
+
+    TcpConnection &link;
+    Socket &socket;
     const SocketAddress local;
     const SocketAddress peer;
     FrameReader reader;
     QByteArray buffer;
     bool warnedOfIgnoredBytes = false;
     bool reportedIgnoredBytes = false;
-    std::atomic<bool> isSilent = true; // Also used by the acceptor thread.
-    std::atomic<bool> isEvicted = false; // Set by the acceptor thread.
+    bool isSender = false;
+    qsizetype lastReceived = 0; // Bytes.
 };
 
 TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset)
@@ -327,16 +332,10 @@ Result<void> TcpListener::start()
         ASSIGN_OR_RETURN(const SharedTls replyTls, loadTls(context(), TlsRole::Client));
         m_replyTls = replyTls;
     }
-    if (isClient) {
-        m_acceptor = std::thread([this] { keepConnected(); });
-    } else {
-        Result<Socket> listening = Socket::listenOn(m_settings.host, m_settings.port);
-        if (!listening)
-            return listening.error();
-        m_listening = std::make_unique<Socket>(std::move(listening).value());
-        m_pool = std::make_unique<WorkerPool>();
-        m_acceptor = std::thread([this] { acceptConnections(); });
-    }
+    if (isClient)
+        m_client = std::thread([this] { keepConnected(); });
+    else
+        RETURN_IF_ERROR(listen());
     context().connectionChanged(ConnectionState::Idle, endpoint());
     return {};
 }
@@ -344,12 +343,12 @@ Result<void> TcpListener::start()
 void TcpListener::stop()
 {
     const std::lock_guard lock(m_lifecycle);
-    if (!m_acceptor.joinable())
+    if (m_client.joinable()) {
+        m_stop.raise();
+        m_client.join();
+    } else if (!m_server.stop()) {
         return;
-    m_stop.raise();
-    m_acceptor.join();
-    m_listening.reset();
-    m_pool.reset(); // waits for the receiving threads
+    }
     context().connectionChanged(ConnectionState::Disconnected, endpoint());
 }
 
@@ -359,55 +358,23 @@ void TcpListener::halt()
     stop();
 }
 
-// The acceptor thread, server mode.
-void TcpListener::acceptConnections()
+Result<void> TcpListener::listen()
 {
-    const ThreadName name(threadName("TCP Receiver Acceptor"));
-    while (!m_stop.isRaised()) {
-        std::optional<Socket> accepted = m_listening->accept(m_stop);
-        if (!accepted) {
-            if (!m_stop.isRaised()) {
-                Log::warning(logger, u"A connection could not be accepted"_s,
-                             {{"channel", context().channelId()},
-                              Log::reason({ErrorCode::Io, m_listening->errorText()})});
-                m_stop.waitFor(acceptPause); // out of file descriptors, most likely: do not spin
-            }
-            continue;
-        }
-        if (m_connections >= m_settings.maxConnections && !evictSilentConnection()) {
-            failed(accepted->peerAddress().text(),
-                   u"the limit of %1 connections was reached; closed"_s.arg(
-                       m_settings.maxConnections));
-            continue;
-        }
-        ++m_connections;
-        // Shared because std::function must be copyable.
-        const auto socket = std::make_shared<Socket>(*std::move(accepted));
-        const auto started = m_pool->run([this, socket] {
-            const ThreadName receiver(threadName("TCP Receiver"));
-            serve(std::move(*socket));
-            --m_connections;
-        });
-        if (!started.valid()) {
-            --m_connections;
-            failed(socket->peerAddress().text(), u"no thread could be started for it; closed"_s);
-        }
-    }
-}
-
-// Ends the oldest connection that has never sent a byte, so that such peers cannot lock senders
-// out.
-bool TcpListener::evictSilentConnection()
-{
-    const std::lock_guard lock(m_openMutex);
-    for (Connection *connection : m_open) {
-        if (connection->isSilent.exchange(false)) {
-            connection->isEvicted = true;
-            connection->socket.finishReceiving();
-            return true;
-        }
-    }
-    return false;
+    ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(m_settings.host, m_settings.port));
+    const auto receiver = [this](TcpConnection &link) {
+        if (m_server.startTls(link, m_tls))
+            serve(link);
+    };
+    const auto report = [this](const SocketAddress &peer, const Error &error) {
+        failed(peer.text(), error.message);
+    };
+    return m_server.start(std::move(listening),
+                          {.maxConnections = m_settings.maxConnections,
+                           .whenFull = TcpServerOptions::WhenFull::Close,
+                           .acceptorName = threadName("TCP Receiver Acceptor"),
+                           .threadName = threadName("TCP Receiver"),
+                           .serve = receiver,
+                           .failed = report});
 }
 
 // The receiving thread, client mode.
@@ -420,9 +387,10 @@ void TcpListener::keepConnected()
             m_tls, TcpTraffic::TwoWay, m_settings.receiveTimeout, m_stop);
         if (socket) {
             setFailing(false);
-            ++m_connections;
-            serve(std::move(socket).value());
-            --m_connections;
+            TcpConnection link(std::move(socket).value());
+            m_isClientConnected = true;
+            serve(link);
+            m_isClientConnected = false;
         } else if (socket.error().code != ErrorCode::Stopped) {
             setFailing(true);
             failed(endpoint(), u"could not connect: "_s + socket.error().message);
@@ -432,33 +400,14 @@ void TcpListener::keepConnected()
 }
 
 // Serves one connection until it closes. Runs on a receiving thread.
-void TcpListener::serve(Socket socket)
+void TcpListener::serve(TcpConnection &link)
 {
-    Connection connection(std::move(socket), m_settings);
-    {
-        const std::lock_guard lock(m_openMutex);
-        m_open.push_back(&connection);
-    }
-    const auto unregister = qScopeGuard([&] {
-        const std::lock_guard lock(m_openMutex);
-        std::erase(m_open, &connection);
-    });
-    if (m_settings.mode == TcpListenerSettings::Mode::Server && !acceptTls(connection))
-        return;
+    Connection connection(link, m_settings);
     context().connectionChanged(ConnectionState::Connected, connection.peer.text());
     closed(connection,
            context().splitting() == Splitting::Connections ? readBatches(connection)
                                                            : readFrames(connection));
     connection.socket.finishSending();
-}
-
-// A connection counts as silent during its handshake, so a stalled one can be evicted.
-bool TcpListener::acceptTls(Connection &connection)
-{
-    const Result<void> secured = connection.socket.startTls(m_tls, {}, tlsHandshakeTimeout, m_stop);
-    if (!secured && secured.error().code != ErrorCode::NotFound && !m_stop.isRaised())
-        failed(connection.peer.text(), secured.error().message);
-    return secured.ok();
 }
 
 SocketOutcome TcpListener::readFrames(Connection &connection)
@@ -475,6 +424,10 @@ SocketOutcome TcpListener::readFrames(Connection &connection)
         warnOfIgnoredBytes(connection);
         if (reader.isTooLong())
             return SocketOutcome::Failed;
+        if (reader.isInFrame() && reader.endsWithConnection()) // Silence may be what ends it.
+            connection.markAsSender();
+        else if (reader.isInFrame() && !connection.isSender)
+            connection.link.noteProgress(connection.lastReceived);
         // A message that only waits for its timeout is complete, so stopping must not drop it.
         const bool endsWithTimeout = reader.isInFrame() && reader.endsWithConnection()
             && m_settings.receiveTimeout.count() > 0;
@@ -516,11 +469,11 @@ SocketOutcome TcpListener::receive(Connection &connection)
     const SocketOutcome outcome = connection.socket.receive(
         connection.buffer, received, mayIdle ? Socket::Timeout::zero() : m_settings.receiveTimeout,
         m_stop);
-    if (!received.isEmpty())
-        connection.isSilent = false;
+    connection.lastReceived = received.size();
     connection.reader.feed(received);
-    // The peer may have begun to send just as it was evicted. That does not end its message.
-    if (outcome == SocketOutcome::Closed && connection.isEvicted && connection.reader.isInFrame())
+    // The peer may have begun to send just as it was replaced. That does not end its message.
+    if (outcome == SocketOutcome::Closed && connection.link.wasReplaced()
+        && connection.reader.isInFrame())
         return SocketOutcome::Failed;
     return outcome;
 }
@@ -585,6 +538,7 @@ RawMessage TcpListener::envelope(const Connection &connection) const
 
 TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray content)
 {
+    connection.markAsSender();
     RawMessage message = envelope(connection);
     message.content = message.form == ContentForm::Binary ? std::move(content)
                                                           : m_charset.toUtf8(content);
@@ -592,9 +546,9 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
         message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
     Next next = Next::Read;
     const auto answer = [&](const DispatchResult &result) { next = deliver(connection, result); };
-    if (const auto unanswered = context().dispatchOrReply(std::move(message),
-                                                          {answer, batchPrecedence})) {
-        const Result<DispatchResult> &result = *unanswered;
+    if (auto unanswered = context().dispatchOrReply(std::move(message),
+                                                    {answer, batchPrecedence})) {
+        Result<DispatchResult> &result = *unanswered;
         if (!result) {
             // Close without replying, so that the peer cannot assume that the message was accepted.
             failed(
@@ -603,6 +557,9 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
                 result.error().code);
             return Next::Close;
         }
+        // A peer that does not read must not hold up the others.
+        if (result->response && connection.link.mayBlockSending(result->response->message.size()))
+            result->permit.release();
         answer(*result);
     }
     return m_settings.keepConnectionOpen ? next : Next::Close;
@@ -610,6 +567,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
 
 TcpListener::Next TcpListener::handleBatch(Connection &connection)
 {
+    connection.markAsSender(); // Its first messages would be repeated if the frame were cut.
     FrameSource frame(connection.reader, [&] {
         const SocketOutcome outcome = receiveDespiteStop(connection);
         return connection.socket.wasCutOff() ? SocketOutcome::Failed : outcome;
@@ -734,7 +692,7 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
             connection,
             u"a frame of more than %1 bytes, the limit; connection closed, nothing stored"_s.arg(
                 m_settings.maxFrameBytes));
-    else if (outcome == SocketOutcome::Failed && connection.isEvicted)
+    else if (outcome == SocketOutcome::Failed && connection.link.wasReplaced())
         failedInFrame(connection, u"a new connection replaced this one "_s + unfinished);
     else if (outcome == SocketOutcome::Failed)
         failedInFrame(connection, connection.socket.errorText());

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/worker_pool.h"
 #include "engine/channel/spi/connector_type.h"
 #include "engine/channel/spi/retrying_source.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/net/socket.h"
+#include "engine/net/tcp_server.h"
 #include "engine/text/charset.h"
 
 #include <atomic>
@@ -68,7 +67,10 @@ public:
     Delivery respondToRecovered(const Response &response, const ConnectorMessage &source,
                                 std::stop_token halted) override;
     QString endpoint() const override;
-    int connectionCount() const override { return m_connections; }
+    int connectionCount() const override
+    {
+        return m_server.connectionCount() + (m_isClientConnected ? 1 : 0);
+    }
 
 private:
     static std::vector<PropertySpec> propertySpecs();
@@ -78,11 +80,9 @@ private:
     class Connection;
     enum class Next { Read, Close };
 
-    void acceptConnections();
-    bool evictSilentConnection();
+    Result<void> listen();
     void keepConnected();
-    void serve(Socket socket);
-    bool acceptTls(Connection &connection);
+    void serve(TcpConnection &link);
     SocketOutcome readFrames(Connection &connection);
     SocketOutcome readBatches(Connection &connection);
     SocketOutcome receive(Connection &connection);
@@ -108,20 +108,17 @@ private:
     const TcpListenerSettings m_settings;
     const Charset m_charset;
 
-    /// Held while starting and stopping. Guards the next five members, which the acceptor thread
-    /// also uses while it runs.
-    std::mutex m_lifecycle;
-    std::unique_ptr<Socket> m_listening;
-    SharedTls m_tls;
-    SharedTls m_replyTls; ///< For replies on a new connection.
-    std::thread m_acceptor;
-    std::unique_ptr<WorkerPool> m_pool; ///< The receiving threads.
-
     StopSignal m_stop; ///< Stops reading new messages.
     StopSignal m_abort; ///< Also aborts replies and batches in progress.
-    std::atomic<int> m_connections = 0;
-    std::mutex m_openMutex;
-    std::vector<Connection *> m_open; ///< Oldest first. Guarded by m_openMutex.
+    std::atomic<bool> m_isClientConnected = false;
+
+    /// Held while starting and stopping. Guards the members below, which the receiving threads
+    /// also use while they run.
+    std::mutex m_lifecycle;
+    SharedTls m_tls;
+    SharedTls m_replyTls; ///< For replies on a new connection.
+    TcpServer m_server{m_stop};
+    std::thread m_client; ///< The receiving thread in client mode.
 };
 
 } // namespace millrace

@@ -341,9 +341,8 @@ Result<void> TcpSender::listen()
     }
     ASSIGN_OR_RETURN(const quint16 port, readPort(address, "localPort"));
     ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(address.trimmed("localAddress"), port));
-    m_clients = std::make_unique<TcpClients>(context(), std::move(listening), m_tls,
-                                             m_settings.maxConnections);
-    return {};
+    m_clients = std::make_unique<TcpClients>(context(), m_tls, m_settings.maxConnections);
+    return m_clients->start(std::move(listening));
 }
 
 void TcpSender::stop()

@@ -5,9 +5,11 @@
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/model/credentials.h"
 #include "engine/model/message_json.h"
+#include "engine/net/socket.h"
 #include "engine/settings/property_values.h"
 #include "tests/engine/connectors/connector_fixture.h"
 #include "tests/engine/connectors/faulty_peer.h"
+#include "tests/engine/connectors/hostile_clients.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
@@ -43,6 +45,7 @@ struct Participant
         testedElsewhere = json[u"testedElsewhere"_s].toObject().keys();
         request = json[u"request"_s].toString().toLatin1();
         received = json[u"received"_s].toString(u"good"_s).toUtf8();
+        maxConnections = json[u"maxConnections"_s].toInt();
     }
 
     bool isValid = false;
@@ -52,6 +55,7 @@ struct Participant
     QStringList testedElsewhere;
     QByteArray request;
     QByteArray received;
+    int maxConnections = 0;
 };
 
 constexpr char secret[] = "marked-s3cret";
@@ -280,6 +284,37 @@ class tst_Conformance : public QObject
         pipeline.channel().stop();
     }
 
+    // Like any sender, this tries again if the listener closes the connection.
+    void verifyDelivers(qsizetype number)
+    {
+        const QByteArray &request = m_subject->participant().request;
+        const QDeadlineTimer deadline(pollTimeoutMs);
+        for (bool isAnswered = false; !isAnswered;) {
+            QVERIFY(!deadline.hasExpired());
+            const StopSignal never;
+            const Socket::Timeout patience(pollTimeoutMs);
+            Socket client =
+                Socket::connectTo(u"127.0.0.1"_s, m_subject->port, {}, 0, patience, never).value();
+            client.send(request, patience, never);
+            QByteArray buffer(1, '\0');
+            QByteArrayView reply;
+            isAnswered = client.receive(buffer, reply, patience, never) == SocketOutcome::Done;
+            if (isAnswered)
+                QVERIFY(m_subject->pipeline.waitForSends(number));
+        }
+    }
+
+    // Deploys a listener that answers with `replyBytes`. Returns false for other connectors.
+    bool deployListener(int replyBytes = 2)
+    {
+        if (!m_subject->isSource() || !m_subject->uses(ExternalResource::Kind::Listens))
+            return false;
+        m_subject->pipeline.globalMap().put(u"reply"_s, QString(replyBytes, u'x'));
+        m_subject->pipeline.config.scripts.postprocessing = u"return $g('reply');"_s;
+        m_subject->apply({"sourceConnectorProperties/responseVariable=Postprocessor"});
+        return QTest::qCompare(m_subject->deploy(), QString(), "error", "none", __FILE__, __LINE__);
+    }
+
 private Q_SLOTS:
     // Each test function runs once for each registered connector.
     void initTestCase_data()
@@ -346,6 +381,39 @@ private Q_SLOTS:
             QVERIFY(!message.connectorMessages.back().processingError.isEmpty());
             QVERIFY(!subject.exposed(message).contains(secret));
         }
+    }
+
+    void servesDespiteAFloodOfSilentPeers()
+    {
+        if (!deployListener())
+            return;
+        QVERIFY(m_subject->participant().maxConnections > 0);
+        const HostileClients silent(m_subject->port, m_subject->participant().maxConnections + 200);
+        verifyDelivers(1);
+    }
+
+    void servesDespiteTricklingPeers()
+    {
+        if (!deployListener())
+            return;
+        const Participant &participant = m_subject->participant();
+        HostileClients slow(
+            m_subject->port, participant.maxConnections,
+            participant.request.first(std::min<qsizetype>(participant.request.size() - 3, 8)));
+        slow.trickle();
+        verifyDelivers(1);
+    }
+
+    // The channel has one processing thread, and the reply is larger than the system's buffers.
+    void servesDespiteAPeerThatDoesNotRead()
+    {
+        if (!deployListener(8 << 20))
+            return;
+        const auto halt = qScopeGuard([this] { m_subject->pipeline.channel().halt(); });
+        const HostileClients deaf(m_subject->port, 1, m_subject->participant().request);
+        QVERIFY(m_subject->pipeline.waitForSends(1));
+        verifyDelivers(2);
+        QCOMPARE(m_subject->pipeline.events().filter(u"not read"_s), QStringList());
     }
 
     // Nothing but the halt ends the wait, so a connector that ignores it hangs this test.

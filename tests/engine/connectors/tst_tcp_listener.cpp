@@ -420,6 +420,43 @@ private Q_SLOTS:
         QVERIFY(silent.waitForClose());
     }
 
+    void aConnectionWithoutAMessageMakesRoom_data()
+    {
+        QTest::addColumn<QByteArray>("sent");
+        QTest::newRow("line feed") << QByteArray("\n");
+        QTest::newRow("unfinished frame") << QByteArray("\013abc");
+    }
+
+    void aConnectionWithoutAMessageMakesRoom()
+    {
+        QFETCH(const QByteArray, sent);
+        Listener listener({"maxConnections=2"});
+        MllpClient idle(listener.port);
+        QCOMPARE(idle.ask("1"), QByteArray("1"));
+        MllpClient stalled(listener.port);
+        QVERIFY(stalled.sendRaw(sent));
+        const QDeadlineTimer deadline(pollTimeoutMs);
+        while (MllpClient(listener.port).ask("2") != QByteArray("2"))
+            QVERIFY(!deadline.hasExpired());
+        QVERIFY(stalled.waitForClose());
+        QCOMPARE(idle.ask("3"), QByteArray("3"));
+        QCOMPARE(listener.received().size(), 3u);
+    }
+
+    void aMessageThatEndsWithItsConnectionIsNotReplaced()
+    {
+        Listener listener({"maxConnections=1", "transmissionModeProperties/pluginPointName=Basic",
+                           "transmissionModeProperties/startOfMessageBytes=",
+                           "transmissionModeProperties/endOfMessageBytes="});
+        MllpClient slow(listener.port);
+        QVERIFY(slow.sendRaw("plain"));
+        QVERIFY(MllpClient(listener.port).waitForClose());
+        QVERIFY(slow.sendRaw(" text"));
+        slow.finishSending();
+        QVERIFY(slow.waitForClose());
+        QCOMPARE(listener.received().at(0).content, QByteArray("plain text"));
+    }
+
     void oneMessageAConnection()
     {
         Listener listener({"keepConnectionOpen=false"});

@@ -121,6 +121,22 @@ private Q_SLOTS:
         QVERIFY(harness.status(stalled) != 200);
     }
 
+    void stalledUploadMakesRoom()
+    {
+        Harness harness;
+        harness.options.maxConnections = 1;
+        const auto readWhole = [](HttpExchange &exchange) {
+            if (const auto body = exchange.readBody(10); !body)
+                return exchange.refuse(body.error());
+            (void)exchange.respond({});
+        };
+        QVERIFY(harness.start(readWhole).ok());
+        Socket stalled = harness.send("PUT / HTTP/1.0\r\nContent-Length: 2\r\n\r\nx");
+        Socket client = harness.send("GET / HTTP/1.0\r\n\r\n");
+        QCOMPARE(harness.status(client), 200);
+        QVERIFY(harness.status(stalled) != 200);
+    }
+
     void headersSurviveStorageAndMasking()
     {
         const MultiMap::Pairs pairs = {

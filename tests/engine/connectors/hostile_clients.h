@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/stoppable_sleep.h"
+#include "tests/support/mllp_peer.h"
+
+#include <list>
+
+namespace millrace::test {
+
+/// Connects many clients to a loopback port, none of which ever reads.
+class HostileClients
+{
+public:
+    /// Each client sends `start`.
+    HostileClients(quint16 port, int count, const QByteArray &start = {})
+    {
+        for (int i = 0; i < count; ++i)
+            m_clients.emplace_back(port).sendRaw(start);
+    }
+
+    /// Makes each client send five more bytes per second.
+    void trickle()
+    {
+        m_thread = std::jthread([this](const std::stop_token &stop) {
+            while (sleepUnlessStopped(std::chrono::milliseconds(200), stop)) {
+                for (MllpClient &client : m_clients)
+                    client.sendRaw("x");
+            }
+        });
+    }
+
+private:
+    std::list<MllpClient> m_clients;
+    std::jthread m_thread;
+};
+
+} // namespace millrace::test
