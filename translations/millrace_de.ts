@@ -7395,6 +7395,10 @@
         <translation>%1: %2 nicht zugestellt</translation>
     </message>
     <message>
+        <source>Failed and not resolved: %1</source>
+        <translation>Fehlgeschlagen und nicht erledigt: %1</translation>
+    </message>
+    <message>
         <source>The undelivered messages could not be counted. %1</source>
         <translation>Die nicht zugestellten Nachrichten konnten nicht gezählt werden. %1</translation>
     </message>
@@ -10182,8 +10186,8 @@
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>The workspace and its files differ. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Tools &gt; Files for git.</source>
-        <translation>Der Arbeitsbereich und seine Dateien unterscheiden sich. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Extras &gt; Dateien für Git.</translation>
+        <source>The files do not match the workspace or its queued messages. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Tools &gt; Files for git.</source>
+        <translation>Die Dateien passen nicht zum Arbeitsbereich oder zu seinen wartenden Nachrichten. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Extras &gt; Dateien für Git.</translation>
     </message>
 </context>
 <context>

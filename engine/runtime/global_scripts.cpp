@@ -93,8 +93,10 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts, RevisionCau
 WorkspaceCode GlobalScripts::savedDeployCode() const
 {
     WorkspaceCode code;
-    if (const QString script = texts().deploy; !isEmptyScript(script)) {
-        code.globalScripts.deploy = script;
+    const ChannelScripts saved = texts();
+    if (!isEmptyScript(saved.deploy) || !isEmptyScript(saved.undeploy)) {
+        code.globalScripts.deploy = saved.deploy;
+        code.globalScripts.undeploy = saved.undeploy;
         code.libraries = m_workspace.libraries();
     }
     return code;
@@ -102,14 +104,21 @@ WorkspaceCode GlobalScripts::savedDeployCode() const
 
 void GlobalScripts::runDeploy(const WorkspaceCode &code)
 {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_deployedCode = code;
+    }
     run(u"Global deploy script"_s, CodeContext::GlobalDeploy, code.globalScripts.deploy,
         code.libraries, ErrorEventType::DeployScript);
 }
 
 void GlobalScripts::runUndeploy()
 {
-    run(u"Global undeploy script"_s, CodeContext::GlobalUndeploy, texts().undeploy,
-        m_workspace.libraries(), ErrorEventType::UndeployScript);
+    std::unique_lock lock(m_mutex);
+    const WorkspaceCode code = m_deployedCode;
+    lock.unlock();
+    run(u"Global undeploy script"_s, CodeContext::GlobalUndeploy, code.globalScripts.undeploy,
+        code.libraries, ErrorEventType::UndeployScript);
 }
 
 // Compiles on each run, because these scripts run rarely and may have changed.

@@ -45,13 +45,13 @@ public:
     Result<QStringList> save(const ChannelScripts &texts, RevisionCause cause = {},
                              const Original<ChannelScripts> &original = {});
 
-    /// Returns the saved deploy script with the libraries of all channels, or nothing if it is
-    /// empty.
+    /// Returns the saved deploy and undeploy scripts with the libraries of all channels, or nothing
+    /// if both are empty.
     WorkspaceCode savedDeployCode() const;
     /// Runs the deploy script of `code` on the calling thread. An error is logged and published for
     /// alerts, but does not prevent deployment.
     void runDeploy(const WorkspaceCode &code);
-    /// Runs the saved undeploy script in the same way.
+    /// Runs the undeploy script of the code that runDeploy() was given last, in the same way.
     void runUndeploy();
     /// Aborts the scripts that are running.
     void interrupt();
@@ -70,6 +70,7 @@ private:
     std::mutex m_saveMutex; ///< Serializes saves. Locked before m_mutex.
     mutable std::mutex m_mutex;
     ChannelScripts m_texts; ///< Guarded by m_mutex.
+    WorkspaceCode m_deployedCode; ///< Guarded by m_mutex.
     int m_version = 0; ///< Guarded by m_mutex.
     std::stop_source m_halt = newStopSource(); ///< For the running scripts. Guarded by m_mutex.
 };

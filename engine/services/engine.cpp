@@ -337,7 +337,8 @@ struct Engine::Components
          channelService,
          deploymentService,
          undelivered,
-         {documents, publisherService, as4Handler.configuration(), as4Service}},
+         *store,
+         {documents, publisherService, as4Handler.configuration(), as4Handler.msh(), as4Service}},
         events,
         options.dataDir};
     const EngineServices services{

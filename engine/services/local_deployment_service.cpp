@@ -37,7 +37,7 @@ LocalDeploymentService::LocalDeploymentService(ChannelDeployer &deployer,
 QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vector<ChannelId> &ids)
 {
     return m_runner.run([this, ids]() -> Result<DeploymentReview> {
-        const QStringList differences = m_folder.readDifferences(ids);
+        const QStringList differences = m_folder.checkBeforeDeploying(ids);
         return DeploymentReview{differences, m_compiler.review(ids), m_changes.find(ids)};
     });
 }

@@ -211,6 +211,12 @@ QFuture<Result<QStringList>> LocalFolderService::differences(const std::vector<C
     return m_runner.run([this, ids]() -> Result<QStringList> { return readDifferences(ids); });
 }
 
+QStringList LocalFolderService::checkBeforeDeploying(const std::vector<ChannelId> &ids)
+{
+    const QStringList differences = readDifferences(ids);
+    return status().folder.isEmpty() ? differences : m_items.endangeredQueues(ids) + differences;
+}
+
 QStringList LocalFolderService::readDifferences(const std::vector<ChannelId> &ids)
 {
     constexpr int maxReadings = 5;

@@ -43,8 +43,9 @@ public:
     QFuture<Result<void>> setAside(const QString &item) override;
     QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) override;
 
-    /// Like differences(), but blocks.
-    QStringList readDifferences(const std::vector<ChannelId> &ids);
+    /// Like differences(), but blocks. If a folder is linked, the result begins with
+    /// FolderItems::endangeredQueues(), because branches give their destinations the same numbers.
+    QStringList checkBeforeDeploying(const std::vector<ChannelId> &ids);
     /// Like differences(), as of the last synchronization.
     QStringList knownDifferences(const std::vector<ChannelId> &ids) const;
     /// Returns a counter that increases whenever knownDifferences() may have changed.
@@ -53,6 +54,7 @@ public:
 private:
     using Decision = std::function<Result<void>(FolderIssue)>;
     Result<void> decide(const QString &item, const Decision &decision);
+    QStringList readDifferences(const std::vector<ChannelId> &ids);
 
     // These methods require m_syncMutex.
     Result<void> saveLink(const QString &folder);

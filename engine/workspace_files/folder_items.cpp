@@ -11,6 +11,7 @@
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/runtime/monitoring/undelivered_account.h"
+#include "engine/store/message_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
@@ -85,19 +86,23 @@ bool actsBeforeDeployment(const ChannelRepository::ConfigPtr &trusted, const Cha
         && (pruningOf(*trusted) != pruningOf(next) || (trusted->enabled && !next.enabled));
 }
 
-// Returns the code that runs when a channel is deployed, in order.
+// Returns the code that the deployment of a channel puts into use, in order.
 auto codeRunBy(const ChannelId &id, const std::vector<CodeTemplateLibrary> &libraries,
                const ChannelScripts &globalScripts)
 {
     std::vector<std::pair<QByteArray, std::set<CodeContext>>> code;
     for (const CodeTemplate &each : codeTemplatesOf(id, libraries))
         code.emplace_back(each.code, each.contexts);
-    if (isEmptyScript(globalScripts.deploy))
-        return code;
-    for (const CodeTemplate &each : codeTemplatesOf(libraries)) {
-        if (each.contexts.contains(CodeContext::GlobalDeploy))
-            code.emplace_back(each.code, each.contexts);
-    }
+    const auto addCodeOf = [&](const QString &script, CodeContext context) {
+        if (isEmptyScript(script))
+            return;
+        for (const CodeTemplate &each : codeTemplatesOf(libraries)) {
+            if (each.contexts.contains(context))
+                code.emplace_back(each.code, each.contexts);
+        }
+    };
+    addCodeOf(globalScripts.deploy, CodeContext::GlobalDeploy);
+    addCodeOf(globalScripts.undeploy, CodeContext::GlobalUndeploy);
     return code;
 }
 
@@ -107,6 +112,34 @@ bool hasConnectorNamed(const ChannelConfig &channel, QStringView prefix)
         return connector.transportName.startsWith(prefix);
     };
     return matches(channel.source) || std::ranges::any_of(channel.destinations, matches);
+}
+
+// Returns the names under which the oldest and the newest message of a queue were stored.
+Result<QStringList> namesInQueue(MessageReader &reader, const ChannelId &id, MetaDataId connector)
+{
+    ASSIGN_OR_RETURN(const QueueExtent extent,
+                     reader.queueExtent(id, connector, MessageStatus::Queued));
+    QStringList names;
+    for (const MessageId message : {extent.lowest, extent.highest}) {
+        const ConnectorMessageQuery query{
+            .channelId = id, .metaDataId = connector, .after = message - 1, .limit = 1};
+        ASSIGN_OR_RETURN(const auto found, reader.connectorMessages(query));
+        if (!found.empty() && !names.contains(found.front().connectorName))
+            names << found.front().connectorName;
+    }
+    return names;
+}
+
+// Returns what `destination`, which may be null, does wrong with messages queued for `name`.
+QString dangerToQueue(const QString &name, const ConnectorConfig *destination)
+{
+    if (!destination)
+        return u"would stay unsent, because that destination is missing"_s;
+    const bool hasQueue = destination->enabled
+        && DestinationSettings::from(destination->properties).queueEnabled;
+    if (!hasQueue)
+        return u"would stay unsent, because \"%1\" or its queue is off"_s.arg(destination->name);
+    return destination->name == name ? QString() : u"would go to \"%1\""_s.arg(destination->name);
 }
 
 } // namespace
@@ -172,6 +205,36 @@ std::vector<ChannelId> FolderItems::channelsAffectedBy(
             ids.push_back(channel->id);
     }
     return ids;
+}
+
+// The sentences have no counts, because an accepted review is compared with the next one.
+QStringList FolderItems::endangeredQueues(const std::vector<ChannelId> &ids) const
+{
+    const std::unique_ptr<MessageReader> reader = m_sources.messages.openReader();
+    QStringList sentences;
+    for (const ChannelRepository::ConfigPtr &channel : m_sources.channels.all()) {
+        if (ids.empty() ? !channel->enabled : std::ranges::count(ids, channel->id) == 0)
+            continue;
+        const ChannelStatistics statistics = m_sources.messages.statistics(channel->id);
+        for (const auto &[connector, counts] : statistics.connectors) {
+            if (connector == sourceMetaDataId || counts.current.queued == 0)
+                continue;
+            const Result<QStringList> names = namesInQueue(*reader, channel->id, connector);
+            if (!names) {
+                sentences << u"%1: a queue cannot be read. %2"_s.arg(channel->name,
+                                                                     names.error().message);
+                continue;
+            }
+            for (const QString &name : *names) {
+                const QString danger = dangerToQueue(name, channel->connector(connector));
+                if (!danger.isEmpty()) {
+                    sentences << u"%1: the messages queued for \"%2\" %3"_s.arg(channel->name, name,
+                                                                                danger);
+                }
+            }
+        }
+    }
+    return sentences;
 }
 
 // Only libraries keep their order, because it decides which of two equally named functions is used.
@@ -346,6 +409,9 @@ Result<void> FolderItems::checkNothingUndelivered(const ChannelId &id) const
         if (item.channelId == id)
             queues << u"%1 in %2"_s.arg(QString::number(item.waiting + item.failed), item.name);
     }
+    const auto attention = findItemBy(work.channels, &ChannelAttention::channelId, id);
+    if (attention && attention->failed > 0)
+        queues << u"%1 failed and not resolved"_s.arg(attention->failed);
     if (!queues.isEmpty()) {
         return Error{ErrorCode::Conflict,
                      u"The channel has undelivered messages: %1."_s.arg(queues.join(u", "_s))};

@@ -12,6 +12,7 @@ class ChannelRepository;
 class ChannelService;
 class DeploymentService;
 class GlobalScripts;
+class MessageStore;
 class TestRepository;
 class UndeliveredAccount;
 class WorkspaceFiles;
@@ -38,6 +39,7 @@ public:
         ChannelService &channelService;
         DeploymentService &deployment;
         UndeliveredAccount &undelivered;
+        MessageStore &messages;
         MessagingItems messaging;
     };
     /// Whether the user has agreed to a change that can affect trusted channels.
@@ -57,6 +59,10 @@ public:
     /// for one that is missing.
     std::vector<ChannelId> channelsAffectedBy(const FolderKey &key,
                                               const Result<const FolderItem *> &proposed) const;
+
+    /// Returns a sentence for each queue whose messages the saved version of one of these channels
+    /// would give to a destination of another name, or leave behind. No IDs means the enabled ones.
+    QStringList endangeredQueues(const std::vector<ChannelId> &ids) const;
 
     /// Replaces `current`, which is a result of find(), with `proposed`, and updates it, also after
     /// a partial failure. A changed channel needs review, unless `trust` says otherwise, and keeps

@@ -99,6 +99,27 @@ QStringList possibleSecretsIn(const FoundItem &found)
     return places;
 }
 
+// The repository's error would not say that the other channel is one of another branch.
+void explainNamesSetAside(std::vector<FolderIssue> &issues)
+{
+    for (FolderIssue &issue : issues) {
+        if (issue.kind != FolderIssue::Kind::Error || issue.itemKind != FolderItemKind::Channel
+            || !issue.files)
+            continue;
+        for (const FolderIssue &other : issues) {
+            if (other.kind != FolderIssue::Kind::SetAside
+                || other.name != issue.files->trimmed("name"))
+                continue;
+            issue.error =
+                u"%1: the name \"%2\" belongs to a channel that is set aside (%3). Rename or delete that one."_s
+                    .arg(issue.path, other.name, other.item);
+            // A command that names the channel finds the one that is set aside.
+            issue.channels.insert(issue.channels.end(), other.channels.begin(),
+                                  other.channels.end());
+        }
+    }
+}
+
 } // namespace
 
 FolderSync::FolderSync(const QString &folder, FolderItems &items, ConfigurationStore &store,
@@ -211,6 +232,7 @@ FolderStatus FolderSync::synchronize(Direction direction)
         if (pair.found)
             status.possibleSecrets += possibleSecretsIn(*pair.found);
     }
+    explainNamesSetAside(status.issues);
     if (const Result<void> saved = saveAgreed(*pairs); !saved)
         status.error = saved.error().message;
     return status;

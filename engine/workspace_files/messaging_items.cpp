@@ -3,6 +3,7 @@
 
 #include "engine/api/as4_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/as4/msh.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/publisher/publisher.h"
@@ -139,6 +140,16 @@ Result<void> MessagingItems::replaceAs4(const PropertyTree &document) const
 {
     ASSIGN_OR_RETURN(as4::Configuration wanted, as4::configurationFromJson(as4FileOf(document)));
     const auto before = m_as4.current();
+    // The service checks this too, but only after the earlier profiles are gone.
+    for (const as4::Profile &old : before->profiles) {
+        const auto next = findItemBy(wanted.profiles, &as4::Profile::name, old.name);
+        const bool mustBeIdle = !next || next->direction != old.direction
+            || next->binding != old.binding;
+        if (mustBeIdle && m_msh.hasUnfinishedTransfers(old.name)) {
+            return Error{ErrorCode::Busy,
+                         u"The profile \"%1\" has unfinished transfers"_s.arg(old.name)};
+        }
+    }
     for (as4::Profile &profile : wanted.profiles) {
         const auto old = findItemBy(before->profiles, &as4::Profile::name, profile.name);
         if (profile.pullUser.isEmpty()

@@ -10,6 +10,9 @@ class As4ConfigurationStore;
 class As4Service;
 class PublisherService;
 
+namespace as4 {
+class Msh;
+}
 namespace publisher {
 class Publisher;
 }
@@ -28,8 +31,8 @@ class MessagingItems
 public:
     /// The arguments must outlive this object and its copies.
     MessagingItems(const publisher::Publisher &publisher, PublisherService &publisherService,
-                   const As4ConfigurationStore &as4, As4Service &as4Service)
-        : m_publisher(publisher), m_publisherService(publisherService), m_as4(as4),
+                   const As4ConfigurationStore &as4, const as4::Msh &msh, As4Service &as4Service)
+        : m_publisher(publisher), m_publisherService(publisherService), m_as4(as4), m_msh(msh),
           m_as4Service(as4Service)
     {}
 
@@ -40,13 +43,14 @@ public:
 
     PropertyTree as4() const;
     /// A profile keeps its password unless its URL changes. Otherwise it gets one that nobody
-    /// knows.
+    /// knows. Changes nothing if a profile that must be idle has unfinished transfers.
     Result<void> replaceAs4(const PropertyTree &document) const;
 
 private:
     const publisher::Publisher &m_publisher;
     PublisherService &m_publisherService;
     const As4ConfigurationStore &m_as4;
+    const as4::Msh &m_msh;
     As4Service &m_as4Service;
 };
 

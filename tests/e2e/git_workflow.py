@@ -10,6 +10,7 @@ import tarfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
+from as4_partner import Partner
 from driver import TESTS, StartupError
 from git_folders import TEMPLATE, GitSandbox, commit, dose, git
 from harness import check, expect, main
@@ -36,6 +37,26 @@ def add_test(w, expected):
     test.mkdir(parents=True, exist_ok=True)
     content = {"name": "One", "input": "x", "maps": [], "expected": expected}
     (test / "test.json").write_text(json.dumps(content | {"ignore": ["source/response", "d1"]}))
+
+
+def replace_in(file, old, new):
+    assert old in file.read_text()
+    file.write_text(file.read_text().replace(old, new))
+
+
+def write_global_script(w, name, text):
+    scripts = w.repo / "global-scripts"
+    scripts.mkdir(exist_ok=True)
+    (scripts / "scripts.xml").write_text(
+        f'<globalScripts><{name}Script millraceFile="{name}.js"/></globalScripts>'
+    )
+    (scripts / f"{name}.js").write_text(text)
+
+
+def queue_messages(w, count):
+    w.run("stop", *LAB, "--destination", "1")
+    for _ in range(count):
+        w.result("lab")
 
 
 @check
@@ -88,17 +109,12 @@ def a_pull_is_read_before_deploying(w):
 def a_restart_restores_what_was_running(w):
     w.create(w.channel_xml("lab", [("dose", "msg = dose(5) + $g('site');")]))
     w.run("folder", "--trust")
-    scripts = w.repo / "global-scripts"
-    scripts.mkdir()
-    (scripts / "scripts.xml").write_text(
-        '<globalScripts><deployScript millraceFile="deploy.js"/></globalScripts>'
-    )
-    (scripts / "deploy.js").write_text("$g('site', ' live');")
+    write_global_script(w, "deploy", "$g('site', ' live');")
     w.serve(options=["--deploy-all"])
     expect(w.result("lab"), "5 mg live")
     w.step_file("lab", "dose").write_text("msg = dose(6) + $g('site');")
     (w.repo / TEMPLATE).write_text(dose("ug"))
-    (scripts / "deploy.js").write_text("$g('site', ' draft');")
+    write_global_script(w, "deploy", "$g('site', ' draft');")
     w.run("folder")
     w.kill()
     for _ in range(2):
@@ -140,9 +156,7 @@ def changing_branches_loses_no_message(w):
     w.serve(options=["--deploy-all"])
 
     def queue_and_switch():
-        w.run("stop", *LAB, "--destination", "1")
-        for _ in range(3):
-            w.result("lab")
+        queue_messages(w, 3)
         git(w.repo, "switch", "without")
 
     queue_and_switch()
@@ -163,6 +177,133 @@ def changing_branches_loses_no_message(w):
     queue_and_switch()
     w.run("folder", "--take", "channel:lab", "--discard-undelivered")
     expect(w.states(), {})
+
+
+@check
+def another_branch_does_not_take_over_a_queue(w):
+    dosing(w)
+    w.run("folder", "--trust")
+    file = w.repo / "channels/lab/channel.xml"
+    replace_in(file, "<name>none<", "<name>pharmacy<")
+    commit(w.repo)
+    w.serve(options=["--deploy-all"])
+    queue_messages(w, 2)
+    for branch, old, new, danger in [
+        ("absent", "<metaDataId>1<", "<metaDataId>2<", "that destination is missing"),
+        ("unqueued", "<queueEnabled>true<", "<queueEnabled>false<", "its queue is off"),
+        ("insurer", "<name>pharmacy<", "<name>insurer<", 'would go to "insurer"'),
+    ]:
+        git(w.repo, "switch", "-c", branch, "main")
+        replace_in(file, old, new)
+        commit(w.repo)
+        for command in ["deploy", *LAB], ["redeploy"]:
+            said = w.run(*command, code=1).stderr
+            assert 'lab: the messages queued for "pharmacy"' in said and danger in said, said
+        w.run("export", *LAB)
+    w.run("undeploy", *LAB)  # This deletes the record of the deployment.
+    assert danger in w.run("start", *LAB, code=1).stderr
+    w.serve(options=["--deploy-all"])
+    assert danger in (w.data / "serve.log").read_text()
+    expect(w.states(), {"lab": "UNDEPLOYED"})
+    git(w.repo, "switch", "main")
+    w.run("deploy", *LAB)
+    w.wait_until_sent("lab", 2)
+
+    queue_messages(w, 1)
+    git(w.repo, "switch", "insurer")
+    w.run("deploy", *LAB, "--ignore-files")
+    w.wait_until_sent("lab", 3)
+    w.run("deploy", *LAB)
+
+
+@check
+def without_a_folder_a_destination_with_queued_messages_can_be_renamed(w):
+    xml = w.channel_xml("lab", [])
+    w.serve(w.file(xml))
+    w.run("stop", *LAB, "--destination", "1")
+    w.send("lab", b">")
+    w.imports(xml.replace("<name>none<", "<name>renamed<"), "--replace")
+    w.run("deploy", *LAB)
+    w.wait_until_sent("lab", 1)
+
+
+@check
+def failed_messages_count_as_undelivered(w):
+    dosing(w, destination=("JavaScript Writer", "JavaScriptDispatcher", {"script": "throw 'no';"}))
+    replace_in(w.repo / "channels/lab/channel.xml", "<queueEnabled>true<", "<queueEnabled>false<")
+    w.serve(options=["--deploy-all"])
+    w.result("lab")
+    shutil.rmtree(w.repo / "channels/lab")
+    assert "1 failed" in w.run("folder", "--take", "channel:lab", code=1).stderr
+    expect(w.messages("lab")[0]["connectorMessages"][1]["status"], "ERROR")
+    w.run("folder", "--take", "channel:lab", "--discard-undelivered")
+    expect(w.states(), {})
+
+
+@check
+def only_a_deployed_global_undeploy_script_runs(w):
+    dosing(w)
+    w.run("folder", "--trust")
+    write_global_script(w, "undeploy", w.mark("live"))
+    w.serve(options=["--deploy-all"])
+    write_global_script(w, "undeploy", w.mark("draft"))
+    w.run("folder")
+    w.serve()
+    expect(w.take_marks(), {"live"})
+    w.run("undeploy", *LAB)
+    expect(w.take_marks(), {"live"})
+    w.run("deploy", *LAB)
+    w.run("undeploy", *LAB)
+    expect(w.take_marks(), {"draft"})
+
+
+@check
+def a_lost_folder_does_not_prevent_a_start(w):
+    def restart():
+        w.serve(options=["--deploy-all"])
+        expect(w.result("lab"), "5 mg")
+        w.engine.stop()
+        return (w.data / "serve.log").read_text()
+
+    dosing(w)
+    assert "folder --link" not in restart()
+    w.repo = w.repo.rename(w.folder / "elsewhere")
+    assert "folder --link" in restart()
+    w.run("folder", "--link", w.repo)
+    w.data = w.data.rename(w.folder / "restored")
+    assert "moved or copied" in restart()
+    w.run("folder", "--link", w.repo)
+    assert "folder --link" not in restart()
+
+
+@check
+def a_name_that_is_set_aside_is_explained(w):
+    dosing(w)
+    w.serve(options=["--deploy-all"])
+    replace_in(w.repo / "channels/lab/channel.xml", "<id>lab<", "<id>other<")
+    w.attempt("folder", "--set-aside", "channel:lab")
+    for command in ["folder"], ["deploy", *LAB], ["redeploy"], ["export", *LAB]:
+        said = w.run(*command, code=1).stderr
+        assert "set aside (channel:lab). Rename or delete" in said, said
+        assert "--ignore-files" not in said, said
+    w.run("folder", "--take", "channel:lab")
+    w.run("deploy", *LAB)
+    expect(w.result("lab"), "5 mg")
+
+
+@check
+def a_busy_as4_profile_keeps_the_others_from_being_removed(w):
+    dosing(w)
+    us = Partner(w, "us")
+    profiles = [us.profile(n, "outbound", "us", us.url, action=n) for n in ("a-idle", "b-busy")]
+    us.configure({"retry": {"count": 1000}}, *profiles)
+    w.serve()
+    us.run("as4", "test", "b-busy")  # Nobody listens.
+    w.run("folder")
+    before = us.run("as4", "export")
+    (w.repo / "as4.json").unlink()
+    assert '"b-busy" has unfinished' in w.run("folder", "--take", "as4", code=1).stderr
+    expect(us.run("as4", "export"), before)
 
 
 @check

@@ -63,10 +63,12 @@ QWidget *makeFileDifferencesNotice(const QStringList &differences, QWidget *pare
     text->setObjectName(u"fileDifferences"_s);
     text->setTextFormat(Qt::PlainText);
     text->setWordWrap(true);
-    text->setText(FileDifferencesTr::tr("The workspace and its files differ. If you continue, the "
-                                        "workspace's version is used, which may match no commit. "
-                                        "To decide first, see Tools > Files for git.")
-                  + u"\n\n"_s + lines.join(u'\n'));
+    text->setText(
+        FileDifferencesTr::tr(
+            "The files do not match the workspace or its queued messages. "
+            "If you continue, the workspace's version is used, which may match no commit. "
+            "To decide first, see Tools > Files for git.")
+        + u"\n\n"_s + lines.join(u'\n'));
     auto *row = new QHBoxLayout(notice);
     row->setContentsMargins({});
     row->addWidget(symbol, 0, Qt::AlignTop);

@@ -444,6 +444,11 @@ void ChannelDialogs::removeUnlessUndelivered(const ChannelId &id)
                     lines << tr("%1: %2 undelivered")
                                  .arg(item.name, grouped(item.waiting + item.failed));
             }
+            for (const ChannelAttention &channel :
+                 work ? work->channels : std::vector<ChannelAttention>()) {
+                if (channel.channelId == id && channel.failed > 0)
+                    lines << tr("Failed and not resolved: %1").arg(grouped(channel.failed));
+            }
             if (const QString problem = work ? work->problem : work.error().message;
                 !problem.isEmpty())
                 lines << tr("The undelivered messages could not be counted. %1").arg(problem);

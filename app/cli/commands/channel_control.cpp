@@ -90,7 +90,7 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
 Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
-    RETURN_IF_ERROR(checkLinkedFolder(line, services));
+    RETURN_IF_ERROR(checkBeforeDeploying(line, services));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     const std::jthread reporter = reportWaiting(engine, services.channels, channel);
@@ -106,9 +106,8 @@ Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 
 Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
-    RETURN_IF_ERROR(checkLinkedFolder(line, services));
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
+    RETURN_IF_ERROR(checkBeforeDeploying(line, services));
     ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll()));
     return failures.empty() ? ExitCode::Done : failed(failures.front().error);
 }
@@ -123,7 +122,7 @@ Result<void> checkStartMayDeploy(const CommandLine &line, const EngineServices &
     };
     if (snapshot().state != ChannelState::Undeployed)
         return {};
-    RETURN_IF_ERROR(checkLinkedFolder(line, services));
+    RETURN_IF_ERROR(checkBeforeDeploying(line, services));
     if (!snapshot().needsReview)
         return {};
     return Error{
@@ -137,11 +136,13 @@ Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
+    const bool mayDeploy = action == ChannelAction::Start && destinations->empty();
+    using enum rpc::Subscription;
     ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+                     engine.open(Need::RunningEngine, mayDeploy ? Everything : Status));
     ASSIGN_OR_RETURN(const ChannelId channel,
                      namedChannel(services.channels, line.value(u"--channel"_s)));
-    if (action == ChannelAction::Start && destinations->empty())
+    if (mayDeploy)
         RETURN_IF_ERROR(checkStartMayDeploy(line, services, channel));
     std::jthread reporter;
     if (action != ChannelAction::Halt)

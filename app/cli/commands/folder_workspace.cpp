@@ -36,12 +36,10 @@ Result<ChannelId> enclosingChannel(const QDir &root, const QDir &start)
     return document.trimmed("id");
 }
 
-} // namespace
-
-Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services)
+// Returns the ID of the --channel, or none for all channels.
+Result<std::vector<ChannelId>> channelsToCheck(const CommandLine &line,
+                                               const EngineServices &services)
 {
-    if (line.has(u"--ignore-files"_s))
-        return {};
     std::vector<ChannelId> ids;
     if (line.has(u"--channel"_s)) {
         RETURN_IF_ERROR(awaitResult(services.folder.synchronize())); // It may be new or renamed.
@@ -49,13 +47,68 @@ Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &se
         if (const auto id = namedChannel(services.channels, line.value(u"--channel"_s)))
             ids.push_back(*id);
     }
+    return ids;
+}
+
+// Returns whether one of `differences` is a channel whose name one that is set aside still has.
+bool isNameSetAside(const FolderStatus &status, const QStringList &differences)
+{
+    return std::ranges::any_of(status.issues, [&](const FolderIssue &issue) {
+        return issue.files && differences.contains(issue.error)
+            && std::ranges::any_of(status.issues, [&issue](const FolderIssue &other) {
+                   return other.kind == FolderIssue::Kind::SetAside
+                       && other.name == issue.files->trimmed("name");
+               });
+    });
+}
+
+QString describeDifferences(const FolderStatus &status, const QStringList &differences)
+{
+    QString text = u"the workspace differs from its linked folder\n  %1"_s;
+    if (!status.error.isEmpty()) {
+        text =
+            u"the linked folder cannot be used\n  %1\nPut its files back if they are missing, and link it again with \"millrace folder --link DIR\""_s;
+    } else if (!isNameSetAside(status, differences)) { // Ignoring it would use the wrong channel.
+        text +=
+            u"\nRun \"millrace folder\" to decide, or add --ignore-files to use the workspace's version"_s;
+    }
+    return text.arg(differences.join(u"\n  "_s));
+}
+
+} // namespace
+
+Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services)
+{
+    if (line.has(u"--ignore-files"_s))
+        return {};
+    ASSIGN_OR_RETURN(const auto ids, channelsToCheck(line, services));
     ASSIGN_OR_RETURN(const QStringList differences, awaitResult(services.folder.differences(ids)));
     if (differences.isEmpty())
         return {};
-    return Error{ErrorCode::Conflict,
-                 u"the workspace differs from its linked folder\n  %1\nRun \"millrace folder\" to "
-                 "decide, or add --ignore-files to use the workspace's version"_s.arg(
-                     differences.join(u"\n  "_s))};
+    return Error{ErrorCode::Conflict, describeDifferences(services.folder.status(), differences)};
+}
+
+Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services)
+{
+    if (line.has(u"--ignore-files"_s) || services.folder.status().folder.isEmpty())
+        return {};
+    ASSIGN_OR_RETURN(const auto ids, channelsToCheck(line, services));
+    ASSIGN_OR_RETURN(const DeploymentReview review, awaitResult(services.deployment.review(ids)));
+    if (review.fileDifferences.isEmpty())
+        return {};
+    // One option overrides both kinds of findings, so both are reported together.
+    ASSIGN_OR_RETURN(const QStringList files, awaitResult(services.folder.differences(ids)));
+    QStringList queues = review.fileDifferences;
+    queues.removeIf([&files](const QString &sentence) { return files.contains(sentence); });
+    QStringList parts;
+    if (!queues.isEmpty()) {
+        parts
+            << u"queued messages do not match this version\n  %1\nDeliver them with the version that queued them, or remove them. To deploy anyway, add --ignore-files"_s
+                   .arg(queues.join(u"\n  "_s));
+    }
+    if (!files.isEmpty())
+        parts << describeDifferences(services.folder.status(), files);
+    return Error{ErrorCode::Conflict, parts.join(u'\n')};
 }
 
 Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)

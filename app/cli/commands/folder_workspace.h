@@ -16,8 +16,11 @@ struct OpenedWorkspace
 
 /// Reads the linked folder, if there is one, unless `--ignore-files` is given. Fails with Conflict,
 /// naming the files, if the `--channel`, or without that any channel, still differs from them.
-/// `services` must be writable. Main thread only.
+/// `services` must be writable and subscribed to everything. Main thread only.
 Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services);
+/// Like checkLinkedFolder(), but also fails for each queue whose messages the deployment would give
+/// to a destination of another name, or leave behind.
+Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services);
 /// Opens the workspace read-only, after checkLinkedFolder(). Main thread only.
 Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine);
 

@@ -72,14 +72,21 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
 {
     std::vector<std::vector<ChannelId>> groups(imported.files.size() + 1);
     bool deploysAll = line.has(u"--deploy-all"_s);
-    const Result<void> checked = deploysAll ? checkLinkedFolder(line, engine.services())
-                                            : Result<void>();
-    if (!checked) {
+    const EngineServices &services = engine.services();
+    const Result<void> checked = deploysAll ? checkBeforeDeploying(line, services) : Result<void>();
+    // A lost folder or a waiting message must not keep a service from starting.
+    const bool filesDiffer = !checked && services.folder.status().error.isEmpty()
+        && !checkLinkedFolder(line, services);
+    if (filesDiffer) {
         printError(checked.error().message);
         if (!line.has(u"--keep-going"_s))
             return false;
-        deploysAll = false; // What ran before is restored instead.
+    } else if (!checked) {
+        printError(u"warning: what ran before is restored instead of deploying all, because "_s
+                       + checked.error().message,
+                   LogLevel::Warning);
     }
+    deploysAll = deploysAll && checked;
     for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
             return std::ranges::find(ids, channel.id) != ids.end();
@@ -91,7 +98,7 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
         engine.deployment().deployAtStartup(groups).result();
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
-    return checked && failures.empty();
+    return !filesDiffer && failures.empty();
 }
 
 Result<void> applyLogFormat(const CommandLine &line)
