@@ -4385,6 +4385,10 @@
         <source>Later destinations of a chain will not see the responses and maps of skipped ones, which are not stored. Messages affected: %1.</source>
         <translation>Spätere Ziele einer Kette sehen die Antworten und Maps übersprungener Ziele nicht, da diese nicht gespeichert sind. Betroffene Nachrichten: %1.</translation>
     </message>
+    <message>
+        <source>A destination that is not selected has never had these messages. It will not get them, and they will no longer count as failed. Messages affected: %1.</source>
+        <translation>Ein nicht ausgewähltes Ziel hat diese Nachrichten nie erhalten. Es wird sie nicht erhalten, und sie zählen nicht mehr als fehlgeschlagen. Betroffene Nachrichten: %1.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -12784,6 +12788,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Mark as resolved…</source>
         <translation>Als erledigt markieren…</translation>
+    </message>
+    <message>
+        <source>Filtered, and not delivered: %1.</source>
+        <translation>Gefiltert und nicht zugestellt: %1.</translation>
     </message>
 </context>
 <context>

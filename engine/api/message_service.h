@@ -60,7 +60,7 @@ public:
     virtual QFuture<Result<FieldStatistics>> fieldStatistics(
         const FieldStatisticsRequest &request) = 0;
 
-    /// Returns what reprocess() would do for each request with the saved version of its channel.
+    /// Returns what reprocess() would do for each request.
     /// Changes nothing, and can be canceled.
     virtual QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) = 0;
@@ -70,6 +70,10 @@ public:
     /// A job that reprocesses messages in the order of their originals. Fails with Stopped like
     /// send().
     virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
+    /// Like reprocess(), with one request for each channel. The messages of different channels go
+    /// in the order in which their originals were received. One stopped channel ends the job.
+    virtual QFuture<Result<JobOutcome>> reprocessChannels(
+        const std::vector<ReprocessRequest> &requests) = 0;
     /// A job that deletes messages and returns how many were affected. While the channel is
     /// running, messages that are still being processed are kept.
     virtual QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) = 0;

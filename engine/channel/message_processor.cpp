@@ -277,10 +277,11 @@ void MessageProcessor::takeOverFailures(WriteBatch &batch) const
     WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
                                          destinationSet(), false};
     failures.earlier.push_back(m_reprocessing->messageId);
-    if (failures.connectors.size() == m_compiled.destinations.size()) {
+    // A transfer does not know its destination, which may be one that is disabled now.
+    failures.includesTransfers = failures.connectors.size()
+        == m_compiled.config.destinations.size();
+    if (failures.connectors.size() == m_compiled.destinations.size())
         failures.connectors.push_back(sourceMetaDataId);
-        failures.includesTransfers = true;
-    }
     std::ranges::copy(m_reprocessing->settledConnectors, std::back_inserter(failures.connectors));
     batch.resolveFailures(std::move(failures));
 }

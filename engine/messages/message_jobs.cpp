@@ -13,6 +13,8 @@
 #include "engine/workspace/channel_repository.h"
 
 #include <algorithm>
+#include <deque>
+#include <list>
 
 namespace millrace {
 
@@ -29,18 +31,55 @@ bool runs(const Channel *channel)
 }
 
 // An overwritten message keeps the old results of the destinations that were not chosen.
-bool hasEndedInError(MessageReader &reader, const ChannelId &channelId, const ReprocessStep &step,
-                     MessageId id)
+void countResult(MessageReader &reader, const ChannelId &channelId, const ReprocessStep &step,
+                 JobOutcome &outcome)
 {
     MessageQuery query;
     query.channelId = channelId;
-    query.since = id;
-    query.before = id + 1;
-    query.statuses = {MessageStatus::Error};
-    query.connectors = step.destinations;
-    query.connectors.push_back(sourceMetaDataId);
-    const Result<std::vector<MessageId>> found = reader.findIds(query);
-    return found && !found->empty();
+    query.ids = {outcome.lastMessageId};
+    Result<MessagePage> page = reader.find(query);
+    if (!page || page->messages.empty())
+        return;
+    MessageSummary &message = page->messages.front();
+    std::erase_if(message.connectors, [&step](const ConnectorSummary &connector) {
+        return connector.metaDataId != sourceMetaDataId
+            && std::ranges::count(step.destinations, connector.metaDataId) == 0;
+    });
+    const MessageOutcome result = outcomeOf(message.connectors, message.processed, {});
+    outcome.endedInError += result == MessageOutcome::Failed ? 1 : 0;
+    outcome.filtered += result == MessageOutcome::Filtered && !step.destinations.empty() ? 1 : 0;
+}
+
+// Returns the selected messages by the connectors whose failures the request names. An empty list
+// stands for all failures.
+Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution(
+    MessageReader &reader, const MessageSelection &selection, const std::vector<MessageId> &ids)
+{
+    const MessageQuery &wanted = selection.query;
+    std::map<std::vector<MetaDataId>, std::vector<MessageId>> plan;
+    if (selection.ids || wanted.causes.isEmpty()) {
+        plan[selection.ids ? std::vector<MetaDataId>() : wanted.connectors] = ids;
+        return plan;
+    }
+    for (size_t start = 0; start < ids.size(); start += summariesPerPage) {
+        const auto page = std::span(ids).subspan(start,
+                                                 std::min(summariesPerPage, ids.size() - start));
+        MessageQuery query;
+        query.channelId = wanted.channelId;
+        query.ids.assign(page.begin(), page.end());
+        query.limit = int(page.size());
+        ASSIGN_OR_RETURN(const MessagePage found, reader.find(query));
+        for (const MessageSummary &message : found.messages) {
+            std::vector<MetaDataId> connectors;
+            for (const ConnectorSummary &connector : message.connectors) {
+                if (wanted.causes.contains(connector.cause))
+                    connectors.push_back(connector.metaDataId);
+            }
+            if (!connectors.empty())
+                plan[connectors].push_back(message.messageId);
+        }
+    }
+    return plan;
 }
 
 void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
@@ -56,7 +95,31 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     for (const MetaDataId destination : step.repeats)
         ++plan.repeats[destination];
     plan.lackingMaps += step.lacksMaps ? 1 : 0;
+    plan.droppingDestinations += step.dropsDestination ? 1 : 0;
 }
+
+// The messages of one channel that a job has yet to reprocess.
+struct PendingReprocess
+{
+    ReprocessPlanner planner;
+    std::deque<MessageId> ids;
+    std::optional<Timestamp> received = {};
+
+    Timestamp nextReceived()
+    {
+        if (!received)
+            received = planner.firstReceived(ids.front());
+        return *received;
+    }
+
+    MessageId takeNext()
+    {
+        const MessageId id = ids.front();
+        ids.pop_front();
+        received.reset();
+        return id;
+    }
+};
 
 // Message IDs by the connectors whose messages are deleted. The source stands for all of them.
 using DeletionPlan = std::map<std::vector<MetaDataId>, std::vector<MessageId>>;
@@ -155,7 +218,7 @@ Result<std::vector<ReprocessPlan>> MessageJobs::planReprocess(
     std::vector<ReprocessPlan> plans;
     for (const ReprocessRequest &request : requests) {
         ASSIGN_OR_RETURN(const ChannelConfig config,
-                         m_channels.config(request.messages.query.channelId));
+                         configOf(request.messages.query.channelId, request.plannedVersion));
         ReprocessPlan &plan = plans.emplace_back();
         plan.channelId = config.id;
         const Result<std::vector<MessageId>> selected = selectMessages(*reader, request.messages,
@@ -178,63 +241,92 @@ Result<std::vector<ReprocessPlan>> MessageJobs::planReprocess(
     return plans;
 }
 
+Result<ChannelConfig> MessageJobs::configOf(const ChannelId &id,
+                                            ReprocessRequest::Version version) const
+{
+    const auto deployed = m_deployments.channel(id);
+    if (deployed && version == ReprocessRequest::Version::Deployed)
+        return deployed->config();
+    return m_channels.config(id);
+}
+
 FairSemaphore &MessageJobs::reprocessingTurn(const ChannelId &id)
 {
     const std::lock_guard lock(m_mutex);
     return m_reprocessingTurns.try_emplace(id, 1).first->second;
 }
 
-Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
+Result<void> MessageJobs::reprocessOne(const ReprocessPlanner &planner, MessageReader &reader,
+                                       MessageId id, const std::stop_token &stop,
+                                       JobOutcome &outcome)
+{
+    const ChannelId &channelId = planner.channel().id;
+    // Otherwise two jobs could both find that a destination lacks the message.
+    const auto turn = reprocessingTurn(channelId).acquire(stop);
+    if (!turn)
+        return Error{ErrorCode::Stopped, JobControl::reason()};
+    ASSIGN_OR_RETURN(ReprocessStep step, planner.plan(id));
+    if (step.skip != ReprocessStep::Skip::No) {
+        ++outcome.skipped;
+        return {};
+    }
+    ASSIGN_OR_RETURN(DispatchResult result, m_router.reprocess(channelId, std::move(step.input)));
+    result.delivered({}); // There is no sender to reply to.
+    ++outcome.done;
+    outcome.lastMessageId = result.messageId;
+    countResult(reader, channelId, step, outcome);
+    return {};
+}
+
+Result<JobOutcome> MessageJobs::reprocess(const std::vector<ReprocessRequest> &requests,
                                           const JobControl &control)
 {
-    const ChannelId &channelId = request.messages.query.channelId;
-    ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(channelId));
-    const ChannelConfig config = [&] {
-        const auto deployed = m_deployments.channel(channelId);
-        return deployed ? deployed->config() : saved;
-    }();
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    ASSIGN_OR_RETURN(const std::vector<MessageId> selected,
-                     selectMessages(*reader, request.messages, control));
-    const ReprocessPlanner planner(*reader, config, request);
-    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(selected, control.stop));
     JobOutcome outcome;
-    outcome.skipped = std::ssize(selected) - std::ssize(ids);
-    const auto reprocessOne = [&](MessageId id) -> Result<void> {
-        // Otherwise two jobs could both find that a destination lacks the message.
-        const auto turn = reprocessingTurn(channelId).acquire(control.stop);
-        if (!turn)
-            return Error{ErrorCode::Stopped, JobControl::reason()};
-        ASSIGN_OR_RETURN(ReprocessStep step, planner.plan(id));
-        if (step.skip != ReprocessStep::Skip::No) {
-            ++outcome.skipped;
-            return {};
+    qint64 total = 0;
+    std::list<ChannelConfig> configs;
+    std::list<PendingReprocess> pending;
+    for (const ReprocessRequest &request : requests) {
+        ASSIGN_OR_RETURN(
+            configs.emplace_back(),
+            configOf(request.messages.query.channelId, ReprocessRequest::Version::Deployed));
+        JobControl ofChannel = control;
+        if (requests.size() > 1) {
+            ofChannel.annotate = [&](const QString &key, const QString &value) {
+                control.annotate(u"%1 (%2)"_s.arg(key, configs.back().name), value);
+            };
         }
-        ASSIGN_OR_RETURN(DispatchResult result,
-                         m_router.reprocess(channelId, std::move(step.input)));
-        result.delivered({}); // There is no sender to reply to.
-        ++outcome.done;
-        outcome.lastMessageId = result.messageId;
-        outcome.endedInError += hasEndedInError(*reader, channelId, step, result.messageId) ? 1 : 0;
-        return {};
-    };
-    for (const MessageId id : ids) {
-        if (!control.checkpoint(outcome.done + outcome.failed + outcome.skipped,
-                                std::ssize(selected))) {
+        ASSIGN_OR_RETURN(const std::vector<MessageId> selected,
+                         selectMessages(*reader, request.messages, ofChannel));
+        const ReprocessPlanner planner(*reader, configs.back(), request);
+        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(selected, control.stop));
+        total += std::ssize(selected);
+        outcome.skipped += std::ssize(selected) - std::ssize(ids);
+        if (!ids.empty())
+            pending.push_back({planner, {ids.begin(), ids.end()}});
+    }
+
+    while (!pending.empty()) {
+        if (!control.checkpoint(outcome.done + outcome.failed + outcome.skipped, total)) {
             outcome.abortReason = JobControl::reason();
             break;
         }
-        const Result<void> ran = reprocessOne(id);
-        if (ran)
-            continue;
-        if (ran.error().code == ErrorCode::Stopped) {
+        const auto next = std::ranges::min_element(pending, {}, &PendingReprocess::nextReceived);
+        const MessageId id = next->takeNext();
+        const Result<void> ran = reprocessOne(next->planner, *reader, id, control.stop, outcome);
+        if (!ran && ran.error().code == ErrorCode::Stopped) {
             outcome.abortReason = ran.error().message;
             break;
         }
-        Log::error(
-            "engine", u"A message was not reprocessed"_s,
-            {{"channel", config.name}, {"message", QString::number(id)}, Log::reason(ran.error())});
-        outcome.addFailure(id, ran.error().message);
+        if (!ran) {
+            Log::error("engine", u"A message was not reprocessed"_s,
+                       {{"channel", next->planner.channel().name},
+                        {"message", QString::number(id)},
+                        Log::reason(ran.error())});
+            outcome.addFailure(id, ran.error().message);
+        }
+        if (next->ids.empty())
+            pending.erase(next);
     }
     control.setCount(outcome.done);
     if (outcome.done == 0 && outcome.failed == 0 && !outcome.abortReason.isEmpty())
@@ -248,13 +340,20 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
     const QString note = request.note.trimmed();
     if (resolves && note.isEmpty())
         return Error{ErrorCode::Invalid, u"A note must say how the failure was resolved"_s};
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
-                     selectMessages(*m_store.openReader(), request.messages, control));
+                     selectMessages(*reader, request.messages, control));
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
-    ASSIGN_OR_RETURN(const qint64 count,
-                     m_store.resolveFailures(request.messages.query.channelId, ids,
-                                             resolves ? std::optional(note) : std::nullopt));
+    ASSIGN_OR_RETURN(const auto plan, planResolution(*reader, request.messages, ids));
+    qint64 count = 0;
+    for (const auto &[connectors, messages] : plan) {
+        ASSIGN_OR_RETURN(
+            const qint64 changed,
+            m_store.resolveFailures({request.messages.query.channelId, messages, connectors,
+                                     resolves ? std::optional(note) : std::nullopt}));
+        count += changed;
+    }
     control.setCount(count);
     return count;
 }

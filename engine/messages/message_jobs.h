@@ -4,6 +4,7 @@
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
+#include "engine/model/channel_config.h"
 #include "engine/model/message_jobs.h"
 #include "engine/store/message_store.h"
 
@@ -16,6 +17,7 @@ class ChannelDeployer;
 class ChannelRepository;
 class DeploymentRegistry;
 class MessageRouter;
+class ReprocessPlanner;
 
 /// Lets a long-running job report progress and detect cancellation.
 struct JobControl
@@ -64,9 +66,10 @@ public:
     Result<std::vector<ReprocessPlan>> planReprocess(const std::vector<ReprocessRequest> &requests,
                                                      const JobControl &control);
     /// Reprocesses messages one at a time in the order of their originals, recording those that
-    /// fail. Ends early if the channel stops, and fails with Stopped if that happens before the
+    /// fail. Ends early if a channel stops, and fails with Stopped if that happens before the
     /// first message.
-    Result<JobOutcome> reprocess(const ReprocessRequest &request, const JobControl &control);
+    Result<JobOutcome> reprocess(const std::vector<ReprocessRequest> &requests,
+                                 const JobControl &control);
     /// See MessageService::resolve().
     Result<qint64> resolve(const ResolveRequest &request, const JobControl &control);
     /// Deletes messages. While the channel is running, unprocessed ones are kept.
@@ -81,7 +84,11 @@ public:
                                       const JobControl &control);
 
 private:
+    /// Returns the saved version of a channel that is not deployed.
+    Result<ChannelConfig> configOf(const ChannelId &id, ReprocessRequest::Version version) const;
     FairSemaphore &reprocessingTurn(const ChannelId &id);
+    Result<void> reprocessOne(const ReprocessPlanner &planner, MessageReader &reader, MessageId id,
+                              const std::stop_token &stop, JobOutcome &outcome);
 
     const ChannelRepository &m_channels;
     const DeploymentRegistry &m_deployments;

@@ -71,15 +71,50 @@ bool isOutsideDestinationSet(const ConnectorMessage &source, MetaDataId destinat
            });
 }
 
+// Returns whether a destination got the message, although it has no row: the user has deleted that.
+bool wasDeletedAt(const Message &message, const ChannelConfig &channel, MetaDataId destination)
+{
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    if (!source || source->status != MessageStatus::Transformed || !message.processed
+        || isOutsideDestinationSet(*source, destination))
+        return false;
+    if (source->responseMap.contains(u"d%1"_s.arg(destination)))
+        return true;
+    if (!source->sourceMap.contains(MapKey::destinationSet))
+        return false;
+    // Otherwise, only a failure earlier in its chain can have kept the message from it.
+    for (const auto &chain : destinationChains(channel)) {
+        const auto place = std::ranges::find(chain, destination, &ChainPosition::metaDataId);
+        if (place == chain.end())
+            continue;
+        return std::none_of(chain.begin(), place, [&message](const ChainPosition &earlier) {
+            const ConnectorMessage *row = connectorAt(message, earlier.metaDataId);
+            return row && row->status == MessageStatus::Error;
+        });
+    }
+    return false;
+}
+
+// Returns whether sending a message again has failed after a destination had it.
+bool hasFailedSince(const Family &family, const Message &delivery, MetaDataId destination)
+{
+    return std::ranges::any_of(family, [&](const Message &member) {
+        const ConnectorMessage *row = connectorAt(member, destination);
+        return member.messageId > delivery.messageId && row && isUnresolvedFailure(*row);
+    });
+}
+
 // Returns whether a destination that no member was delivered to is still to get the message.
-bool isAwaitedAt(const Family &family, MetaDataId destination)
+bool isAwaitedAt(const Family &family, const ChannelConfig &channel, MetaDataId destination)
 {
     bool isReached = false;
     bool isSettled = false;
     for (const Message &member : family) {
         const ConnectorMessage *row = connectorAt(member, destination);
-        if (!row)
+        if (!row) {
+            isSettled = isSettled || wasDeletedAt(member, channel, destination);
             continue;
+        }
         if (isUnresolvedFailure(*row))
             return true;
         isReached = true;
@@ -89,7 +124,7 @@ bool isAwaitedAt(const Family &family, MetaDataId destination)
                 && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0);
     }
     const ConnectorMessage *source = connectorAt(family.front(), sourceMetaDataId);
-    if (isReached || !source)
+    if (isReached || isSettled || !source)
         return !isSettled;
     if (std::ranges::count(skippedDestinations(source->sourceMap), destination,
                            &SkippedDestination::metaDataId)
@@ -242,6 +277,12 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
     return ordered;
 }
 
+Timestamp ReprocessPlanner::firstReceived(MessageId id) const
+{
+    const Result<Family> family = loadFamily(id);
+    return family ? family->front().receivedDate : 0;
+}
+
 Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
 {
     using Skip = ReprocessStep::Skip;
@@ -262,23 +303,28 @@ Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
     ReprocessStep step;
     std::vector<MetaDataId> settled;
     bool leavesAwaited = false;
+    bool skipsUnreached = false;
     bool isDeliveredAnywhere = false;
     for (const ConnectorConfig &destination : m_channel.destinations) {
         const MetaDataId md = destination.metaDataId;
         if (!destination.enabled)
             continue;
-        const bool isDelivered = deliveryTo(family, md);
-        const bool isAwaited = !isDelivered && isAwaitedAt(family, md);
+        const Message *delivery = deliveryTo(family, md);
+        const bool isDelivered = delivery;
+        const bool isAwaited = !isDelivered && isAwaitedAt(family, m_channel, md);
         const bool isChosen = !m_request.destinations
             || std::ranges::count(*m_request.destinations, md) > 0;
         if (isChosen && (isAwaited || !repairs)) {
             step.destinations.push_back(md);
             if (isDelivered)
                 step.repeats.push_back(md);
-        } else if (isDelivered) {
+        } else if (delivery && !hasFailedSince(family, *delivery, md)) {
             settled.push_back(md);
         }
         leavesAwaited = leavesAwaited || (isAwaited && !isChosen);
+        const auto hasRow = [md](const Message &member) { return connectorAt(member, md); };
+        skipsUnreached = skipsUnreached
+            || (isAwaited && !isChosen && std::ranges::none_of(family, hasRow));
         isDeliveredAnywhere = isDeliveredAnywhere || isDelivered;
     }
     // A channel can do all of its work in the source.
@@ -288,6 +334,10 @@ Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
         return ReprocessStep{Skip::Delivered};
     if (!leavesAwaited)
         settled.push_back(sourceMetaDataId);
+    // A failure at the source then stays unresolved, unless it is overwritten.
+    step.dropsDestination = skipsUnreached && failed != family.rend()
+        && (m_request.target == ReprocessRequest::Target::Overwrite
+            || !isUnresolvedFailure(failed->connectorMessages.front()));
 
     ASSIGN_OR_RETURN(step.input, inputFrom(*message, m_request.target));
     step.input.destinationIds = repairs ? step.destinations : m_request.destinations;

@@ -21,6 +21,7 @@ struct ReprocessStep
     std::vector<MetaDataId> destinations = {}; ///< Those that `input` goes to.
     std::vector<MetaDataId> repeats = {}; ///< Those of `destinations` that have had it before.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
+    bool dropsDestination = false; ///< See ReprocessPlan::droppingDestinations.
 };
 
 /// Decides in which order, and to which destinations, the messages of a ReprocessRequest go.
@@ -36,11 +37,14 @@ public:
         : m_reader(reader), m_channel(channel), m_request(request)
     {}
 
+    const ChannelConfig &channel() const { return m_channel; }
     /// Returns `ids`, which are ascending, in the order of their originals. For
     /// Recipients::Undelivered, only one message of each original remains. The result is incomplete
     /// if `stop` is requested.
     Result<std::vector<MessageId>> order(const std::vector<MessageId> &ids,
                                          const std::stop_token &stop) const;
+    /// Returns when the original of a message was received, or 0 if that cannot be read.
+    Timestamp firstReceived(MessageId id) const;
     /// Plans one message from what is stored now. Also fails with NotFound or Corrupt if its raw
     /// content is missing or damaged.
     Result<ReprocessStep> plan(MessageId id) const;

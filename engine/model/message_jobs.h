@@ -30,6 +30,9 @@ struct ReprocessRequest
         Undelivered,
     };
     Recipients recipients = Recipients::All;
+    /// The version of the channel that a plan assumes. Reprocessing always uses the deployed one.
+    enum class Version { Deployed, Saved };
+    Version plannedVersion = Version::Deployed;
 };
 
 /// What a ReprocessRequest would do now, in numbers of messages.
@@ -42,6 +45,9 @@ struct ReprocessPlan
     /// Those of `messages` for which a later destination of a chain would not see the response and
     /// maps of a skipped one, because they are not stored.
     qint64 lackingMaps = 0;
+    /// Those of `messages` that a failure has kept from a destination that is not chosen. It will
+    /// not get them, and no failure will remain to say so.
+    qint64 droppingDestinations = 0;
     // These are left out.
     qint64 delivered = 0; ///< Every chosen destination has them, or another copy goes instead.
     qint64 resolved = 0;
@@ -49,7 +55,8 @@ struct ReprocessPlan
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.
 };
 
-/// Marks the failures of messages as resolved by the user, or takes that back.
+/// Marks the failures of messages as resolved by the user, or takes that back. If the query names
+/// connectors or causes, only those failures are affected.
 struct ResolveRequest
 {
     MessageSelection messages;
@@ -131,6 +138,7 @@ struct JobOutcome
     qint64 endedInError = 0;
     MessageId lastMessageId = 0; ///< For reprocessing: the last resulting message, or zero.
     qint64 skipped = 0; ///< For reprocessing: how many messages were left out on purpose.
+    qint64 filtered = 0; ///< For reprocessing: how many of the `done` messages went nowhere.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

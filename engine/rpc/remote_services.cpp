@@ -282,6 +282,11 @@ public:
     {
         return call(__func__, request);
     }
+    QFuture<Result<JobOutcome>> reprocessChannels(
+        const std::vector<ReprocessRequest> &requests) override
+    {
+        return call(__func__, requests);
+    }
     QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override
     {
         return call(__func__, request);

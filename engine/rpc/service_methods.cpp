@@ -215,6 +215,7 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("planReprocess", &MessageService::planReprocess);
     messages.add("resolve", &MessageService::resolve);
     messages.add("reprocess", &MessageService::reprocess, Status);
+    messages.add("reprocessChannels", &MessageService::reprocessChannels, Status);
     messages.add("deleteMessages", &MessageService::deleteMessages, Status);
     messages.add("deleteAllMessages", &MessageService::deleteAllMessages, Status);
     messages.add("exportMessages", &MessageService::exportMessages);

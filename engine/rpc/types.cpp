@@ -262,6 +262,7 @@ ENUM(publisher::StorageType, Guaranteed, Volatile);
 ENUM(Reprocessing::Target, NewMessage, Overwrite);
 ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
 ENUM(ReprocessRequest::Recipients, All, Undelivered);
+ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
 ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
@@ -353,11 +354,12 @@ STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments, failedTransfers);
 STRUCT(MessageFailure, messageId, reason);
-STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped);
+STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
+       filtered);
 STRUCT(MessageSelection, query, ids);
-STRUCT(ReprocessRequest, messages, destinations, target, recipients);
-STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, delivered, resolved,
-       inProgress, unreadable);
+STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion);
+STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, droppingDestinations,
+       delivered, resolved, inProgress, unreadable);
 STRUCT(ResolveRequest, messages, action, note);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
        unresolved, first, last);

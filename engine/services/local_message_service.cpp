@@ -129,11 +129,20 @@ QFuture<Result<qint64>> LocalMessageService::resolve(const ResolveRequest &reque
 QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessRequest &request)
 {
     const auto work = [this, request](const JobControl &control) {
-        return m_jobs.reprocess(request, control);
+        return m_jobs.reprocess({request}, control);
     };
     return m_runner.job(u"Message Reprocess Thread"_s,
                         channelAudit(u"Reprocess messages"_s, request.messages.query.channelId),
                         work);
+}
+
+QFuture<Result<JobOutcome>> LocalMessageService::reprocessChannels(
+    const std::vector<ReprocessRequest> &requests)
+{
+    return m_runner.job(u"Message Reprocess Thread"_s, {u"Reprocess messages"_s},
+                        [this, requests](const JobControl &control) {
+                            return m_jobs.reprocess(requests, control);
+                        });
 }
 
 QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest &request)

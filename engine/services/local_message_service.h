@@ -42,6 +42,8 @@ public:
         const std::vector<ReprocessRequest> &requests) override;
     QFuture<Result<qint64>> resolve(const ResolveRequest &request) override;
     QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override;
+    QFuture<Result<JobOutcome>> reprocessChannels(
+        const std::vector<ReprocessRequest> &requests) override;
     QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override;
     QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override;
     QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override;

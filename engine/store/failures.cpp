@@ -6,6 +6,8 @@
 #include "engine/store/schema.h"
 #include "engine/store/search/search_index.h"
 
+#include <set>
+
 namespace millrace {
 
 namespace {
@@ -52,9 +54,19 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
                               const ChannelId &channelId,
                               const WriteBatch::ResolveFailures &operation)
 {
+    // The failure of a message may have passed on to a copy that the caller does not know.
+    std::set<MessageId> earlier(operation.earlier.begin(), operation.earlier.end());
+    for (size_t known = 0; std::exchange(known, earlier.size()) != earlier.size();) {
+        ASSIGN_OR_RETURN(QSqlQuery rows,
+                         connection.query(u"SELECT resolved_by FROM d_mm%1 WHERE message_id IN (%2)"
+                                          " AND resolved_by > 0"_s.arg(QString::number(local),
+                                                                       sqlList(earlier))));
+        while (rows.next())
+            earlier.insert(rows.value(0).toLongLong());
+    }
     const QString change =
         u" SET resolved_by = %1 WHERE resolved_by IS NULL AND message_id IN (%2)"_s.arg(
-            QString::number(operation.messageId), sqlList(operation.earlier));
+            QString::number(operation.messageId), sqlList(earlier));
     if (!operation.connectors.empty()) {
         RETURN_IF_ERROR(connection.query(u"UPDATE d_mm%1%2 AND status = 'E' AND id IN (%3)"_s.arg(
             QString::number(local), change, sqlList(operation.connectors))));
@@ -67,24 +79,31 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
 }
 
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
-                             const std::optional<QString> &note)
+                             const UserResolution &resolution)
 {
     const QString local = QString::number(channel.local);
     const QString user = QString::number(resolvedByUser);
+    const std::optional<QString> &note = resolution.note;
+    const bool isForAll = resolution.connectors.empty();
+    const QString hasFailed = isForAll
+        ? u"status = 'E'"_s
+        : u"status = 'E' AND id IN (%1)"_s.arg(sqlList(resolution.connectors));
     const QString where = u"resolved_by %1 AND message_id IN (%2)"_s.arg(
         note ? u"IS NULL"_s : u"= "_s + user, sqlList(ids));
-    ASSIGN_OR_RETURN(
-        const std::vector<MessageId> affected,
-        channel.idList(u"SELECT message_id FROM d_mm%1 WHERE status = 'E' AND %2 UNION %3"_s.arg(
-                           local, where, transferMessages(channel.local, where)),
-                       {}));
+    QString sql = u"SELECT DISTINCT message_id FROM d_mm%1 WHERE %2 AND %3"_s.arg(local, hasFailed,
+                                                                                  where);
+    if (isForAll)
+        sql += u" UNION "_s + transferMessages(channel.local, where);
+    ASSIGN_OR_RETURN(const std::vector<MessageId> affected, channel.idList(sql, {}));
     if (affected.empty())
         return 0;
     const QString change = u" SET resolved_by = %1 WHERE %2"_s.arg(note ? user : u"NULL"_s, where);
     SqlConnection &connection = channel.connection;
-    RETURN_IF_ERROR(connection.query(u"UPDATE d_mm%1%2 AND status = 'E'"_s.arg(local, change)));
-    RETURN_IF_ERROR(connection.query(u"UPDATE failed_transfer%1 AND channel_id = ?"_s.arg(change),
-                                     {channel.id}));
+    RETURN_IF_ERROR(connection.query(u"UPDATE d_mm%1%2 AND %3"_s.arg(local, change, hasFailed)));
+    if (isForAll) {
+        RETURN_IF_ERROR(connection.query(
+            u"UPDATE failed_transfer%1 AND channel_id = ?"_s.arg(change), {channel.id}));
+    }
     RETURN_IF_ERROR(
         connection.query(u"DELETE FROM d_mc%1 WHERE message_id IN (%2) AND content_type = ?"_s.arg(
                              local, sqlList(affected)),

@@ -18,9 +18,9 @@ namespace millrace {
 Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
                               const ChannelId &channelId,
                               const WriteBatch::ResolveFailures &operation);
-/// See MessageStore::resolveFailures(). `ids` must not be empty.
+/// Applies `resolution` to `ids`, a part of its messages that must not be empty.
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
-                             const std::optional<QString> &note);
+                             const UserResolution &resolution);
 
 /// Returns the condition that the message row, aliased m, has one of `outcomes`.
 QString outcomeClause(const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes);

@@ -250,8 +250,7 @@ Result<void> MemoryMessageStore::clearStatistics(const ClearStatisticsRequest &)
     return notInPreview();
 }
 
-Result<qint64> MemoryMessageStore::resolveFailures(const ChannelId &, std::span<const MessageId>,
-                                                   const std::optional<QString> &)
+Result<qint64> MemoryMessageStore::resolveFailures(const UserResolution &)
 {
     return notInPreview();
 }

@@ -70,6 +70,15 @@ struct RemovalCounts
     qint64 contents = 0; ///< Content, map and error rows deleted.
 };
 
+/// A request to mark unresolved failures as resolved by the user, or to take that back.
+struct UserResolution
+{
+    ChannelId channelId;
+    std::vector<MessageId> ids;
+    std::vector<MetaDataId> connectors; ///< Empty means all, and the failed transfers.
+    std::optional<QString> note; ///< Unset to take it back.
+};
+
 /// An inclusive range of message IDs.
 struct IdRange
 {
@@ -172,12 +181,9 @@ public:
     /// not undo the earlier ones. Skips unknown IDs. Of the statistics, only Queued changes. Fails
     /// with NotFound for an unknown channel.
     virtual Result<RemovalCounts> removeMessages(const MessageRemoval &removal) = 0;
-    /// Marks the unresolved failures of these messages as resolved by the user, with `note`.
-    /// Without a note, takes that back. Returns the number of messages changed. Uses short
-    /// transactions and fails like removeMessages().
-    virtual Result<qint64> resolveFailures(const ChannelId &channelId,
-                                           std::span<const MessageId> ids,
-                                           const std::optional<QString> &note) = 0;
+    /// Returns the number of messages changed. Uses short transactions and fails like
+    /// removeMessages().
+    virtual Result<qint64> resolveFailures(const UserResolution &resolution) = 0;
 
     /// Allocates a message ID in memory. Fails with NotFound if the channel is not open.
     virtual Result<MessageId> nextMessageId(const ChannelId &channelId) = 0;

@@ -558,11 +558,11 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
     return counts;
 }
 
-Result<qint64> SqlMessageStore::resolveFailures(const ChannelId &channelId,
-                                                std::span<const MessageId> ids,
-                                                const std::optional<QString> &note)
+Result<qint64> SqlMessageStore::resolveFailures(const UserResolution &resolution)
 {
     constexpr size_t messagesPerSlice = 200;
+    const ChannelId &channelId = resolution.channelId;
+    const std::span<const MessageId> ids(resolution.ids);
     RETURN_IF_ERROR(m_writers->checkWritable());
     qint64 count = 0;
     for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
@@ -575,7 +575,7 @@ Result<qint64> SqlMessageStore::resolveFailures(const ChannelId &channelId,
                 return noSuchChannel(channelId);
             ASSIGN_OR_RETURN(
                 const qint64 changed,
-                resolveByUser({connection, m_codec, channelId, *local, {}}, slice, note));
+                resolveByUser({connection, m_codec, channelId, *local, {}}, slice, resolution));
             count += changed;
             return transaction.commit();
         };

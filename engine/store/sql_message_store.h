@@ -86,8 +86,7 @@ public:
     Result<void> removeChannel(const ChannelId &channelId) override;
     Result<void> removeAllMessages(const ChannelId &channelId) override;
     Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override;
-    Result<qint64> resolveFailures(const ChannelId &channelId, std::span<const MessageId> ids,
-                                   const std::optional<QString> &note) override;
+    Result<qint64> resolveFailures(const UserResolution &resolution) override;
     Result<MessageId> nextMessageId(const ChannelId &channelId) override;
     CommitTicket submit(WriteBatch batch, Durability durability) override;
     Result<void> wait(const CommitTicket &ticket) override;

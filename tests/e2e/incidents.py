@@ -140,6 +140,55 @@ def a_failed_source_stays_failed_until_every_destination_has_it(box):
 
 
 @check
+def a_deleted_delivery_is_not_repeated(box):
+    for mode in "DEVELOPMENT", "RAW":
+        box.serve(write_channel(box, settings={"messageStorageMode": mode}))
+        set_faults(box, "two")
+        send(box, mode)
+        job(box, "delete-messages", "--status", "SENT", "--connector", 1)
+        set_faults(box)
+        repair(box)
+    expect([received(box, each) for each in ("one", "two")], [["DEVELOPMENT", "RAW"]] * 2)
+
+
+@check
+def resolving_one_cause_leaves_the_others(box):
+    box.serve(write_channel(box))
+    set_faults(box, "one", "two")
+    send(box, "a", "b")
+    set_faults(box)
+    cause = next(g["cause"] for g in box.json("errors", "--channel", "lab") if g["metaDataId"] == 1)
+    job(box, "resolve", "--query", f"cause:{cause} id:1", "--note", "Faxed")
+    job(box, "resolve", "--query", "connector:two status:E id:2", "--note", "Faxed")
+    expect(outcomes(box), ["failed", "failed"])
+    repair(box)
+    expect((received(box, "one"), received(box, "two")), (["b"], ["a"]))
+
+
+@check
+def an_edited_message_resolves_the_failed_copies_of_its_original(box):
+    box.serve(write_channel(box))
+    set_faults(box, "one", "two")
+    send(box, "a")
+    repair(box)
+    set_faults(box)
+    box.send_all("lab", ["edited"], reprocessing={"messageId": 1})
+    expect(outcomes(box), ["resolved", "resolved", "delivered"])
+    expect(repair(box)["done"], 0)
+
+
+@check
+def a_repair_says_what_will_not_be_delivered(box):
+    box.serve(write_channel(box))
+    set_faults(box, "source")
+    send(box, "a")
+    set_faults(box)
+    expect(repair(box, "--destination", 1, "--overwrite", "--dry-run")["droppingDestinations"], 1)
+    box.serve(write_channel(box, ward="'); destinationSet.removeAll(); ('"))
+    expect(repair(box)["filtered"], 1)
+
+
+@check
 def after_a_kill_a_repair_sends_only_the_rest(box):
     texts = [f"m{number}" for number in range(150)]
     box.serve(write_channel(box))

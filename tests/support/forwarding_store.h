@@ -17,10 +17,9 @@ public:
         return m_real.openChannel(id, columns);
     }
     Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<qint64> resolveFailures(const ChannelId &channelId, std::span<const MessageId> ids,
-                                   const std::optional<QString> &note) override
+    Result<qint64> resolveFailures(const UserResolution &resolution) override
     {
-        return m_real.resolveFailures(channelId, ids, note);
+        return m_real.resolveFailures(resolution);
     }
     Result<MessageId> nextMessageId(const ChannelId &id) override
     {

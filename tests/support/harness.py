@@ -233,10 +233,10 @@ class Sandbox(contextlib.ExitStack):
         """Sends bytes through a channel and returns the output of `millrace send`."""
         return self.output("send", "--channel", channel, "-", stdin=content)
 
-    def send_all(self, channel_id, texts):
+    def send_all(self, channel_id, texts, **members):
         """Sends texts through a channel in order, with one process for all of them."""
         relay = self.spawn("relay", stdin=subprocess.PIPE)
-        calls = [("messages.send", [channel_id, {"content": text}]) for text in texts]
+        calls = [("messages.send", [channel_id, {"content": text} | members]) for text in texts]
         for method, params in [("session.open", [PROTOCOL]), *calls]:
             call = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
             relay.stdin.write(json.dumps(call).encode() + b"\n")

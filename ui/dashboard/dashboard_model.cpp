@@ -353,12 +353,9 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
         return node.kind == Kind::Connector ? int(node.connector()->connection) : QVariant();
     case SeriesRole: return QVariant::fromValue(series(node));
     case TagRole:
-        if (column != Name || !isChannel)
-            return {};
-        if (node.snapshot.isChangedSinceDeployed())
-            return changeTag(node.snapshot);
-        return attention(node).failed > 0 ? tr("%1 failed").arg(grouped(attention(node).failed))
-                                          : QVariant();
+        return column == Name && isChannel && node.snapshot.isChangedSinceDeployed()
+            ? changeTag(node.snapshot)
+            : QVariant();
     case TagsRole:
         return column == Name && isChannel
             ? QVariant::fromValue(tagsOf(m_list.tags(), node.snapshot.id))
@@ -478,14 +475,14 @@ ChannelAttention DashboardModel::attention(const Node &node) const
 QVariant DashboardModel::ink(const Node &node, int column) const
 {
     // OIE's count keeps the errors that have been resolved, so only the color can tell.
-    if (column == Errors && valueOf(counters(node), column) > 0 && attention(node).failed == 0)
+    if (column == Errors && attention(node).failed > 0)
+        return int(Token::Error);
+    if (column == Errors && valueOf(counters(node), column) > 0)
         return int(Token::Text);
     if (isCounter(column)) {
         if (valueOf(counters(node), column) == 0 || display(node, column).toString() == nothing)
             return int(Token::Text2);
-        return int(column == Errors       ? Token::Error
-                       : column == Queued ? Token::Warning
-                                          : Token::Text);
+        return int(column == Queued ? Token::Warning : Token::Text);
     }
     if (column == State && hasTrouble(node))
         return int(Token::Error);

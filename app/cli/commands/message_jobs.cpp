@@ -33,9 +33,13 @@ QJsonObject jobJson(const JobOutcome &outcome)
     for (const MessageFailure &failure : outcome.failures)
         failures.append(
             QJsonObject{{u"messageId"_s, failure.messageId}, {u"reason"_s, failure.reason}});
-    return {{u"done"_s, outcome.done},       {u"failed"_s, outcome.failed},
-            {u"skipped"_s, outcome.skipped}, {u"endedInError"_s, outcome.endedInError},
-            {u"failures"_s, failures},       {u"endedBecause"_s, outcome.abortReason}};
+    return {{u"done"_s, outcome.done},
+            {u"failed"_s, outcome.failed},
+            {u"skipped"_s, outcome.skipped},
+            {u"endedInError"_s, outcome.endedInError},
+            {u"filtered"_s, outcome.filtered},
+            {u"failures"_s, failures},
+            {u"endedBecause"_s, outcome.abortReason}};
 }
 
 QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
@@ -50,6 +54,7 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
     return {{u"messages"_s, plan.messages},
             {u"destinations"_s, destinations},
             {u"lackingMaps"_s, plan.lackingMaps},
+            {u"droppingDestinations"_s, plan.droppingDestinations},
             {u"skipped"_s,
              QJsonObject{{u"delivered"_s, plan.delivered},
                          {u"resolved"_s, plan.resolved},
@@ -164,6 +169,11 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
             u"warning: for %1 messages, later destinations of a chain will not see the "
             "responses and maps of skipped ones, which are not stored"_s.arg(plan.lackingMaps),
             LogLevel::Warning);
+    }
+    if (plan.droppingDestinations > 0) {
+        printError(u"warning: %1 messages will not reach a destination that --destination leaves "
+                   "out, and will no longer count as failed"_s.arg(plan.droppingDestinations),
+                   LogLevel::Warning);
     }
     if (plan.messages == 0 && plan.delivered + plan.resolved > 0) {
         printError(u"warning: these messages are already delivered or resolved; --resend sends "

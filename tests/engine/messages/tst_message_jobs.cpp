@@ -54,6 +54,7 @@ private Q_SLOTS:
 
     void reprocessesAsNewMessages();
     void reprocessesInPlace();
+    void reprocessesChannelsInOrderOfReceipt();
     void reprocessingKeepsAttachments();
     void attachmentsThatNothingNamesAreNotLost();
     void reprocessesChosenDestinations();
@@ -157,6 +158,32 @@ void TestMessageJobs::reprocessesAsNewMessages()
     QCOMPARE(snapshot().statistics.current.received, 4);
     QCOMPARE(load(first).connectorMessages[0].channelMap.value(u"keys"_s).toText(),
              u"null/null/here"_s);
+}
+
+void TestMessageJobs::reprocessesChannelsInOrderOfReceipt()
+{
+    std::vector<ChannelId> channels;
+    for (const QByteArray name : {"first", "second"}) {
+        QByteArray xml = channelXml();
+        xml.replace(m_id.toUtf8(), name).replace("<name>raw_raw<", "<name>" + name + '<');
+        xml.replace("channelMap.put('keys', ",
+                    "globalMap.put('order', (globalMap.get('order') || '') + msg);"
+                    " channelMap.put('order', globalMap.get('order')); channelMap.put('keys', ");
+        channels.push_back(m_engine->channels().importXml(xml).result()->channels.front());
+        QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, channels.back()).result());
+    }
+    for (const auto &[channel, content] : {std::pair(1, "a"), {0, "b"}, {0, "c"}, {1, "d"}}) {
+        m_id = channels[size_t(channel)];
+        const Timestamp received = load(send(content)).receivedDate;
+        QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > received);
+    }
+    std::vector<ReprocessRequest> requests;
+    for (const ChannelId &channel : channels) {
+        m_id = channel;
+        requests.push_back({named({1, 2})});
+    }
+    QCOMPARE(m_engine->messages().reprocessChannels(requests).result()->done, 4);
+    QCOMPARE(load(4).connectorMessages[0].channelMap.value(u"order"_s).toText(), u"abcdabcd"_s);
 }
 
 void TestMessageJobs::reprocessesInPlace()

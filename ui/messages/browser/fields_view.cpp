@@ -17,6 +17,7 @@
 #include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QSplitter>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -60,6 +61,20 @@ Hl7Element definitionOf(const QString &path)
     if (path.indexOf(u'-') != 3 || path.startsWith(u'/') || path.startsWith(u'$'))
         return {};
     return Hl7Names().element(path.left(3), numbers.value(0).toInt(), numbers.value(1).toInt());
+}
+
+// A value from one of the standard's tables identifies nobody.
+bool isStandardCode(const QString &path, const QString &value)
+{
+    const int table = definitionOf(path).table;
+    return table > 0 && !hl7CodeMeaning(table, value).isEmpty()
+        && !value.contains(QRegularExpression(u"[~^&]"_s));
+}
+
+// The names in XML and JSON can be data, such as a patient's ID.
+QString pathText(const QString &path)
+{
+    return isMaskOn() && (path.startsWith(u'/') || path.startsWith(u'$')) ? masked(path) : path;
 }
 
 // Never rounds to 0 or 100, since the exceptions are what the user is looking for.
@@ -111,7 +126,11 @@ FieldsView::FieldsView(QWidget *parent)
     connect(m_chart, &VolumeChart::activated, this, [this](Timestamp start, Timestamp end) {
         Q_EMIT filterRequested(timeTerm(u"after"_s, start) + u' ' + timeTerm(u"before"_s, end));
     });
-    onMaskChanged(this, [this] { showFields(); });
+    onMaskChanged(this, [this] {
+        const int row = m_fields->indexOfTopLevelItem(m_fields->currentItem());
+        showFields();
+        m_fields->setCurrentItem(m_fields->topLevelItem(row));
+    });
 }
 
 void FieldsView::setStatistics(FieldStatistics statistics)
@@ -154,7 +173,9 @@ const FieldStatistic *FieldsView::currentField() const
 
 QString FieldsView::valueText(const FieldStatistic &field, const QString &value) const
 {
-    return isMaskOn() && field.path != currentType()->path ? masked(value) : value.simplified();
+    const bool isHidden = isMaskOn() && field.path != currentType()->path
+        && !isStandardCode(field.path, value);
+    return isHidden ? masked(value) : value.simplified();
 }
 
 void FieldsView::showFields()
@@ -169,7 +190,8 @@ void FieldsView::showFields()
             break;
         auto *item = new QTreeWidgetItem(
             m_fields,
-            {field.path, definitionOf(field.path).name, fillRateText(field.filled, type->messages),
+            {pathText(field.path), definitionOf(field.path).name,
+             fillRateText(field.filled, type->messages),
              field.minLength == field.maxLength
                  ? grouped(field.maxLength)
                  : u"%1–%2"_s.arg(grouped(field.minLength), grouped(field.maxLength)),
@@ -177,7 +199,7 @@ void FieldsView::showFields()
              grouped(field.distinctValues) + (field.hasUncountedValues ? u"+"_s : QString()),
              field.frequentValues.empty() ? QString()
                                           : valueText(field, field.frequentValues.front().value)});
-        item->setToolTip(0, field.path);
+        item->setToolTip(0, item->text(0));
         item->setToolTip(2, tr("%1 of %2").arg(grouped(field.filled), grouped(type->messages)));
     }
     fitStatisticsColumns(m_fields);
@@ -190,7 +212,7 @@ void FieldsView::showValues()
     const FieldStatistic *field = currentField();
     if (!field)
         return;
-    const int table = isMaskOn() ? 0 : definitionOf(field->path).table;
+    const int table = definitionOf(field->path).table;
     for (const auto &[value, messages] : field->frequentValues) {
         new QTreeWidgetItem(m_values,
                             {grouped(messages), valueText(*field, value),

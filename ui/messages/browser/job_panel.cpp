@@ -19,6 +19,7 @@
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
 #include <QGridLayout>
@@ -112,6 +113,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
 {
     clear();
     m_job = job;
+    m_openedAt = QDateTime::currentMSecsSinceEpoch();
     m_scope = scope;
     const JobChannel state = scope.channel(channel);
     m_channel = state.config;
@@ -236,7 +238,7 @@ void JobPanel::addReprocess()
     m_deploysFirst = new QCheckBox;
     m_deploysFirst->setObjectName(u"deployFirst"_s);
     m_deploysFirst->setChecked(true);
-    connect(m_deploysFirst, &QCheckBox::toggled, this, &JobPanel::showPlans);
+    connect(m_deploysFirst, &QCheckBox::toggled, this, &JobPanel::describe);
     addRow({}, m_deploysFirst);
     m_undelivered = new ColorLabel(Token::Error);
     m_undelivered->setObjectName(u"jobWarning"_s);
@@ -508,7 +510,8 @@ std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
             {messages, toAll ? std::nullopt : std::optional(chosenDestinations()),
              m_how->checkedId() == Overwrite ? Request::Target::Overwrite
                                              : Request::Target::NewMessages,
-             m_resends->isChecked() ? Request::Recipients::All : Request::Recipients::Undelivered});
+             m_resends->isChecked() ? Request::Recipients::All : Request::Recipients::Undelivered,
+             m_deploysFirst->isChecked() ? Request::Version::Saved : Request::Version::Deployed});
     }
     return requests;
 }
@@ -797,6 +800,9 @@ void JobPanel::start()
         std::vector<ResolveRequest> requests;
         for (MessageSelection &messages : selections()) {
             const bool resolves = m_how->checkedId() == Resolved;
+            // A failure that has arrived while the user wrote the note must not be closed unseen.
+            std::optional<Timestamp> &before = messages.query.receivedBefore;
+            before = std::min(before.value_or(m_openedAt + 1), m_openedAt + 1);
             requests.push_back({std::move(messages), resolves ? Resolve : Reopen, m_note->text()});
         }
         dismiss();

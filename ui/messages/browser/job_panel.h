@@ -121,6 +121,7 @@ private:
     ChannelConfig m_channel;
     bool m_isRunning = false;
     int m_selectedCount = 0;
+    Timestamp m_openedAt = 0;
     QStringList m_files;
     QWidget *m_body = nullptr; ///< Owns the widgets below; rebuilt by open().
     QGridLayout *m_rows = nullptr;

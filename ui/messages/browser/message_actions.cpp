@@ -304,34 +304,13 @@ void MessageActions::resolve(const std::vector<ResolveRequest> &requests)
         });
 }
 
-void MessageActions::reprocessInChannels(const std::vector<ReprocessRequest> &requests)
-{
-    QList<QFuture<Result<JobOutcome>>> jobs;
-    for (const ReprocessRequest &request : requests)
-        jobs += m_messageService.reprocess(request);
-    runAll<JobOutcome>(tr("Reprocessing…"), jobs, [this](const auto &outcomes) {
-        JobOutcome total;
-        for (const Result<JobOutcome> &outcome : outcomes) {
-            if (!outcome) {
-                total.abortReason = outcome.error().message;
-                continue;
-            }
-            total.done += outcome->done;
-            total.failed += outcome->failed;
-            total.skipped += outcome->skipped;
-            total.endedInError += outcome->endedInError;
-            std::ranges::copy(outcome->failures, std::back_inserter(total.failures));
-            if (!outcome->abortReason.isEmpty())
-                total.abortReason = outcome->abortReason;
-        }
-        showReprocessed(total, {});
-    });
-}
-
 void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
 {
-    if (requests.size() > 1)
-        return reprocessInChannels(requests);
+    if (requests.size() > 1) {
+        run<JobOutcome>(tr("Reprocessing…"), m_messageService.reprocessChannels(requests),
+                        [this](const JobOutcome &outcome) { showReprocessed(outcome, {}); });
+        return;
+    }
     const ReprocessRequest &request = requests.front();
     const auto &ids = request.messages.ids;
     if (request.target == ReprocessRequest::Target::Overwrite || !ids || ids->empty()
@@ -374,6 +353,8 @@ void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &n
             + (outcome.done == 1
                    ? tr("It ended with an error.")
                    : tr("%1 ended with an error.").arg(counted(outcome.endedInError)));
+    if (outcome.filtered > 0)
+        text += u' ' + tr("Filtered, and not delivered: %1.").arg(grouped(outcome.filtered));
     if (outcome.skipped > 0)
         text += u' ' + tr("Left out: %1.").arg(grouped(outcome.skipped));
     if (outcome.failed > 0 || !outcome.abortReason.isEmpty()) {
@@ -384,8 +365,10 @@ void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &n
     if (!newOnes.isEmpty() && outcome.done > 0)
         links.push_back(
             {tr("Show new messages"), [this, newOnes] { Q_EMIT filterRequested(newOnes); }});
-    m_bar->show(outcome.endedInError > 0 ? MessageBar::Kind::Error : MessageBar::Kind::Good, text,
-                {}, std::move(links));
+    m_bar->show(outcome.endedInError > 0   ? MessageBar::Kind::Error
+                    : outcome.filtered > 0 ? MessageBar::Kind::Warning
+                                           : MessageBar::Kind::Good,
+                text, {}, std::move(links));
 }
 
 void MessageActions::deleteMessages(const DeleteRequest &request)

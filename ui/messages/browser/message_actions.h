@@ -93,7 +93,6 @@ private:
              const QString &whenCancelled = tr("Completed changes are not undone."));
     JobScope currentScope() const;
     void reprocess(const std::vector<ReprocessRequest> &requests);
-    void reprocessInChannels(const std::vector<ReprocessRequest> &requests);
     void resolve(const std::vector<ResolveRequest> &requests);
     /// Waits for jobs of several channels, and passes their results in the same order.
     template<typename T>

@@ -397,7 +397,10 @@ void MessageBrowser::connectActions()
         if (!source || !source->raw)
             return;
         ValueMap sourceMap = source->sourceMap;
-        sourceMap.remove(MapKey::destinationSet); // The new message chooses its own destinations.
+        // These describe an earlier run, and the edited message may be another patient's.
+        for (const QString &key : {MapKey::destinationSet, MapKey::skippedDestinations,
+                                   MapKey::reprocessed, MapKey::replaced})
+            sourceMap.remove(key);
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, m_shown);
     });
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
@@ -551,6 +554,9 @@ void MessageBrowser::compare()
     else if (below < m_model->rowCount())
         Q_EMIT comparisonRequested(m_model->channelAt(below), m_model->idAt(below), m_channelId,
                                    m_shown);
+    else if (below > 1)
+        Q_EMIT comparisonRequested(m_channelId, m_shown, m_model->channelAt(below - 2),
+                                   m_model->idAt(below - 2));
     else
         Q_EMIT comparisonRequested(m_channelId, m_shown, m_channelId, m_shown);
 }

@@ -69,6 +69,13 @@ QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans)
         for (const auto &[id, count] : plan.repeats)
             repeats += count;
     }
+    if (const qint64 dropped = sumOverPlans(plans, &ReprocessPlan::droppingDestinations);
+        dropped > 0) {
+        return ReprocessPlanTr::tr(
+                   "A destination that is not selected has never had these messages. It will not "
+                   "get them, and they will no longer count as failed. Messages affected: %1.")
+            .arg(grouped(dropped));
+    }
     if (repeats > 0)
         return ReprocessPlanTr::tr("Deliveries that will be repeated: %1.").arg(grouped(repeats));
     if (const qint64 lacking = sumOverPlans(plans, &ReprocessPlan::lackingMaps); lacking > 0) {

@@ -93,7 +93,7 @@ void FilterLine::read()
     const QString before = std::exchange(m_problem, filter.problem());
     setProperty("invalid", !m_problem.isEmpty());
     setAccessibleDescription(m_problem);
-    setTextMargins(0, 0, m_words.empty() ? 0 : scaled(70, this), 0);
+    setTextMargins(0, 0, m_words.empty() ? 0 : scaled(20, this), 0);
     style()->polish(this);
     update();
     highlight();
@@ -139,12 +139,7 @@ void FilterLine::paintEvent(QPaintEvent *event)
     const int side = scaled(14, this);
     const int right = width() - scaled(34, this); // Leave space for the clear button.
     QPainter painter(this);
-    painter.setFont(font());
-    painter.setPen(ink);
-    const QString text = isValid ? tr("Valid") : tr("Invalid");
-    const int textLeft = right - fontMetrics().horizontalAdvance(text);
-    painter.drawText(QRect(textLeft, 0, right - textLeft, height()), Qt::AlignVCenter, text);
-    paintIcon(&painter, QRect(textLeft - side - scaled(3, this), (height() - side) / 2, side, side),
+    paintIcon(&painter, QRect(right - side, (height() - side) / 2, side, side),
               isValid ? u"check"_s : u"error"_s, ink);
 }
 
