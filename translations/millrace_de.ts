@@ -909,25 +909,6 @@
     </message>
 </context>
 <context>
-    <name>PdfFile</name>
-    <message>
-        <source>The PDF is damaged and can&apos;t be shown. Save it to open it elsewhere.</source>
-        <translation>Das PDF ist beschädigt und kann nicht angezeigt werden. Gespeichert lässt es sich anderswo öffnen.</translation>
-    </message>
-    <message>
-        <source>The PDF requires a password. Save it to open it elsewhere.</source>
-        <translation>Das PDF verlangt ein Kennwort. Gespeichert lässt es sich anderswo öffnen.</translation>
-    </message>
-    <message>
-        <source>The PDF is damaged and has no readable pages. Save it to open it elsewhere.</source>
-        <translation>Das PDF ist beschädigt: Es hat keine Seite, die sich anzeigen ließe. Gespeichert lässt es sich anderswo öffnen.</translation>
-    </message>
-    <message>
-        <source>Page %1 is damaged and can&apos;t be shown.</source>
-        <translation>Seite %1 ist beschädigt und kann nicht angezeigt werden.</translation>
-    </message>
-</context>
-<context>
     <name>PeerFields</name>
     <message>
         <source>MLLP</source>
@@ -936,6 +917,17 @@
     <message>
         <source>HTTP</source>
         <translation>HTTP</translation>
+    </message>
+</context>
+<context>
+    <name>PictureDecoder</name>
+    <message>
+        <source>Drawing this takes too much time or memory</source>
+        <translation>Die Darstellung braucht zu viel Zeit oder Speicher</translation>
+    </message>
+    <message>
+        <source>The image is damaged or too large</source>
+        <translation>Das Bild ist beschädigt oder zu groß</translation>
     </message>
 </context>
 <context>
@@ -8946,10 +8938,6 @@
         <translation>Die Bereiche „Log“ und „Verbindungen“ nennen den Grund.</translation>
     </message>
     <message>
-        <source>%1 failed</source>
-        <translation>%1 fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>Stored messages: %1 failed and not resolved, %2 with warnings</source>
         <translation>Gespeicherte Nachrichten: %1 fehlgeschlagen und nicht erledigt, %2 mit Warnungen</translation>
     </message>
@@ -10437,14 +10425,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Suggestions</source>
         <translation>Was folgen kann</translation>
-    </message>
-    <message>
-        <source>Valid</source>
-        <translation>Gültig</translation>
-    </message>
-    <message>
-        <source>Invalid</source>
-        <translation>Ungültig</translation>
     </message>
 </context>
 <context>
@@ -13809,6 +13789,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Page %1 of %2</source>
         <translation>Seite %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1. Save the file to open it elsewhere.</source>
+        <translation>%1. Speichern Sie die Datei, um sie anderswo zu öffnen.</translation>
+    </message>
+    <message>
+        <source>The PDF requires a password. Save it to open it elsewhere.</source>
+        <translation>Das PDF verlangt ein Kennwort. Gespeichert lässt es sich anderswo öffnen.</translation>
+    </message>
+    <message>
+        <source>The PDF is damaged and can&apos;t be shown. Save it to open it elsewhere.</source>
+        <translation>Das PDF ist beschädigt und kann nicht angezeigt werden. Gespeichert lässt es sich anderswo öffnen.</translation>
+    </message>
+    <message>
+        <source>Page %1 is damaged and can&apos;t be shown.</source>
+        <translation>Seite %1 ist beschädigt und kann nicht angezeigt werden.</translation>
     </message>
 </context>
 <context>

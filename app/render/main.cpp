@@ -4,7 +4,13 @@
 // Converts one document to RTF for the Document Writer. The page size and margins are in points.
 // Standard input has HTML in UTF-8. Standard output receives the document or, if the exit code is
 // EX_DATAERR or EX_UNAVAILABLE, the reason for failure.
+//
+// millrace-render --pdf PAGE WIDTH
+// millrace-render --image
+//
+// Decodes the file on standard input for the viewer, and writes a DecodedPicture.
 #include "app/render/html_document.h"
+#include "app/render/pictures.h"
 #include "app/render/rtf_output.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
@@ -17,6 +23,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sysexits.h>
 #include <unistd.h>
@@ -25,8 +32,12 @@ using namespace millrace;
 
 namespace {
 
-void limitResources()
+constexpr rlim_t documentCpuSeconds = 120;
+constexpr rlim_t pictureCpuSeconds = 30;
+
+void limitResources(rlim_t cpuSeconds)
 {
+    prctl(PR_SET_PDEATHSIG, SIGKILL); // Nobody else would read the result.
     const auto lower = [](auto resource, rlim_t value) {
         rlimit limit = {};
         if (getrlimit(resource, &limit) == 0 && value < limit.rlim_cur) {
@@ -35,7 +46,7 @@ void limitResources()
         }
     };
     lower(RLIMIT_CORE, 0); // A core file would contain the message.
-    lower(RLIMIT_CPU, 120);
+    lower(RLIMIT_CPU, cpuSeconds);
     lower(RLIMIT_FSIZE, 256 << 20);
 #if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
     lower(RLIMIT_DATA, 1 << 30);
@@ -71,11 +82,35 @@ Result<QByteArray> convert(const QStringList &arguments, QFile &input)
     return output;
 }
 
+int writeOutput(const Result<QByteArray> &result)
+{
+    const QByteArray bytes = result ? *result : result.error().message.toUtf8();
+    QFile output;
+    if (!output.open(stdout, QIODevice::WriteOnly) || output.write(bytes) != bytes.size()
+        || !output.flush())
+        return EX_IOERR;
+    return result ? EX_OK : EX_DATAERR;
+}
+
 } // namespace
 
 int main(int argc, char **argv)
 {
-    limitResources();
+    const bool isPdf = argc == 4 && std::string_view(argv[1]) == "--pdf";
+    const bool isImage = argc == 2 && std::string_view(argv[1]) == "--image";
+    if (!isPdf && !isImage && argc != 7) {
+        std::fputs("This program is run by Millrace's Document Writer and viewer.\n", stderr);
+        return EX_USAGE;
+    }
+    limitResources(isPdf || isImage ? pictureCpuSeconds : documentCpuSeconds);
+    QFile input;
+    if (!input.open(stdin, QIODevice::ReadOnly))
+        return EX_IOERR;
+    if (isPdf) { // Poppler needs none of Qt's plugins.
+        return writeOutput(
+            pictureOfPdfPage(input.readAll(), std::atoi(argv[2]), std::atoi(argv[3])).serialize());
+    }
+
     ignoreDesktop();
     // Qt aborts if its platform plugin is missing, which is no fault of the document.
     std::signal(SIGABRT, [](int) {
@@ -85,18 +120,7 @@ int main(int argc, char **argv)
     });
     QGuiApplication application(argc, argv);
     std::signal(SIGABRT, SIG_DFL);
-    const QStringList arguments = QCoreApplication::arguments();
-    if (arguments.size() != 7) {
-        std::fputs("This program is run by Millrace's Document Writer.\n", stderr);
-        return EX_USAGE;
-    }
-    QFile input;
-    QFile output;
-    if (!input.open(stdin, QIODevice::ReadOnly) || !output.open(stdout, QIODevice::WriteOnly))
-        return EX_IOERR;
-    const Result<QByteArray> document = convert(arguments, input);
-    const QByteArray bytes = document ? *document : document.error().message.toUtf8();
-    if (output.write(bytes) != bytes.size() || !output.flush())
-        return EX_IOERR;
-    return document ? EX_OK : EX_DATAERR;
+    if (isImage)
+        return writeOutput(pictureOfImage(input.readAll()).serialize());
+    return writeOutput(convert(QCoreApplication::arguments(), input));
 }

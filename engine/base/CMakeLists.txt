@@ -19,8 +19,11 @@ millrace_add_module(millrace_base
         ordered_tasks.cpp
         path_map.cpp
         private_files.cpp
+        renderer.cpp
         secret_key.cpp
         side_thread.cpp
         thread_name.cpp
         worker_pool.cpp
 )
+target_compile_definitions(millrace_base PRIVATE
+    MILLRACE_BUILT_RENDERER="${PROJECT_BINARY_DIR}/app/millrace-render")

@@ -169,7 +169,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^(libssh/|libsmbclient)"), "engine/net/files/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
-    {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},
+    {QRegularExpression("^poppler"), "app/render/pictures.cpp"},
     {QRegularExpression("^(valijson|nlohmann)/"), "engine/publisher/json_schema.cpp"},
     {QRegularExpression("^libxml/"), "engine/xml/"},
     {QRegularExpression("^(libxslt|libexslt)/"), "engine/script/"},

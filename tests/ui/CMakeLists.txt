@@ -22,3 +22,5 @@ millrace_add_module_tests(ui_tests
         millrace_services
         Qt6::Network
 )
+
+add_dependencies(ui_tests millrace-render)

@@ -10,8 +10,6 @@ millrace_add_module(millrace_connector_document
         rtf_source.cpp
         rtf_styles.cpp
 )
-target_compile_definitions(millrace_connector_document PRIVATE
-    MILLRACE_BUILT_RENDERER="${PROJECT_BINARY_DIR}/app/millrace-render")
 
 file(READ render_pdf.py script)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS render_pdf.py)

@@ -2,9 +2,8 @@
 #pragma once
 
 /// \file
-/// Runs render_pdf.py for PDF, and millrace-render (app/render/main.cpp) for RTF. Laying out text
-/// cannot be interrupted, so it happens in a process with its own resource limits. The functions
-/// can be called from any thread.
+/// Runs render_pdf.py for PDF, and millrace-render for RTF; see engine/base/renderer.h. The
+/// functions can be called from any thread.
 
 #include "engine/connectors/document/document_nodes.h"
 

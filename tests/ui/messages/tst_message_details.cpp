@@ -355,7 +355,11 @@ void tst_MessageDetails::attachments()
     QCOMPARE(page->notice(), u"Reading…"_s);
     page->showContent(12040, u"a2"_s, Attachment{u"a2"_s, u"image/png"_s, png});
     QCOMPARE(page->notice(), QString());
+    QVERIFY(waitForIdle());
     QCOMPARE(page->picture()->label()->pixmap().size(), QSize(20, 10));
+    page->picture()->setImage(png.left(40));
+    QVERIFY(waitForIdle());
+    QVERIFY(page->picture()->label()->text().contains(u"damaged"_s));
     ui::test::keepScreen(*m_panes, u"panes-attachments"_s);
     // Nothing in a picture can be masked.
     page->setMask(std::make_shared<const PatientMask>(withFiles));

@@ -21,6 +21,11 @@
 #include <QToolButton>
 #include <QTreeWidget>
 
+#include <csignal>
+
+#include <QDir>
+#include <unistd.h>
+
 namespace tst_pdf_view {
 
 using namespace millrace;
@@ -50,6 +55,44 @@ QByteArray pdf(int pages)
     return bytes;
 }
 
+// Each of twelve forms draws the next one ten times.
+QByteArray endlessPdf()
+{
+    constexpr int firstForm = 5;
+    constexpr int lastForm = firstForm + 12;
+    const auto resources = [](int form) {
+        return "/Resources<</XObject<</F " + QByteArray::number(form) + " 0 R>>>>";
+    };
+    const auto stream = [](const QByteArray &entries, const QByteArray &content) {
+        return "<<" + entries + "/Length " + QByteArray::number(content.size()) + ">>\nstream\n"
+            + content + "\nendstream";
+    };
+    QByteArrayList objects{"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
+                           "<</Type/Page/Parent 2 0 R/MediaBox[0 0 99 99]/Contents 4 0 R"
+                               + resources(firstForm) + ">>",
+                           stream({}, "/F Do")};
+    const QByteArray form = "/Subtype/Form/BBox[0 0 99 99]";
+    for (int number = firstForm; number < lastForm; ++number)
+        objects += stream(form + resources(number + 1), QByteArray("/F Do ").repeated(10));
+    objects += stream(form, "0 0 9 9 re f");
+    QByteArray file = "%PDF-1.4\n";
+    for (int i = 0; i < objects.size(); ++i)
+        file += QByteArray::number(i + 1) + " 0 obj\n" + objects[i] + "\nendobj\n";
+    return file + "trailer\n<</Root 1 0 R>>\n%%EOF\n";
+}
+
+// Returns the ID of a child process, or 0.
+pid_t childProcess()
+{
+    for (const QString &name : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
+        QFile status(u"/proc/%1/status"_s.arg(name));
+        if (status.open(QIODevice::ReadOnly)
+            && status.readAll().contains("PPid:\t" + QByteArray::number(getpid()) + '\n'))
+            return name.toInt();
+    }
+    return 0;
+}
+
 int darkPixels(const QImage &image)
 {
     int count = 0;
@@ -76,45 +119,37 @@ private Q_SLOTS:
         const QByteArray base64 = bytes.toBase64();
         const QByteArray asMailHasIt = base64.left(76) + "\r\n" + base64.mid(76) + "\r\n";
         for (const QByteArray &content : {bytes, "\r\n" + bytes, base64, asMailHasIt}) {
-            QVERIFY(PdfFile::isPdf(content));
-            const auto file = PdfFile::open(content);
-            QVERIFY(file && (*file)->pageCount() == 1);
+            QVERIFY(isPdf(content));
+            QCOMPARE(decodePdfPage(content, 1, 100, {})->pageCount, 1);
         }
-        QVERIFY(!PdfFile::isPdf("plain") && !PdfFile::isPdf({})
-                && !PdfFile::isPdf(QByteArray(2000, ' ') + bytes));
+        QVERIFY(!isPdf("plain") && !isPdf({}) && !isPdf(QByteArray(2000, ' ') + bytes));
     }
 
     void pagesAreDrawn()
     {
-        const auto file = PdfFile::open(pdf(3));
-        QVERIFY2(file.ok(), file ? "" : qPrintable(file.error().message));
-        QCOMPARE((*file)->pageCount(), 3);
-        const auto first = (*file)->page(1, 400);
-        const auto third = (*file)->page(3, 400);
+        const QByteArray file = pdf(3);
+        const auto first = decodePdfPage(file, 1, 400, {});
+        const auto third = decodePdfPage(file, 3, 400, {});
         QVERIFY(first.ok() && third.ok());
-        QVERIFY(std::abs(first->picture.width() - 400) <= 1);
-        QVERIFY(darkPixels(third->picture) > 2 * darkPixels(first->picture));
+        QCOMPARE(first->pageCount, 3);
+        QVERIFY(std::abs(first->image.width() - 400) <= 1);
+        QVERIFY(darkPixels(third->image) > 2 * darkPixels(first->image));
         QVERIFY2(third->text.contains(QLatin1String("Report 3")), qPrintable(third->text));
-        const auto none = (*file)->page(4, 400);
-        QVERIFY(!none && none.error().message.contains(QLatin1String("Page 4")));
+        QCOMPARE(decodePdfPage(file, 4, 400, {})->problem, DecodedPicture::Problem::DamagedPage);
         // An absurd width is cut down, not tried.
-        const auto huge = (*file)->page(1, 2'000'000);
-        QVERIFY(huge.ok() && qint64(huge->picture.width()) * huge->picture.height() < 41'000'000);
+        const auto huge = decodePdfPage(file, 1, 2'000'000, {});
+        QVERIFY(huge.ok() && !huge->image.isNull());
+        QVERIFY(qint64(huge->image.width()) * huge->image.height() < 41'000'000);
     }
 
-    void damagedFilesAreSentences()
+    void reportsDamagedFiles()
     {
         const QByteArray whole = pdf(2);
         for (const QByteArray &bytes :
              {QByteArray("%PDF-1.4\n"), QByteArray("%PDF-1.4\njunk and nothing else"),
-              whole.left(whole.size() / 10)}) {
-            const auto file = PdfFile::open(bytes);
-            QVERIFY(!file.ok());
-            QCOMPARE(file.error().code, ErrorCode::Invalid);
-            QVERIFY2(file.error().message.contains(QLatin1String("damaged")),
-                     qPrintable(file.error().message));
-        }
-        // A corrupted document must render or report an error, never crash.
+              whole.left(whole.size() / 10)})
+            QCOMPARE(decodePdfPage(bytes, 1, 200, {})->problem, DecodedPicture::Problem::Damaged);
+        // A corrupted document must render or report a problem.
         QRandomGenerator random(2026);
         for (int round = 0; round < 100; ++round) {
             QByteArray broken = whole;
@@ -122,16 +157,36 @@ private Q_SLOTS:
                 broken[random.bounded(int(broken.size()))] = char(random.bounded(256));
             if (round % 3 == 0)
                 broken.truncate(random.bounded(int(broken.size())));
-            const auto file = PdfFile::open(broken);
-            if (!file) {
-                QVERIFY(!file.error().message.isEmpty());
-                continue;
-            }
-            for (int page = 1; page <= std::min((*file)->pageCount(), 3); ++page) {
-                const auto drawn = (*file)->page(page, 200);
-                QVERIFY(drawn.ok() ? !drawn->picture.isNull() : !drawn.error().message.isEmpty());
+            for (int page = 1, pages = 1; page <= std::min(pages, 3); ++page) {
+                const auto drawn = decodePdfPage(broken, page, 200, {});
+                QVERIFY(drawn.ok());
+                QCOMPARE(drawn->image.isNull(), drawn->problem != DecodedPicture::Problem::None);
+                pages = drawn->pageCount;
             }
         }
+    }
+
+    // Regression: it kept a core busy, blocked the next PDF and prevented the exit.
+    void survivesAnEndlessPdf()
+    {
+        auto view = std::make_unique<PdfView>();
+        view->setContent(endlessPdf());
+        QTRY_VERIFY(childProcess() != 0);
+        view->setContent(pdf(2));
+        QVERIFY(waitForIdle());
+        QCOMPARE(view->pageCount(), 2);
+
+        view->setContent(endlessPdf());
+        pid_t renderer = 0;
+        QTRY_VERIFY((renderer = childProcess()) != 0);
+        kill(renderer, SIGXCPU); // The kernel would send this at the limit.
+        QVERIFY(waitForIdle());
+        QVERIFY2(view->notice().contains(u"too much time"_s), qPrintable(view->notice()));
+
+        view->setContent(endlessPdf());
+        QTRY_VERIFY(childProcess() != 0);
+        view.reset();
+        QTRY_COMPARE(childProcess(), 0);
     }
 
     // Regression: part of one remained visible in the corner.

@@ -229,6 +229,7 @@ private Q_SLOTS:
         };
         QVERIFY(lightness() < 5);
         page->picture()->findChild<QSlider *>()->setValue(1);
+        QVERIFY(waitForIdle());
         QVERIFY(lightness() > 250);
 
         const QTemporaryDir folder;

@@ -4,15 +4,12 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         millrace_authoring
         millrace_base
         millrace_model
-        millrace_authoring
         millrace_search
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_hl7
         millrace_ui_core
         millrace_ui_messages_filter
-    PRIVATE_DEPENDS
-        PkgConfig::poppler
     SOURCES
         attachments_page.cpp
         base64_fold.cpp
@@ -38,8 +35,8 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         pane_panels.cpp
         pane_tools.cpp
         patient_mask.cpp
-        pdf_file.cpp
         pdf_view.cpp
+        picture_decoder.cpp
         picture_view.cpp
         readable_tables.cpp
         readable_view.cpp

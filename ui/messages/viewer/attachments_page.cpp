@@ -281,20 +281,21 @@ void AttachmentsPage::showChosen()
             showNoPreview(streamed->size());
         return; // Otherwise it is being read.
     }
-    const bool isPdf = PdfFile::isPdf(bytes);
+    const bool isText = isReadableText(startOfText(bytes, maxTextSize));
+    const bool isDocument = isPdf(bytes);
     const bool isDicom = m_shown->type == dicomMimeType || authoring::hasDicomPreamble(bytes);
-    const QImage image = isPdf || isDicom ? QImage() : QImage::fromData(bytes);
-    if (m_mask && (isPdf || isDicom || !image.isNull())) {
+    const bool isPicture = (!isText || m_shown->type.startsWith(u"image/")) && isImage(bytes);
+    if (m_mask && (isDocument || isDicom || isPicture)) {
         showNotice(tr("This content can't be masked. Turn off Mask to view it."));
-    } else if (isPdf) {
+    } else if (isDocument) {
         m_pdf->setContent(bytes);
         m_view->setCurrentWidget(m_pdf);
     } else if (isDicom) {
         showDicom();
-    } else if (!image.isNull()) {
-        m_picture->setImage(image);
+    } else if (isPicture) {
+        m_picture->setImage(bytes);
         m_view->setCurrentWidget(m_picture);
-    } else if (isReadableText(startOfText(bytes, maxTextSize))) {
+    } else if (isText) {
         showText();
     } else {
         showNoPreview(bytes.size());

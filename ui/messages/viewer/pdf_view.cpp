@@ -92,25 +92,14 @@ QToolButton *PdfView::addButton(const QString &name, const QString &iconName, co
 void PdfView::setContent(const QByteArray &content)
 {
     ++m_generation;
-    m_file.reset();
-    m_page = 0;
-    m_drawnWidth = 0;
+    m_decoding.restart();
+    m_content = content;
+    m_page = m_pageCount = m_drawnWidth = 0;
     refreshButtons();
     if (content.isEmpty())
         return;
     showNotice(tr("Reading…"));
-    whenReady(this, QtConcurrent::run([content] { return PdfFile::open(content); }),
-              [this, generation = m_generation](const Result<std::shared_ptr<PdfFile>> &file) {
-                  if (generation != m_generation)
-                      return;
-                  if (!file) {
-                      showNotice(file.error().message);
-                      Q_EMIT shown();
-                      return;
-                  }
-                  m_file = *file;
-                  setPage(1);
-              });
+    draw();
 }
 
 void PdfView::setPage(int page)
@@ -153,22 +142,22 @@ int PdfView::wantedWidth() const
 // Renders one page at a time. Changes made meanwhile are rendered afterward.
 void PdfView::draw()
 {
-    if (!m_file || m_page == 0)
+    if (m_content.isEmpty())
         return;
     if (std::exchange(m_isDrawing, true)) {
         m_isOutdated = true;
         return;
     }
     m_drawnWidth = wantedWidth();
-    whenReady(this, QtConcurrent::run([file = m_file, page = m_page, width = m_drawnWidth] {
-                  return file->page(page, width);
-              }),
-              [this, generation = m_generation, page = m_page](const Result<PdfFile::Page> &drawn) {
+    const int page = std::max(1, m_page);
+    whenReady(this,
+              QtConcurrent::run(decodePdfPage, m_content, page, m_drawnWidth, m_decoding.token()),
+              [this, generation = m_generation, page](const Result<DecodedPicture> &drawn) {
                   take(generation, page, drawn);
               });
 }
 
-void PdfView::take(int generation, int page, const Result<PdfFile::Page> &drawn)
+void PdfView::take(int generation, int page, const Result<DecodedPicture> &drawn)
 {
     m_isDrawing = false;
     const bool isOutdated = std::exchange(m_isOutdated, false);
@@ -176,10 +165,23 @@ void PdfView::take(int generation, int page, const Result<PdfFile::Page> &drawn)
         draw();
         return;
     }
+    if (drawn && drawn->pageCount > 0) {
+        m_pageCount = drawn->pageCount;
+        m_page = page;
+        refreshButtons();
+    }
     if (!drawn) {
-        showNotice(drawn.error().message);
+        showNotice(tr("%1. Save the file to open it elsewhere.").arg(drawn.error().message));
+    } else if (drawn->problem == DecodedPicture::Problem::NeedsPassword) {
+        showNotice(tr("The PDF requires a password. Save it to open it elsewhere."));
+    } else if (drawn->problem == DecodedPicture::Problem::Damaged) {
+        showNotice(tr("The PDF is damaged and can't be shown. Save it to open it elsewhere."));
+    } else if (drawn->image.isNull()) {
+        showNotice(tr("Page %1 is damaged and can't be shown.").arg(page));
     } else {
-        QPixmap picture = QPixmap::fromImage(drawn->picture);
+        if (wantedWidth() != m_drawnWidth) // The view was resized during the first page.
+            draw();
+        QPixmap picture = QPixmap::fromImage(drawn->image);
         picture.setDevicePixelRatio(devicePixelRatioF());
         m_picture->setPixmap(picture);
         m_picture->setAccessibleName(tr("Page %1 of %2").arg(page).arg(pageCount()));

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/messages/viewer/pdf_file.h"
+#include "ui/messages/viewer/picture_decoder.h"
 
 #include <QWidget>
-
-#include <memory>
 
 class QLabel;
 class QScrollArea;
@@ -14,8 +12,8 @@ class QToolButton;
 
 namespace millrace::ui {
 
-/// Shows a PDF one page at a time, fitted to the width or zoomed. Loading and rendering run in the
-/// background; an error replaces the page (see notice()). UI thread only.
+/// Shows a PDF one page at a time, fitted to the width or zoomed. Rendering runs in a child
+/// process; an error replaces the page (see notice()). UI thread only.
 class PdfView : public QWidget
 {
     Q_OBJECT
@@ -27,7 +25,7 @@ public:
     void setContent(const QByteArray &content);
     /// Returns the current page, counted from 1, or 0 if none is loaded.
     int page() const { return m_page; }
-    int pageCount() const { return m_file ? m_file->pageCount() : 0; }
+    int pageCount() const { return m_pageCount; }
     void setPage(int page);
     /// Returns the progress or error text shown instead of a page, or an empty string.
     QString notice() const;
@@ -44,7 +42,7 @@ private:
     QToolButton *addButton(const QString &name, const QString &iconName, const QString &text,
                            void (PdfView::*run)());
     void draw();
-    void take(int generation, int page, const Result<PdfFile::Page> &drawn);
+    void take(int generation, int page, const Result<DecodedPicture> &drawn);
     void showNotice(const QString &text);
     void refreshButtons();
     void next() { setPage(m_page + 1); }
@@ -54,7 +52,9 @@ private:
     void setZoom(int zoom);
     int wantedWidth() const; ///< In device pixels.
 
-    std::shared_ptr<PdfFile> m_file;
+    QByteArray m_content;
+    DecodingScope m_decoding;
+    int m_pageCount = 0; ///< Zero until the first page has been rendered.
     int m_page = 0;
     int m_zoom = 0; ///< Steps from fit-to-width.
     int m_generation = 0; ///< Identifies stale background results.

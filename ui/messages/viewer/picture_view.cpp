@@ -3,29 +3,31 @@
 
 #include "engine/authoring/dicom_view.h"
 #include "engine/base/literals.h"
-#include "ui/core/inline_or_async.h"
+#include "engine/base/when_ready.h"
 
 #include <QEvent>
 #include <QLabel>
 #include <QScrollArea>
 #include <QSlider>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
 namespace {
 
-Result<QImage> dicomImage(const QByteArray &file, int number)
+Result<QImage> dicomImage(const QByteArray &file, int number, const std::stop_token &stop)
 {
     using Format = authoring::DicomFrame::Format;
     ASSIGN_OR_RETURN(const authoring::DicomFrame frame, authoring::dicomFrame(file, number));
+    if (frame.format == Format::Jpeg)
+        return decodeImage(frame.pixels, stop);
     const bool isGray = frame.format == Format::Gray;
-    const QImage image = frame.format == Format::Jpeg
-        ? QImage::fromData(frame.pixels, "JPEG")
-        : QImage(reinterpret_cast<const uchar *>(frame.pixels.constData()), frame.width,
-                 frame.height, qsizetype(frame.width) * (isGray ? 1 : 3),
-                 isGray ? QImage::Format_Grayscale8 : QImage::Format_RGB888)
-              .copy();
+    const QImage image = QImage(reinterpret_cast<const uchar *>(frame.pixels.constData()),
+                                frame.width, frame.height,
+                                qsizetype(frame.width) * (isGray ? 1 : 3),
+                                isGray ? QImage::Format_Grayscale8 : QImage::Format_RGB888)
+                             .copy();
     if (image.isNull())
         return Error{ErrorCode::Invalid, PictureView::tr("The pixel data is damaged")};
     return image;
@@ -61,20 +63,26 @@ PictureView::PictureView(QWidget *parent)
     layout->addWidget(m_frame);
 }
 
-void PictureView::setImage(const QImage &image)
+void PictureView::clear()
 {
-    ++m_generation;
+    m_decoding.restart();
     m_dicom.clear();
     m_frame->hide();
     m_label->clear();
-    m_image = image;
+    m_image = {};
     m_fits = true;
     fit();
 }
 
+void PictureView::setImage(const QByteArray &file)
+{
+    clear();
+    decode([file](const std::stop_token &stop) { return decodeImage(file, stop); });
+}
+
 void PictureView::setDicom(const QByteArray &file, int frames)
 {
-    setImage({});
+    clear();
     m_dicom = file;
     const QSignalBlocker blocker(m_frame);
     m_frame->setRange(0, frames - 1);
@@ -87,18 +95,24 @@ void PictureView::setDicom(const QByteArray &file, int frames)
 void PictureView::showFrame()
 {
     m_frame->setToolTip(tr("Frame %1 of %2").arg(m_frame->value() + 1).arg(m_frame->maximum() + 1));
-    runInlineOrAsync(
-        this, m_dicom.size(),
-        [file = m_dicom, number = m_frame->value()] { return dicomImage(file, number); },
-        [this, generation = ++m_generation](const Result<QImage> &image) {
-            if (generation != m_generation)
-                return;
-            m_image = image ? *image : QImage();
-            if (!image)
-                m_label->setText(
-                    tr("%1. Save the file to open it elsewhere.").arg(image.error().message));
-            fit();
-        });
+    decode([file = m_dicom, number = m_frame->value()](const std::stop_token &stop) {
+        return dicomImage(file, number, stop);
+    });
+}
+
+void PictureView::decode(std::function<Result<QImage>(const std::stop_token &)> work)
+{
+    m_decoding.restart();
+    whenReady(this, QtConcurrent::run(std::move(work), m_decoding.token()),
+              [this, stop = m_decoding.token()](const Result<QImage> &image) {
+                  if (stop.stop_requested())
+                      return;
+                  m_image = image ? *image : QImage();
+                  if (!image)
+                      m_label->setText(
+                          tr("%1. Save the file to open it elsewhere.").arg(image.error().message));
+                  fit();
+              });
 }
 
 void PictureView::fit()

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/messages/viewer/picture_decoder.h"
+
 #include <QImage>
 #include <QWidget>
+
+#include <functional>
 
 class QLabel;
 class QScrollArea;
@@ -20,7 +24,9 @@ class PictureView : public QWidget
 public:
     explicit PictureView(QWidget *parent = nullptr);
 
-    void setImage(const QImage &image);
+    void clear();
+    /// Starts decoding an image file.
+    void setImage(const QByteArray &file);
     /// Shows the first of the `frames` of a binary DICOM file, and a slider for the others.
     void setDicom(const QByteArray &file, int frames);
     /// Returns the label that has the picture or the reason.
@@ -31,12 +37,13 @@ protected:
 
 private:
     void showFrame();
+    void decode(std::function<Result<QImage>(const std::stop_token &)> work);
     void fit();
 
     QImage m_image;
     QByteArray m_dicom;
     bool m_fits = true;
-    int m_generation = 0; ///< Identifies stale background results.
+    DecodingScope m_decoding;
     QScrollArea *m_area;
     QLabel *m_label;
     QSlider *m_frame;

@@ -32,7 +32,7 @@ void ReadableView::setParts(const Parts &parts)
     if (parts.frames > 0)
         m_picture->setDicom(parts.dicomFile, parts.frames);
     else
-        m_picture->setImage({});
+        m_picture->clear();
     m_picture->setVisible(parts.frames > 0);
     setSizes({20000, 10000});
 }
