@@ -5299,6 +5299,22 @@
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>Millrace ended unexpectedly while it opened this workspace.</source>
+        <translation>Millrace wurde beim Öffnen dieses Arbeitsbereichs unerwartet beendet.</translation>
+    </message>
+    <message>
+        <source>A channel may be the cause. To change or delete it, open the workspace without deploying or checking its channels.</source>
+        <translation>Ein Kanal kann die Ursache sein. Um ihn zu ändern oder zu löschen, öffnen Sie den Arbeitsbereich, ohne seine Kanäle bereitzustellen oder zu prüfen.</translation>
+    </message>
+    <message>
+        <source>Open without deploying</source>
+        <translation>Ohne Bereitstellung öffnen</translation>
+    </message>
+    <message>
+        <source>Open normally</source>
+        <translation>Normal öffnen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ActionQuestionDialog</name>
@@ -6859,6 +6875,14 @@
     <message>
         <source>Host names: %1</source>
         <translation>Hostnamen: %1</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>The stored entry can&apos;t be read. Import it again, or remove it.</source>
+        <translation>Der gespeicherte Eintrag ist nicht lesbar. Importieren Sie ihn erneut oder entfernen Sie ihn.</translation>
     </message>
 </context>
 <context>
@@ -12287,6 +12311,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Retry</source>
         <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The channels have not been deployed or checked.</source>
+        <translation>Die Kanäle wurden weder bereitgestellt noch geprüft.</translation>
+    </message>
+    <message>
+        <source>Restart Millrace to open the workspace normally.</source>
+        <translation>Starten Sie Millrace neu, um den Arbeitsbereich normal zu öffnen.</translation>
     </message>
 </context>
 <context>

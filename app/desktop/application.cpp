@@ -31,6 +31,7 @@ namespace millrace {
 namespace {
 
 constexpr std::chrono::seconds shutdownTimeout{10};
+constexpr std::chrono::seconds startSettling{3};
 
 // Shows the error in a dialog, as there is no main window yet. Returns an empty string if canceled.
 QString askForAnotherFolder(const QString &folder, const QString &reason)
@@ -46,6 +47,29 @@ QString askForAnotherFolder(const QString &folder, const QString &reason)
     return box.clickedButton() == choose
         ? QFileDialog::getExistingDirectory(nullptr, Application::tr("Open a workspace"), folder)
         : QString();
+}
+
+// This file exists from the opening of a workspace until its channels are deployed and checked.
+QString startMarkerIn(const QString &folder)
+{
+    return QDir(folder).filePath(u"millrace.starting"_s);
+}
+
+bool asksForSafeStart()
+{
+    QMessageBox box(QMessageBox::Warning, u"Millrace"_s,
+                    Application::tr("Millrace ended unexpectedly while it opened this workspace."));
+    box.setInformativeText(
+        Application::tr("A channel may be the cause. To change or delete it, open the workspace "
+                        "without deploying or checking its channels."));
+    QPushButton *safe = box.addButton(Application::tr("Open without deploying"),
+                                      QMessageBox::AcceptRole);
+    const QPushButton *normal = box.addButton(Application::tr("Open normally"),
+                                              QMessageBox::AcceptRole);
+    box.setDefaultButton(safe);
+    box.setEscapeButton(safe);
+    box.exec();
+    return box.clickedButton() != normal;
 }
 
 void showAttachFailure(QWidget *parent, const QString &host, const Error &error)
@@ -81,8 +105,11 @@ Application::~Application()
 // Closes the window, then undeploys the channels, interrupting them after a timeout.
 void Application::close()
 {
+    m_startTimer.reset();
+    m_isSafeStart = false;
     m_window.reset();
     if (m_engine) {
+        QFile::remove(startMarkerIn(m_engine->dataDir()));
         // Do not quit when switching to another workspace.
         const bool quits = QGuiApplication::quitOnLastWindowClosed();
         QGuiApplication::setQuitOnLastWindowClosed(false);
@@ -123,8 +150,12 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     if (!opened)
         return opened.error();
 
+    const bool isSafeStart = QFile::exists(startMarkerIn(folder)) && asksForSafeStart();
     close();
+    m_isSafeStart = isSafeStart;
     m_engine = std::move(*opened);
+    (void)writeFileAtomically(startMarkerIn(folder), {},
+                              FileAccess::OwnerOnly); // The disk may be full.
     m_localFolder = claimLocalFolder(folder);
     Log::toFile(folder);
     warnIfWorkspaceIsShared(folder);
@@ -132,8 +163,24 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     if (const auto listening = m_control->listen(); !listening)
         Log::warning("app", listening.error().message); // Only the command line needs the socket.
     showWindow();
-    m_engine->deployment().deployAtStartup({}); // Failures are shown on each channel.
+    if (!m_isSafeStart)
+        deployAndFinishStart();
     return {};
+}
+
+// The delay includes the first messages, which may be those that were recovered.
+void Application::deployAndFinishStart()
+{
+    m_startTimer = std::make_unique<QTimer>();
+    connect(m_startTimer.get(), &QTimer::timeout, this, [this] {
+        if (m_window->problems().isChecking())
+            return;
+        m_startTimer->stop();
+        QFile::remove(startMarkerIn(m_engine->dataDir()));
+    });
+    // Failures are shown on each channel.
+    whenReady(m_startTimer.get(), m_engine->deployment().deployAtStartup({}),
+              [this](const std::vector<ChannelFailure> &) { m_startTimer->start(startSettling); });
 }
 
 Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
@@ -223,7 +270,8 @@ void Application::showWindow()
     QGuiApplication::setQuitOnLastWindowClosed(false);
     m_window.reset();
     m_window = std::make_unique<ui::MainWindow>(
-        m_engine ? m_engine->services() : m_remote->services(), m_attached, m_localFolder);
+        m_engine ? m_engine->services() : m_remote->services(), m_attached, m_localFolder,
+        m_isSafeStart ? ui::MainWindow::Start::Safe : ui::MainWindow::Start::Normal);
     m_window->setConnectionProblem(m_connectionProblem, m_retryLogin);
     connect(
         m_window.get(), &ui::MainWindow::attachRequested, this,

@@ -11,6 +11,7 @@
 
 #include <QLockFile>
 #include <QObject>
+#include <QTimer>
 
 #include <memory>
 
@@ -38,6 +39,7 @@ public:
     /// Opens the workspace in `folder`, or attaches to the engine that is running it. Then closes
     /// the previous one and shows the main window. On failure, such as Busy if another user's
     /// engine has the folder, the previous workspace stays open. `keyFile` is as in EngineOptions.
+    /// If the last start did not finish, asks whether to deploy and check the channels.
     Result<void> openWorkspace(const QString &folder, const QString &keyFile = {});
     /// Like openWorkspace(), for an engine on another machine. Fails with Stopped if the user
     /// cancels.
@@ -47,6 +49,7 @@ private:
     Result<void> attach(rpc::Dialer dialer, const QString &host, const QString &localFolder);
     QString claimLocalFolder(const QString &first);
     void openAnother(const QString &folder);
+    void deployAndFinishStart();
     void showWindow();
     void close();
 
@@ -59,6 +62,8 @@ private:
     std::function<void()> m_retryLogin; ///< Set while that problem is a refused login.
     QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
     std::optional<QLockFile> m_localFolderLock;
+    bool m_isSafeStart = false;
+    std::unique_ptr<QTimer> m_startTimer; ///< Set for a normal start of an own engine.
     std::unique_ptr<ui::MainWindow> m_window;
 };
 

@@ -5,7 +5,9 @@
 #include "tests/ui/workspace_fixture.h"
 #include "ui/shell/main_window.h"
 
+#include <QAbstractButton>
 #include <QApplication>
+#include <QMessageBox>
 
 namespace tst_application {
 
@@ -39,6 +41,43 @@ private Q_SLOTS:
             auto *window = qobject_cast<ui::MainWindow *>(widget);
             return window && window->documents().recoveries().size() == 1;
         }));
+    }
+
+    void offersASafeStartAfterACrash()
+    {
+        TestWorkspace workspace;
+        ui::test::Workspace::useSettings(workspace.path(u"settings"_s));
+        workspace.save(sampleChannel("a", "A"));
+        QVERIFY(workspace->deployment().apply(ChannelAction::Deploy, u"a"_s).result());
+        workspace.close();
+        const QString marker = workspace.path(u"data/millrace.starting"_s);
+        for (const bool isSafe : {true, false}) {
+            QVERIFY(QFile(marker).open(QIODevice::WriteOnly));
+            QTimer user;
+            connect(&user, &QTimer::timeout, this, [isSafe] {
+                const auto *box = qobject_cast<QMessageBox *>(QApplication::activeModalWidget());
+                for (QAbstractButton *button : box ? box->buttons() : QList<QAbstractButton *>()) {
+                    if (button->text()
+                        == (isSafe ? u"Open without deploying"_s : u"Open normally"_s))
+                        button->click();
+                }
+            });
+            user.start();
+            Application application;
+            QVERIFY(application.openWorkspace(workspace.path(u"data"_s)));
+            user.stop();
+            QVERIFY(QFile::exists(marker));
+            const ui::MainWindow *window = nullptr;
+            for (QWidget *widget : QApplication::topLevelWidgets())
+                window = window ? window : qobject_cast<ui::MainWindow *>(widget);
+            QCOMPARE(window->problems().isChecking(), !isSafe);
+            if (!isSafe)
+                QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(marker), pollTimeoutMs);
+        }
+        // The safe start has neither deployed the channel nor forgotten that it was deployed.
+        QFile log(workspace.path(u"data/millrace.log"_s));
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        QCOMPARE(log.readAll().count("Channel deployed"), 1);
     }
 };
 

@@ -53,8 +53,8 @@ QString summaryItem(const ProblemLocation &location)
 } // namespace
 
 ProblemList::ProblemList(ChannelService &channelService, ConfigurationService &configurationService,
-                         ChannelDocuments &documents, QObject *parent)
-    : QObject(parent), m_channelService(channelService), m_documents(documents)
+                         ChannelDocuments &documents, QObject *parent, Scope scope)
+    : QObject(parent), m_channelService(channelService), m_documents(documents), m_scope(scope)
 {
     m_editTimer.setSingleShot(true);
     m_editTimer.setInterval(300ms);
@@ -250,6 +250,9 @@ void ProblemList::checkNext()
     while (!m_isChecking && !m_waiting.empty()) {
         const ChannelId id = m_waiting.front();
         m_waiting.pop_front();
+        const auto hasId = [&id](const auto &document) { return document->id() == id; };
+        if (m_scope == Scope::OpenChannels && std::ranges::none_of(m_documents.all(), hasId))
+            continue;
         const auto found = m_entries.find(id);
         const std::optional<ChannelConfig> channel = found == m_entries.end() ? std::nullopt
                                                                               : config(id);

@@ -38,14 +38,19 @@ public:
         bool operator==(const Count &) const = default;
     };
 
+    /// With OpenChannels, a channel is not validated until the user opens it.
+    enum class Scope { AllChannels, OpenChannels };
+
     /// The objects passed by reference must outlive the list.
     ProblemList(ChannelService &channelService, ConfigurationService &configurationService,
-                ChannelDocuments &documents, QObject *parent = nullptr);
+                ChannelDocuments &documents, QObject *parent = nullptr,
+                Scope scope = Scope::AllChannels);
 
     /// Returns the latest result, in the order in which deployment would report the problems.
     const std::vector<ChannelProblem> &problemsOf(const ChannelId &id) const;
     /// Returns false between a change to the channel and the end of its validation.
     bool isCurrent(const ChannelId &id) const;
+    bool isChecking() const { return m_isChecking; }
     Count countOf(const ChannelId &id) const;
     /// Returns a sentence that explains why the channel cannot be deployed, or an empty string.
     QString blockingReason(const ChannelId &id) const;
@@ -105,6 +110,7 @@ private:
 
     ChannelService &m_channelService;
     ChannelDocuments &m_documents;
+    const Scope m_scope;
     std::map<ChannelId, Entry> m_entries;
     std::deque<ChannelId> m_waiting; ///< Has no duplicates.
     std::set<ChannelId> m_edited; ///< Waiting for m_editTimer.

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/damaged_certificate.h"
 #include "ui/core/write_file.h"
 #include "ui/settings/certificate_dialog.h"
 #include "ui/settings/tool_command.h"
@@ -27,6 +28,8 @@ namespace {
 std::pair<QString, Token> certificateStatus(const CertificateInfo &certificate)
 {
     using Validity = CertificateInfo::Validity;
+    if (isDamaged(certificate))
+        return {CertificatesPage::tr("Damaged"), Token::Error};
     switch (certificate.validityAt(QDateTime::currentDateTimeUtc())) {
     case Validity::ExpiresSoon: return {CertificatesPage::tr("Expires soon"), Token::Warning};
     case Validity::Expired: return {CertificatesPage::tr("Expired"), Token::Error};
@@ -188,11 +191,15 @@ void CertificatesPage::reload()
 void CertificatesPage::showSelection()
 {
     const CertificateInfo *certificate = selected();
-    m_export->setEnabled(certificate != nullptr);
+    m_export->setEnabled(certificate && !isDamaged(*certificate));
     m_remove->setEnabled(certificate != nullptr);
     if (!certificate) {
         m_details->setText(tr("Import or create a certificate, then enter its alias in the TLS "
                               "settings of a connector."));
+        return;
+    }
+    if (isDamaged(*certificate)) {
+        m_details->setText(tr("The stored entry can't be read. Import it again, or remove it."));
         return;
     }
     QStringList lines{tr("Issued by: %1").arg(certificate->issuer),

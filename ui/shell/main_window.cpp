@@ -82,7 +82,8 @@ const NavigationTarget dashboardTarget{u"dashboard"_s, {}, {}};
 } // namespace
 
 MainWindow::MainWindow(const EngineServices &services,
-                       const std::optional<AttachedEngine> &attached, const QString &localFolder)
+                       const std::optional<AttachedEngine> &attached, const QString &localFolder,
+                       Start start)
     : m_services(services), m_attached(attached),
       m_localFolder(localFolder.isEmpty() ? services.dataDir : localFolder), m_language(*qApp),
       m_theme(*qApp), m_channels(services.channels, services.configuration), m_activity(m_channels),
@@ -91,7 +92,9 @@ MainWindow::MainWindow(const EngineServices &services,
       m_maker(services.channels, services.deployment, services.messages, services.configuration,
               services.publisher, m_channels),
       m_documents(services.channels, m_localFolder, services.recoveryKey),
-      m_problems(services.channels, services.configuration, m_documents),
+      m_problems(services.channels, services.configuration, m_documents, nullptr,
+                 start == Start::Safe ? ProblemList::Scope::OpenChannels
+                                      : ProblemList::Scope::AllChannels),
       m_previews({services.channels, services.messages, services.configuration, services.preview,
                   services.tests},
                  m_documents, m_problems),
@@ -120,10 +123,15 @@ MainWindow::MainWindow(const EngineServices &services,
     connectParts();
     connectNavigation();
     restoreLayout();
-    if (!m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
+    if (start == Start::Safe
+        || !m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
         showFirstPage();
     currentPageChanged();
     warnOfExpiringCertificates();
+    if (start == Start::Safe)
+        m_notice->show(MessageBar::Kind::Warning,
+                       tr("The channels have not been deployed or checked."),
+                       tr("Restart Millrace to open the workspace normally."));
     offerRecovery();
 #ifndef QT_NO_DEBUG
     m_watchdog = new StallWatchdog(this);

@@ -48,11 +48,14 @@ class MainWindow : public QMainWindow
     Q_OBJECT
 
 public:
+    /// Safe restores no pages, and validates only the channels that the user opens.
+    enum class Start { Normal, Safe };
+
     /// `attached` is set if the engine runs in another process, and so outlives the window.
     /// Copies of unsaved edits go to `localFolder` on this machine, by default the workspace.
     explicit MainWindow(const EngineServices &services,
                         const std::optional<AttachedEngine> &attached = {},
-                        const QString &localFolder = {});
+                        const QString &localFolder = {}, Start start = Start::Normal);
     ~MainWindow() override;
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.
@@ -62,6 +65,7 @@ public:
     PageArea *pages() const { return m_pages; }
     CommandRegistry *registry() const { return m_registry; }
     ChannelDocuments &documents() { return m_documents; }
+    const ProblemList &problems() const { return m_problems; }
     Previews &previews() { return m_previews; }
     StallWatchdog *watchdog() const { return m_watchdog; } ///< Null in release builds.
     /// Imports the channel files and opens a message file in the Send Message dialog. Files are
