@@ -5315,6 +5315,18 @@
         <source>Open normally</source>
         <translation>Normal öffnen</translation>
     </message>
+    <message>
+        <source>These items of the workspace are damaged:</source>
+        <translation>Diese Elemente des Arbeitsbereichs sind beschädigt:</translation>
+    </message>
+    <message>
+        <source>You can open the workspace without them. No channel is deployed then, so that you can first restore them from their history or a linked folder, or enter them again. Messages are kept.</source>
+        <translation>Sie können den Arbeitsbereich ohne sie öffnen. Dann wird kein Kanal bereitgestellt, sodass Sie sie zuerst aus dem Verlauf oder einem verknüpften Ordner wiederherstellen oder neu eingeben können. Nachrichten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Set aside and open</source>
+        <translation>Beiseitelegen und öffnen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ActionQuestionDialog</name>

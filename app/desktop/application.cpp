@@ -11,6 +11,7 @@
 #include "engine/base/log.h"
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
+#include "engine/services/workspace_damage.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
@@ -53,6 +54,35 @@ QString askForAnotherFolder(const QString &folder, const QString &reason)
 QString startMarkerIn(const QString &folder)
 {
     return QDir(folder).filePath(u"millrace.starting"_s);
+}
+
+bool asksToSetAside(const QStringList &items)
+{
+    QMessageBox box(QMessageBox::Warning, u"Millrace"_s,
+                    Application::tr("These items of the workspace are damaged:") + u'\n'
+                        + items.mid(0, 20).join(u'\n'));
+    box.setTextFormat(Qt::PlainText);
+    box.setInformativeText(
+        Application::tr("You can open the workspace without them. No channel is deployed then, so "
+                        "that you can first restore them from their history or a linked folder, "
+                        "or enter them again. Messages are kept."));
+    const QPushButton *setAside = box.addButton(Application::tr("Set aside and open"),
+                                                QMessageBox::AcceptRole);
+    box.addButton(QMessageBox::Cancel);
+    box.exec();
+    return box.clickedButton() == setAside;
+}
+
+Result<std::unique_ptr<Engine>> openOrOfferRepair(const EngineOptions &options)
+{
+    auto opened = Engine::open(options);
+    if (opened || opened.error().code != ErrorCode::Corrupt)
+        return opened;
+    const Result<QStringList> damaged = findDamagedItems(options);
+    if (!damaged || damaged->isEmpty() || !asksToSetAside(*damaged))
+        return opened;
+    RETURN_IF_ERROR(setAsideDamagedItems(options));
+    return Engine::open(options);
 }
 
 bool asksForSafeStart()
@@ -139,7 +169,7 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     options.keyFile = keyFile;
     options.keyring = std::make_shared<DesktopKeyring>();
     options.haltTimeout = EngineProcess::haltTimeout;
-    auto opened = Engine::open(options);
+    auto opened = openOrOfferRepair(options);
     if (!opened && opened.error().code == ErrorCode::Busy) {
         const Result<void> attached = attach([folder] { return connectToEngine(folder); }, {},
                                              folder);

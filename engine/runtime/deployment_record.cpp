@@ -37,6 +37,15 @@ Result<void> DeploymentRecord::load(ChannelRepository &channels, MessageStore &m
     return {};
 }
 
+Result<StoredSettings> DeploymentRecord::resetChanges(ConfigurationStore &store)
+{
+    StoredSettings changes{{recordMarkerCategory, recordMarkerName, u"true"_s}};
+    ASSIGN_OR_RETURN(const QStringList ids, store.settingNames(deploymentsCategory));
+    for (const QString &id : ids)
+        changes.push_back({deploymentsCategory, id, std::nullopt});
+    return changes;
+}
+
 Result<void> DeploymentRecord::create(ChannelRepository &channels, MessageStore &messages)
 {
     const std::unique_ptr<MessageReader> reader = messages.openReader();

@@ -28,6 +28,9 @@ public:
     /// added, and the others are marked for review. Fails with the stores' errors.
     Result<void> load(ChannelRepository &channels, MessageStore &messages);
 
+    /// Returns the changes that leave no channel deployed, even if the record is damaged.
+    static Result<StoredSettings> resetChanges(ConfigurationStore &store);
+
     /// Returns the state to restore, or nothing if the channel was not deployed.
     std::optional<InitialState> state(const ChannelId &id) const;
     const DeployedVersions &versions() const { return m_versions; }

@@ -11,6 +11,7 @@ millrace_add_module(millrace_services UNITY_BATCH_SIZE 10
         millrace_settings
     SOURCES
         change_notifier.cpp
+        damaged_items.cpp
         engine.cpp
         local_as4_service.cpp
         local_broker_service.cpp

@@ -38,6 +38,7 @@
 #include "engine/script/host/runtime_code.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/change_notifier.h"
+#include "engine/services/damaged_items.h"
 #include "engine/services/local_as4_service.h"
 #include "engine/services/local_broker_service.h"
 #include "engine/services/local_channel_service.h"
@@ -54,6 +55,7 @@
 #include "engine/services/local_test_service.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
+#include "engine/services/workspace_damage.h"
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/compaction.h"
 #include "engine/store/keys/archive_keys.h"
@@ -377,7 +379,24 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
 
     auto components = std::make_unique<Components>(options, std::move(lock), std::move(heartbeat),
                                                    std::move(store));
-    RETURN_IF_ERROR(components->load());
+    const Result<void> loaded = components->load();
+    if (!loaded && loaded.error().code != ErrorCode::Corrupt)
+        return loaded.error();
+    QStringList damaged;
+    if (runs || !loaded) {
+        ASSIGN_OR_RETURN(const DamagedItems items, DamagedItems::find(*components->store));
+        damaged = items.names();
+        if (loaded)
+            RETURN_IF_ERROR(items.protectLinkedFolder());
+    }
+    if (!loaded) {
+        // Channels that ran without a global script or a setting could change messages unnoticed.
+        return damaged.isEmpty()
+            ? loaded.error()
+            : Error{ErrorCode::Corrupt,
+                    u"These items are damaged: %1. Restore a backup, or go on without them with "
+                    "the command set-aside-damaged"_s.arg(damaged.join(u", "_s))};
+    }
     if (runs) {
         RETURN_IF_ERROR(components->attempts.open(options.dataDir + u"/millrace.attempts"_s));
         PartialWriteRecord::undoAll(components->connectors.limits().recoveryFolder);
@@ -390,6 +409,10 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
             const Error error{ErrorCode::Stopped,
                               u"The previous run ended without an orderly shutdown"_s};
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
+        }
+        if (!damaged.isEmpty()) {
+            const Error error{ErrorCode::Corrupt, damaged.join(u", "_s)};
+            components->events.publish(auditEvent(u"Damaged items are not used"_s, error, {}));
         }
         using enum publisher::Publisher::PreviousRun;
         RETURN_IF_ERROR(components->documents.start(hasCrashed ? Crashed : Orderly));
@@ -414,6 +437,30 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->folderService.startReadOnly();
     }
     return std::unique_ptr<Engine>(new Engine(std::move(components)));
+}
+
+Result<QStringList> findDamagedItems(EngineOptions options)
+{
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    options.access = EngineOptions::Access::ReadOnly;
+    ASSIGN_OR_RETURN(const auto store, openWorkspaceStore(options, database));
+    ASSIGN_OR_RETURN(const DamagedItems items, DamagedItems::find(*store));
+    return items.names();
+}
+
+Result<QStringList> setAsideDamagedItems(EngineOptions options)
+{
+    ASSIGN_OR_RETURN(const QStringList names, findDamagedItems(options)); // Creates nothing.
+    if (names.isEmpty())
+        return names;
+    ASSIGN_OR_RETURN(const auto lock, FolderLock::take(options.dataDir));
+    lock->passOnAbandonment();
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    options.access = EngineOptions::Access::Run;
+    ASSIGN_OR_RETURN(const auto store, openWorkspaceStore(options, database));
+    ASSIGN_OR_RETURN(const DamagedItems items, DamagedItems::find(*store));
+    RETURN_IF_ERROR(items.setAside(options.dataDir));
+    return items.names();
 }
 
 Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions &options)

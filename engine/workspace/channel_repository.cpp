@@ -69,10 +69,12 @@ Result<void> ChannelRepository::load()
 
 Result<void> ChannelRepository::loadReviewMarks()
 {
-    ASSIGN_OR_RETURN(const auto marks, m_store.settings(unreviewedCategory));
+    ASSIGN_OR_RETURN(const auto marks, separateSettings(m_store, unreviewedCategory));
     for (const auto &[id, xml] : marks) {
         ConfigPtr replaced;
-        if (auto file = readChannels(xml.toUtf8()); file && file->channels.size() == 1)
+        // A damaged mark still counts, and the whole channel is then reviewed.
+        if (auto file = readChannels(xml ? xml->toUtf8() : QByteArray());
+            file && file->channels.size() == 1)
             replaced = std::make_shared<const ChannelConfig>(std::move(file->channels.front()));
         const std::lock_guard lock(m_mutex);
         m_unreviewed[id] = replaced;

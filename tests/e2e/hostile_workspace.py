@@ -122,6 +122,51 @@ def a_damaged_alert_or_date_is_set_aside(box):
     assert "A stored alert can't be read" in (box.data / "serve.log").read_text()
 
 
+@check
+def damaged_settings_are_set_aside_on_request(box):
+    box.run("import", box.channel("plain"))
+    with box.running(options=["--deploy-all"]):
+        box.send("plain", b"m")
+        box.wait_for("plain", sent=1)
+    items = [
+        ("core", "server.name"),
+        ("Global", "Preprocessor"),
+        ("workspace", "configurationMap"),
+        ("publisher.type", "t"),
+        ("as4", "configuration"),
+        ("deployments", "other"),
+    ]
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        database.executemany("REPLACE INTO configuration VALUES (?, ?, 'AAAA')", items)
+    names = {f"setting {category}/{name}" for category, name in items}
+    said = box.run("serve", code=1).stderr.decode()
+    assert "set-aside-damaged" in said and all(name in said for name in names), said
+    expect(set(box.json("set-aside-damaged")[0]["setAside"]), names)
+    (copy,) = box.data.glob("millrace.damaged-*")
+    assert "setting Global/Preprocessor\tAAAA" in copy.read_text()
+    box.run("check")
+    box.serve()
+    box.run("send", "--channel", "plain", *box.files(["m"]), code=1)
+    box.run("deploy", "--channel", "plain")
+    box.send("plain", b"m")
+    box.wait_for("plain", sent=2)
+
+
+@check
+def a_linked_folder_keeps_its_copy_of_a_damaged_channel(box):
+    box.run("import", box.channel("plain"))
+    folder = box.data.parent / "linked"
+    box.run("folder", "--link", folder)
+    files = sorted(folder.rglob("channel.xml"))
+    expect(len(files), 1)
+    with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
+        database.execute("UPDATE channel SET channel = x'000000'")
+    box.serve()
+    assert "Damaged items are not used" in box.output("events")
+    box.run("folder")
+    expect(sorted(folder.rglob("channel.xml")), files)
+
+
 def serve_java(box):
     """Starts a channel on the JVM that runs each message as a script."""
     box.run("import", box.channel("java", step="eval(String(msg))"))

@@ -142,7 +142,8 @@ const std::vector<Module> modules = {
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
     {"app/",
      publicEngine
-         + QStringList{"engine/rpc/", "engine/services/engine.h", "engine/metrics/metrics_server.h",
+         + QStringList{"engine/rpc/", "engine/services/engine.h",
+                       "engine/services/workspace_damage.h", "engine/metrics/metrics_server.h",
                        "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},
 };

@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/progress_line.h"
 #include "engine/base/literals.h"
+#include "engine/services/workspace_damage.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -70,6 +71,17 @@ ExitCode compact(const CommandLine &line)
     return ExitCode::Done;
 }
 
+ExitCode setAsideDamaged(const CommandLine &line)
+{
+    const Result<QStringList> names = setAsideDamagedItems(workspaceOptions(line));
+    if (!names) {
+        printError(names.error().message);
+        return names.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
+    }
+    printJsonLine({{u"setAside"_s, QJsonArray::fromStringList(*names)}});
+    return ExitCode::Done;
+}
+
 Result<ExitCode> check(const CommandLine &, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
@@ -115,6 +127,8 @@ void addStorageCommands(CommandList &list)
         .option("--database", "URL", "Restore into postgresql://user@host/name");
     list.add(Topic::Storage, "compact", compact, "Shrink the database while no engine is running");
     list.add(Topic::Storage, "check", check, "Verify the database and every stored message");
+    list.add(Topic::Storage, "set-aside-damaged", setAsideDamaged,
+             "Remove damaged channels and settings while no engine is running");
     list.add(Topic::Storage, "export-key", exportKey, "Write the workspace key to a new file",
              {" FILE", 1, 1});
     list.add(Topic::Storage, "rotate-key", rotateKey, "Encrypt a stopped workspace with a new key");
