@@ -4,7 +4,17 @@ import collections
 import os
 
 from .model import Rule
-from .scenario import DURABLE, RECOVERING, TAKEN, UNREADABLE, Answer, Mode, Queue, Transport
+from .scenario import (
+    DURABLE,
+    RECOVERING,
+    TAKEN,
+    UNKNOWN_ID,
+    UNREADABLE,
+    Answer,
+    Mode,
+    Queue,
+    Transport,
+)
 
 Copies = collections.namedtuple("Copies", "least most")  # how often a message may arrive somewhere
 
@@ -285,14 +295,19 @@ def check_outcomes(workspace, channel):
 
 
 def check_repairs(workspace, channel):
-    """Repairs twice. Most failures recur, so the second run selects originals and their copies."""
+    """Repairs twice. Most failures recur, so the second run selects originals and their copies.
+
+    A message that names a missing attachment of its own cannot be restored, and must be refused.
+    """
     for _ in range(2):
         before = workspace.messages(channel)
         repaired = {row.original for row in before.values()}
         failed = [
             number
             for number, row in before.items()
-            if "ERROR" in row.statuses.values() and number not in repaired
+            if "ERROR" in row.statuses.values()
+            and number not in repaired
+            and b"${ATTACH:%s}" % UNKNOWN_ID not in row.raw
         ]
         if not failed or channel.mode is Mode.METADATA:
             return

@@ -28,10 +28,10 @@ class StoredMessage:
         self.failed_transfers = document.get("failedTransfers", [])
         self.connectors = {each["metaDataId"]: each for each in document["connectorMessages"]}
         self.statuses = {number: each["status"] for number, each in self.connectors.items()}
+        self.raw = b""
         if raw := self.connectors[0]["content"]["raw"]:
-            self.id = id_in(
-                raw["text"].encode() if "text" in raw else base64.b64decode(raw["base64"])
-            )
+            self.raw = raw["text"].encode() if "text" in raw else base64.b64decode(raw["base64"])
+            self.id = id_in(self.raw)
         else:
             self.id = self.connectors[0]["metaData"].get("SOURCE")
 
