@@ -38,7 +38,7 @@ MessageId nextIdAfter(const WriteBatch &batch, MessageId next)
 
 bool countAtOnce(OpenChannel &channel, const WriteBatch &batch)
 {
-    if (batch.settings().enabled || !batch.isProgress())
+    if (batch.settings().enabled || !batch.isProgress() || !batch.callbacks().empty())
         return false;
     const std::lock_guard lock(channel.mutex);
     if (channel.isFlushDue) {

@@ -341,9 +341,9 @@ bool WriteBatch::isProgress() const
 {
     const auto isOrdinary = [](const Operation &operation) {
         if (const auto *update = std::get_if<UpdateStatus>(&operation)) {
-            return update->now != MessageStatus::Queued
-                && (update->previous == MessageStatus::Received
-                    || update->previous == MessageStatus::Pending);
+            return update->previous == MessageStatus::Received
+                || update->previous == MessageStatus::Pending
+                || update->previous == MessageStatus::Queued;
         }
         if (const auto *insert = std::get_if<InsertConnectorMessage>(&operation))
             return insert->isCounted && insert->status == MessageStatus::Received;
@@ -352,7 +352,7 @@ bool WriteBatch::isProgress() const
             && !std::holds_alternative<StoreAttachment>(operation)
             && !std::holds_alternative<RemoveBatchPosition>(operation);
     };
-    return !m_reads && m_callbacks.empty() && std::ranges::all_of(m_operations, isOrdinary);
+    return !m_reads && std::ranges::all_of(m_operations, isOrdinary);
 }
 
 void WriteBatch::storeMap(const ConnectorMessage &owner, ContentType type, const ValueMap &map)

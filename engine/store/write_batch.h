@@ -147,8 +147,8 @@ public:
     /// Appends the operations of a later batch, such that each new row is written only once, in its
     /// final state. Both batches must satisfy isProgress(). Callbacks are not taken over.
     void absorb(WriteBatch &&later);
-    /// Returns true if the batch only records the progress of a message that is not queued, and has
-    /// no callbacks, attachments or removals.
+    /// Returns true if the batch only records the progress of a message, without attachments or
+    /// removals.
     bool isProgress() const;
 
     /// Returns true if applying the batch runs a query.

@@ -12,7 +12,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <unordered_map>
 
 namespace millrace {
 
@@ -27,6 +26,8 @@ constexpr std::chrono::milliseconds applyRetryInterval{500};
 constexpr std::chrono::seconds idleFileLifetime{1};
 constexpr std::chrono::minutes pauseAfterFileFailure{1};
 constexpr qint64 maxRecordBytes = journalBytes / 8;
+// Per channel. The results of a longer backlog go to the database.
+constexpr size_t maxRememberedRows = 20'000;
 
 // Encrypted custom metadata is encoded only when it is applied, so the file would expose it.
 bool canBeJournaled(const WriteBatch &batch)
@@ -82,6 +83,8 @@ Journal::Suspension::Suspension(Journal &journal) : m_journal(journal)
     const Lock lock(journal.m_mutex);
     ++journal.m_suspensions;
     ++journal.m_epoch;
+    for (auto &[id, channel] : journal.m_channels)
+        channel.queued.clear();
 }
 
 Journal::Suspension::~Suspension()
@@ -156,28 +159,59 @@ void Journal::checkInvariants() const
                                   : m_appliedEnd == m_end);
 }
 
-// Alternating between the journal and the database is slower than either, so a batch that needs the
-// database ends the channel's streak.
+// Alternating between the journal and the database is slower than either, so a batch that can never
+// be journaled ends the channel's streak. The result of a message that was queued in the database
+// does not, or a channel with a queue would never get here.
 bool Journal::admits(Channel &channel, const WriteBatch &batch)
 {
-    BatchSeries *const series = batch.series();
-    const bool isFirst = series && series->route == BatchSeries::Route::Undecided;
-    if (!canBeJournaled(batch) || (isFirst && !beginsMessage(batch))) {
+    const bool continuesQueued = forgetQueued(channel, batch);
+    if (!canBeJournaled(batch)) {
         channel.streak = 0;
         return false;
     }
-    if (isFirst) {
+    BatchSeries &series = *batch.series();
+    if (series.route == BatchSeries::Route::Undecided) {
         const Clock::time_point now = Clock::now();
-        if (now - std::exchange(channel.lastMessage, now) > busyInterval)
-            channel.streak = 0;
-        if (channel.streak < m_busyAfterMessages) {
-            ++channel.streak;
-        } else if (!channel.wasRejected && now >= m_closedUntil) {
-            series->route = BatchSeries::Route::Journal;
-            series->journalEpoch = m_epoch;
+        bool isWanted = continuesQueued;
+        if (beginsMessage(batch)) {
+            if (now - std::exchange(channel.lastMessage, now) > busyInterval)
+                channel.streak = 0;
+            isWanted = channel.streak >= m_busyAfterMessages;
+            channel.streak += isWanted ? 0 : 1;
+        }
+        if (isWanted && !channel.wasRejected && now >= m_closedUntil) {
+            series.route = BatchSeries::Route::Journal;
+            series.journalEpoch = m_epoch;
         }
     }
-    return isOpenFor(*series);
+    return isOpenFor(series);
+}
+
+// Returns whether `batch` changes the status of a remembered row, which therefore exists.
+bool Journal::forgetQueued(Channel &channel, const WriteBatch &batch)
+{
+    size_t known = 0;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        if (const auto *update = std::get_if<WriteBatch::UpdateStatus>(&operation))
+            known += channel.queued.erase({update->messageId, update->metaDataId});
+    }
+    return known > 0;
+}
+
+// A new message has a callback only if that hands it to the source queue.
+void Journal::rememberQueued(const WriteBatch &batch)
+{
+    auto &queued = m_channels[batch.channelId()].queued;
+    if (batch.series()->journalEpoch != m_epoch || queued.size() >= maxRememberedRows)
+        return;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        const auto *insert = std::get_if<WriteBatch::InsertMessage>(&operation);
+        const auto *update = std::get_if<WriteBatch::UpdateStatus>(&operation);
+        if (insert && !batch.callbacks().empty())
+            queued.emplace(insert->messageId, sourceMetaDataId);
+        else if (update && update->now == MessageStatus::Queued)
+            queued.emplace(update->messageId, update->metaDataId);
+    }
 }
 
 bool Journal::isOpenFor(const BatchSeries &series) const
@@ -297,8 +331,14 @@ void Journal::finish(Entry &entry, const Result<void> &result)
     MILLRACE_CHECK(!entry.isDone);
     if (result) {
         MILLRACE_CHECK(entry.durability != Durability::Durable || entry.end <= m_syncedEnd);
-        const std::lock_guard countersLock(entry.channel->mutex);
-        countBatch(*entry.batch, entry.channel->statistics);
+        {
+            const std::lock_guard countersLock(entry.channel->mutex);
+            countBatch(*entry.batch, entry.channel->statistics);
+        }
+        rememberQueued(*entry.batch);
+        const Budget::Suspension suspension; // The batch may be that of another thread.
+        for (const std::function<void()> &callback : entry.batch->callbacks())
+            callback();
     } else {
         entry.result = result;
         entry.batch->series()->route = BatchSeries::Route::Failed;
@@ -415,15 +455,19 @@ Result<void> Journal::apply(SqlConnection &connection)
     return {};
 }
 
+// The batches of one message are merged, even if a queue has divided them into several series.
 void Journal::merge(const Entries &entries)
 {
-    std::unordered_map<const BatchSeries *, size_t> places;
+    std::map<std::pair<const OpenChannel *, MessageId>, size_t> places;
     for (const std::shared_ptr<Entry> &entry : entries) {
         WriteBatch &batch = *entry->batch;
-        const auto [place, isNew] = places.try_emplace(batch.series(), m_merged.size());
-        if (isNew)
+        const MessageId id = messageOf(batch);
+        const size_t place = id == 0
+            ? m_merged.size()
+            : places.try_emplace({entry->channel.get(), id}, m_merged.size()).first->second;
+        if (place == m_merged.size())
             m_merged.push_back({entry->channel->tables, {batch.channelId(), batch.settings()}});
-        m_merged[place->second].batch.absorb(std::move(batch));
+        m_merged[place].batch.absorb(std::move(batch));
         entry->batch.reset();
     }
 }

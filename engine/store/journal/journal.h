@@ -8,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <mutex>
+#include <set>
 #include <thread>
 
 namespace millrace {
@@ -21,8 +22,9 @@ struct OpenChannel;
 /// is written once. See docs/reference/storage.md.
 ///
 /// It takes only what cannot fail later: the progress of a new message, for as long as nothing has
-/// been deleted since that message began. All else goes to the database, after what the journal
-/// holds for the same channel.
+/// been deleted since that message began. That includes its way through the queues, because the
+/// journal remembers the rows that it has queued. All else goes to the database, after what the
+/// journal holds for the same channel.
 ///
 /// The file is a ring, and a position counts its bytes across all laps. A record is appended in
 /// memory, written, committed, and finally applied to the database. It is committed once it and all
@@ -78,12 +80,16 @@ private:
         Clock::time_point lastMessage;
         qint64 end = 0; // The position after its last record.
         bool wasRejected = false; // Its errors must reach the sender from now on.
+        // The rows that the journal has put into a queue in this epoch, and that are still there.
+        std::set<std::pair<MessageId, MetaDataId>> queued;
     };
 
     // These are called with m_mutex locked. Those that get the lock may release it meanwhile.
     void checkInvariants() const;
     bool admits(Channel &channel, const WriteBatch &batch);
     bool isOpenFor(const BatchSeries &series) const;
+    static bool forgetQueued(Channel &channel, const WriteBatch &batch);
+    void rememberQueued(const WriteBatch &batch);
     bool append(const std::shared_ptr<Entry> &entry);
     void commitUpTo(Lock &lock, qint64 position);
     void writeWaiting() noexcept;

@@ -13,20 +13,6 @@ namespace millrace {
 
 namespace {
 
-MessageId messageOf(const WriteBatch &batch)
-{
-    MessageId id = 0;
-    for (const WriteBatch::Operation &operation : batch.operations()) {
-        std::visit(
-            [&id](const auto &each) {
-                if constexpr (requires { each.messageId; })
-                    id = each.messageId;
-            },
-            operation);
-    }
-    return id;
-}
-
 // Writes journaled batches within a transaction that the caller manages.
 class JournalApplier
 {
@@ -99,7 +85,7 @@ private:
                                             [&](const Error &reason) {
                                                 isStored = false;
                                                 report(item.batch.channelId(), reason);
-                                                return setAside(item);
+                                                return setAside(channel, item);
                                             });
         if (isStored)
             countBatch(item.batch, channel.counts);
@@ -126,17 +112,42 @@ private:
 
     // A message that the database has is left for recovery, as after any rejected commit. Keeping
     // its batch would overwrite the result of that recovery later.
-    Result<void> setAside(const JournaledBatch &item)
+    Result<void> setAside(Channel &channel, const JournaledBatch &item)
     {
         Result<QSqlQuery> row = m_connection.query(
             u"SELECT 1 FROM d_m%1 WHERE id = ?"_s.arg(item.tables->local), {messageOf(item.batch)});
-        if (row && row->next())
-            return {};
+        if (row && row->next()) {
+            row->finish();
+            return storeQueueResults(channel, item.batch);
+        }
         const auto inserted = m_connection.query(
             u"INSERT INTO journal_rejected (id, local_channel_id, content)"
             " SELECT coalesce(max(id), 0) + 1, ?, ? FROM journal_rejected"_s,
             {item.tables->local, batchToRecord(item.batch)});
         return inserted ? Result<void>() : inserted.error();
+    }
+
+    // The status alone keeps a queued message from being sent again.
+    Result<void> storeQueueResults(Channel &channel, const WriteBatch &rejected)
+    {
+        WriteBatch statuses(rejected.channelId(), rejected.settings());
+        std::set<MetaDataId> queued;
+        for (const WriteBatch::Operation &operation : rejected.operations()) {
+            const auto *update = std::get_if<WriteBatch::UpdateStatus>(&operation);
+            if (update && update->previous == MessageStatus::Queued)
+                queued.insert(update->metaDataId);
+            if (update && queued.contains(update->metaDataId))
+                statuses.operations().push_back(*update);
+        }
+        bool isStored = true;
+        const Result<void> state = isolated([&] { return channel.applier.apply(statuses); },
+                                            [&](const Error &) {
+                                                isStored = false;
+                                                return Result<void>();
+                                            });
+        if (isStored)
+            countBatch(statuses, channel.counts);
+        return state;
     }
 
     SqlConnection &m_connection;
@@ -208,6 +219,20 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
 }
 
 } // namespace
+
+MessageId messageOf(const WriteBatch &batch)
+{
+    MessageId id = 0;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        std::visit(
+            [&id](const auto &each) {
+                if constexpr (requires { each.messageId; })
+                    id = each.messageId;
+            },
+            operation);
+    }
+    return id;
+}
 
 Result<qint64> storedJournalPosition(SqlConnection &connection)
 {

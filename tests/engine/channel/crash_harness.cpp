@@ -112,9 +112,9 @@ void configure(PipelineHarness &harness, const Shape &shape, World &world)
     // transactions happen.
     harness.config.scripts.preprocessing =
         u"if (String(message).indexOf(':%1') > 0) throw 'no'; return message;"_s.arg(failingNumber);
-    // A removal, like a queue, takes the rest of a message from the journal to the database.
+    // A removal takes the rest of a message from the journal to the database.
     harness.config.removeContentOnCompletion = harness.config.removeOnlyFilteredOnCompletion =
-        !shape.isJournaled || shape.queue != QueueMode::Never;
+        !shape.isJournaled || (shape.queue == QueueMode::OnFailure && shape.chains == 1);
     for (MetaDataId id = 1; id <= 2; ++id) {
         ConnectorConfig &destination = harness.addDestination(
             u"destination %1"_s.arg(id),

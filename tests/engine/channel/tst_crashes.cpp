@@ -247,6 +247,10 @@ void TestCrashes::everyPoint_data()
         << Shape{false, QueueMode::Never, ResponseTransformer::Yes, 2, true};
     QTest::newRow("journal, queue on failure")
         << Shape{.queue = QueueMode::OnFailure, .isJournaled = true};
+    QTest::newRow("journal, source queue, always queue")
+        << Shape{true, QueueMode::Always, ResponseTransformer::No, 1, true};
+    QTest::newRow("journal, queue on failure, response transformer, 2 chains")
+        << Shape{false, QueueMode::OnFailure, ResponseTransformer::Yes, 2, true};
 }
 
 void TestCrashes::everyPoint()

@@ -81,6 +81,32 @@ std::vector<WriteBatch> batchesOf(MessageId id, qsizetype size = 100,
     return batches;
 }
 
+// Returns the batches that queue a message for its destination, and count that in `queued`.
+std::vector<WriteBatch> queuingBatchesOf(MessageId id, int &queued)
+{
+    std::vector<WriteBatch> batches = batchesOf(id);
+    ConnectorMessage destination = connectorMessage(id, 1);
+    destination.status = MessageStatus::Queued;
+    batches[2].operations().clear();
+    batches[2].updateStatus(destination, MessageStatus::Received);
+    batches[2].whenCommitted([&queued] { ++queued; });
+    return batches;
+}
+
+// Returns the batch that a queue's thread submits after an attempt.
+WriteBatch attemptOf(MessageId id, MessageStatus result)
+{
+    WriteBatch batch(channelA, {});
+    ConnectorMessage destination = connectorMessage(id, 1);
+    destination.status = result;
+    destination.sendAttempts = 1;
+    batch.updateSend(destination);
+    batch.storeContent(destination, ContentType::Response, "response " + rawOf(id), u"RAW"_s);
+    batch.updateStatus(destination, MessageStatus::Queued);
+    batch.setSeries(std::make_shared<BatchSeries>());
+    return batch;
+}
+
 struct Workspace
 {
     explicit Workspace(int journalAfterMessages = 0) { open(journalAfterMessages); }
@@ -188,6 +214,62 @@ private Q_SLOTS:
         QCOMPARE(journaled.store->statistics(channelA), direct.store->statistics(channelA));
         journaled.store.reset();
         QVERIFY(!QFile::exists(journalPath(journaled.database)));
+    }
+
+    // The database is blocked meanwhile, so a batch that needed it would hang.
+    void takesQueuedMessagesAndTheirResults()
+    {
+        PowerLossVfs disk;
+        Workspace direct(never);
+        Workspace journaled;
+        BusyWriter busy(*journaled.store);
+        for (const Workspace *workspace : {&direct, &journaled}) {
+            int queued = 0;
+            for (MessageId id = 1; id <= 3; ++id) {
+                QVERIFY_OK(workspace->commit(queuingBatchesOf(id, queued)));
+                QCOMPARE(queued, id);
+            }
+            QVERIFY_OK(workspace->commit({attemptOf(1, MessageStatus::Queued)}));
+            QVERIFY_OK(workspace->commit({attemptOf(1, MessageStatus::Sent)}));
+            QVERIFY_OK(workspace->commit({attemptOf(2, MessageStatus::Error)}));
+        }
+        QCOMPARE(journaled.store->statistics(channelA), direct.store->statistics(channelA));
+        Workspace recovered(disk, journaled, Lost::EverythingUnsynced);
+        recovered.open();
+        QCOMPARE(rowsOf(recovered), rowsOf(direct));
+        busy.release();
+        QVERIFY_OK(journaled.store->applyJournal());
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+
+        // Now the database has the row.
+        for (const Workspace *workspace : {&direct, &journaled})
+            QVERIFY_OK(workspace->commit({attemptOf(3, MessageStatus::Sent)}));
+        QVERIFY_OK(journaled.store->applyJournal());
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+    }
+
+    void reportsThatAQueuedMessageWasDeleted()
+    {
+        Workspace workspace;
+        int queued = 0;
+        QVERIFY_OK(workspace.commit(queuingBatchesOf(1, queued)));
+        QVERIFY_OK(workspace.store->removeAllMessages(channelA));
+        const Result<void> stored = workspace.commit({attemptOf(1, MessageStatus::Sent)});
+        QVERIFY(!stored && stored.error().code == ErrorCode::NotFound);
+    }
+
+    void keepsTheStatusOfARejectedQueueResult()
+    {
+        Workspace workspace;
+        int queued = 0;
+        QVERIFY_OK(workspace.commit(queuingBatchesOf(1, queued)));
+        QVERIFY_OK(workspace.store->applyJournal());
+        QVERIFY_OK(workspace.execute("CREATE TRIGGER refuse BEFORE INSERT ON d_mc1"
+                                     " BEGIN SELECT RAISE(ABORT, 'refused'); END"));
+        QVERIFY_OK(workspace.commit({attemptOf(1, MessageStatus::Sent)}));
+        workspace.open();
+        QCOMPARE(workspace.load(1).connectorMessages.back().status, MessageStatus::Sent);
+        QCOMPARE(workspace.totals().sent, 1);
     }
 
     void readersSeeEachCommit()
