@@ -1,0 +1,114 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measures the idioms of data/script_idioms.js, in microseconds of the script thread's processor time per call.
+
+    bench_idioms.py --millrace BIN [--baseline BIN] [--java built-in|jvm] [--rhino] [--only REGEX] [--rounds 5]
+
+The contestants take turns, and each figure is the best of the rounds.
+The x_ columns are the other's time divided by Millrace's, so
+more than 1 means that Millrace is faster. Each set of idioms ends with their geometric mean.
+
+--only   Selects idioms by name, or the set `everyday` or `public`.
+--rhino  Also runs the idioms on Debian's Rhino, interpreted as in OIE. Those that need OIE's API are left out.
+"""
+import argparse
+import contextlib
+import json
+import os
+import pathlib
+import re
+import statistics
+import subprocess
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from harness import Sandbox, program
+
+IDIOMS = (pathlib.Path(__file__).parent / "data/script_idioms.js").read_text()
+MESSAGE = "<HL7Message><PID><PID.5><PID.5.1>DOE</PID.5.1></PID.5></PID></HL7Message>"
+SCRIPT = f"msg = new XML('{MESSAGE}');\n{IDIOMS}\n"
+JIT_ROUNDS = 10  # More rounds on a JVM, which first has to compile the code.
+
+
+def start_millrace(stack, binary, options):
+    """Returns a function that passes a request to answer() in the script."""
+    box = stack.enter_context(Sandbox(argparse.Namespace(millrace=binary)))
+    result = box.folder / "answer.json"
+    rounds = options.rounds + (JIT_ROUNDS if options.java == "jvm" else 0)
+    call = f"answer(String(connectorMessage.getRawData()), {rounds})"
+    step = f"{SCRIPT}FileUtil.write({json.dumps(str(result))}, false, {call});"
+    box.run("import", box.channel("idioms", step=step))
+    box.run("java", "--channel", "idioms", "--mode", options.java)
+    box.serve(options=["--deploy-all"])
+
+    def ask(request):
+        result.unlink(missing_ok=True)
+        box.send("idioms", request.encode())
+        if not result.exists():
+            raise SystemExit(f"{request}: {json.dumps(box.engine.messages('idioms')[-1])}")
+        return json.loads(result.read_text())
+
+    return ask
+
+
+def start_rhino(stack, options):
+    """Like start_millrace(). The answer is None if the idiom fails."""
+    loop = f"""var input = new java.util.Scanner(java.lang.System['in']);
+        while (input.hasNextLine()) {{
+            try {{ print(answer(String(input.nextLine()), {options.rounds + JIT_ROUNDS})); }}
+            catch (error) {{ print('null'); }}
+        }}"""
+    shell = [program("java"), "-jar", "/usr/share/java/js.jar", "-version", "200", "-opt", "-1"]
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
+    rhino = stack.enter_context(subprocess.Popen([*shell, "-e", SCRIPT + loop], **pipes))
+
+    def ask(request):
+        print(request, file=rhino.stdin, flush=True)
+        return json.loads(rhino.stdout.readline())
+
+    return ask
+
+
+def compare(title, idioms, ours, others):
+    columns = ["millrace", *(column for name in others for column in (name, "x_" + name))]
+    print(f"{title:30}", *(f"{column:>10}" for column in columns))
+    ratios = {name: [] for name in others}
+    for idiom in idioms:
+        time = ours(idiom)
+        cells = [f"{time:10.2f}"]
+        for name, ask in others.items():
+            if (theirs := ask(idiom)) is None:
+                cells += [f"{'-':>10}"] * 2
+                continue
+            ratios[name].append(theirs / time)
+            cells += [f"{theirs:10.2f}", f"{theirs / time:10.2f}"]
+        print(f"{idiom:30}", *cells, flush=True)
+    if means := [statistics.geometric_mean(each) for each in ratios.values() if each]:
+        print(f"{'geometric mean':41}", *(f"{mean:21.2f}" for mean in means))
+
+
+def main():
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
+    parser.add_argument("--millrace", required=True, type=os.path.abspath)
+    parser.add_argument("--baseline", type=os.path.abspath)
+    parser.add_argument("--java", choices=["built-in", "jvm"], default="built-in")
+    parser.add_argument("--rhino", action="store_true")
+    parser.add_argument("--only", default="")
+    parser.add_argument("--rounds", type=int, default=5)
+    options = parser.parse_args()
+    with contextlib.ExitStack() as stack:
+        ours, others = start_millrace(stack, options.millrace, options), {}
+        if options.baseline:
+            others["baseline"] = start_millrace(stack, options.baseline, options)
+        if options.rhino:
+            others["rhino"] = start_rhino(stack, options)
+        for title, idioms in ours("names").items():
+            if chosen := [name for name in idioms if re.search(options.only, f"{title} {name}")]:
+                compare(title, chosen, ours, others)
+
+
+if __name__ == "__main__":
+    main()
