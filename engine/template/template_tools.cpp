@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/java_date_format.h"
+#include "engine/text/java_time_zone.h"
 #include "engine/xml/xml_json_util.h"
 
 #include <QDateTime>
@@ -171,9 +172,9 @@ private:
     static TemplateValue parsed(const QByteArray &pattern, const TemplateValue &value)
     {
         if (const QByteArray *text = value.get<QByteArray>()) {
-            const Result<ParsedDate> date = parseJavaDate(
-                QString::fromUtf8(patternNamed(pattern)), QString::fromUtf8(*text),
-                QTimeZone::systemTimeZone(), DateParsing::Lenient);
+            const Result<ParsedDate> date = parseJavaDate(QString::fromUtf8(patternNamed(pattern)),
+                                                          QString::fromUtf8(*text),
+                                                          defaultTimeZone(), DateParsing::Lenient);
             return date ? TemplateValue(TemplateDate{date->time}) : TemplateValue();
         }
         const std::optional<TemplateDate> date = dateOf(value);

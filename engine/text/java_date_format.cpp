@@ -326,7 +326,7 @@ private:
             return readOffset(offset);
         if (startsWith(u"GMT"_s))
             return readOffset(gmt);
-        if (readNameOf(m_settings.zone) || readNameOf(QTimeZone::systemTimeZone()))
+        if (readNameOf(m_settings.zone) || readNameOf(defaultTimeZone()))
             return true;
         // Java goes on to search all zones. These are the ones it finds for the common names.
         for (const char *id :
@@ -454,7 +454,7 @@ Result<QString> formatJavaDate(const QString &pattern, Timestamp time, DateZone 
     if (zone == DateZone::Utc)
         return formatJavaDate(pattern, time, QTimeZone::utc());
     if (time < 0)
-        return formatJavaDate(pattern, time, QTimeZone::systemTimeZone());
+        return formatJavaDate(pattern, time, defaultTimeZone());
     // Every acknowledgment comes here. Without TZ, tzset() and thus Qt look at the disk each time.
     if (qEnvironmentVariableIsSet("TZ"))
         tzset();
@@ -463,8 +463,7 @@ Result<QString> formatJavaDate(const QString &pattern, Timestamp time, DateZone 
     const int offset = localtime_r(&seconds, &local) ? int(local.tm_gmtoff) * 1000 : 0;
     return withUsLocale([&](const JavaLocale &locale) {
         return formatFields(pattern, time, offset, locale.week, locale, [time](int letters) {
-            return javaZoneName(QDateTime::fromMSecsSinceEpoch(time, QTimeZone::systemTimeZone()),
-                                letters);
+            return javaZoneName(QDateTime::fromMSecsSinceEpoch(time, defaultTimeZone()), letters);
         });
     });
 }

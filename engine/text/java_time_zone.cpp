@@ -4,7 +4,9 @@
 #include "engine/base/literals.h"
 #include "engine/text/calendar_days.h"
 
+#include <QCache>
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QRegularExpression>
 
 #include <unicode/locid.h>
@@ -73,9 +75,7 @@ ZoneNames zoneNames(icu::TimeZoneNames *(*create)(const icu::Locale &, UErrorCod
     return ZoneNames(create(icu::Locale::getUS(), status));
 }
 
-} // namespace
-
-QTimeZone javaTimeZone(const QByteArray &id)
+QTimeZone lookUpZone(const QByteArray &id)
 {
     if (id == "UTC" || id == "Z" || id == "UT")
         return QTimeZone::utc();
@@ -106,6 +106,53 @@ QTimeZone javaTimeZone(const QByteArray &id)
         if (QTimeZone::isTimeZoneIdAvailable(other))
             zone = QTimeZone(other);
     }
+    return zone;
+}
+
+// The zones that one thread has looked up.
+struct KnownZones
+{
+    QByteArray variable;
+    QDeadlineTimer expiry;
+    QTimeZone system;
+    QByteArray systemId;
+    QCache<QByteArray, QTimeZone> byId{64};
+};
+
+KnownZones &knownZones()
+{
+    thread_local KnownZones known;
+    const QByteArray variable = qgetenv("TZ");
+    if (variable != known.variable || known.expiry.hasExpired()) {
+        known.variable = variable;
+        known.expiry.setRemainingTime(std::chrono::seconds(1));
+        known.system = QTimeZone::systemTimeZone();
+        known.systemId = QTimeZone::systemTimeZoneId();
+        known.byId.clear();
+    }
+    return known;
+}
+
+} // namespace
+
+QTimeZone defaultTimeZone()
+{
+    return knownZones().system;
+}
+
+QByteArray defaultTimeZoneId()
+{
+    return knownZones().systemId;
+}
+
+QTimeZone javaTimeZone(const QByteArray &id)
+{
+    QCache<QByteArray, QTimeZone> &known = knownZones().byId;
+    if (const QTimeZone *zone = known.object(id))
+        return *zone;
+    const QTimeZone zone = lookUpZone(id);
+    if (zone.isValid())
+        known.insert(id, new QTimeZone(zone));
     return zone;
 }
 

@@ -10,6 +10,12 @@
 
 namespace millrace {
 
+/// Returns the system's zone without looking at the disk each time, as Qt does. A change of the
+/// variable TZ has an effect at once, and a change of the system's setting within a second.
+QTimeZone defaultTimeZone();
+/// Returns the ID of the system's zone in the same way.
+QByteArray defaultTimeZoneId();
+
 /// Returns the zone for a Java zone ID: an IANA name, "UTC", "GMT", "Z" or an offset such as
 /// "GMT+02:00". Returns an invalid zone for an unknown ID.
 QTimeZone javaTimeZone(const QByteArray &id);

@@ -71,7 +71,7 @@ JSValue parseDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     const auto id = text ? zoneIdArgument(arguments, 2) : std::nullopt;
     if (!id)
         return JS_EXCEPTION;
-    const QTimeZone zone = id->isEmpty() ? QTimeZone::systemTimeZone() : javaTimeZone(*id);
+    const QTimeZone zone = id->isEmpty() ? defaultTimeZone() : javaTimeZone(*id);
     const auto parsing = JS_ToBool(context, arguments.value(3)) ? DateParsing::Strict
                                                                 : DateParsing::Lenient;
     const Result<ParsedDate> date = parseJavaDate(*pattern, *text, zone, parsing);

@@ -29,7 +29,7 @@ std::optional<ZoneTime> zoneTime(const NativeArguments &arguments)
 
 JSValue localZone(JSContext *context, JSValueConst, int, JSValueConst *)
 {
-    return js::newUtf8(context, QTimeZone::systemTimeZoneId());
+    return js::newUtf8(context, defaultTimeZoneId());
 }
 
 JSValue zoneExists(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
