@@ -5,6 +5,7 @@
 #include "engine/text/calendar_days.h"
 #include "engine/text/java_time_zone.h"
 
+#include <QCache>
 #include <QDateTime>
 #include <QRegularExpression>
 
@@ -52,6 +53,19 @@ Result<DateTokens> checkedTokens(const QString &pattern)
                          u"A date format may have one to three X, not %1"_s.arg(token.text.size())};
         }
     }
+    return tokens;
+}
+
+// Like checkedTokens(), but each thread keeps the patterns that it has used last.
+Result<std::shared_ptr<const DateTokens>> compiledPattern(const QString &pattern)
+{
+    constexpr qsizetype maxCharacters = 4096;
+    thread_local QCache<QString, std::shared_ptr<const DateTokens>> known(maxCharacters);
+    if (const auto *tokens = known.object(pattern))
+        return *tokens;
+    ASSIGN_OR_RETURN(DateTokens checked, checkedTokens(pattern));
+    const auto tokens = std::make_shared<const DateTokens>(std::move(checked));
+    known.insert(pattern, new std::shared_ptr(tokens), pattern.size() + 1);
     return tokens;
 }
 
@@ -127,11 +141,12 @@ template<typename ZoneName>
 Result<QString> formatFields(const QString &pattern, Timestamp time, int offset, WeekRules week,
                              const JavaLocale &locale, ZoneName zoneName)
 {
-    ASSIGN_OR_RETURN(const DateTokens tokens, checkedTokens(pattern));
+    ASSIGN_OR_RETURN(const auto tokens, compiledPattern(pattern));
     const CalendarFields fields = days::fieldsOf(time + offset, week);
     QString result;
-    for (const DatePatternToken &token : tokens) {
-        const char letter = contextLetter(token, tokens);
+    result.reserve(pattern.size());
+    for (const DatePatternToken &token : *tokens) {
+        const char letter = contextLetter(token, *tokens);
         const int count = int(token.text.size());
         if (!letter)
             result += token.text;
@@ -183,6 +198,8 @@ public:
 private:
     // A two-digit year lies within the hundred years from this time.
     static QDateTime windowStart() { return QDateTime::currentDateTimeUtc().addYears(-80); }
+
+    static bool isAsciiDigit(QChar c) { return c >= u'0' && c <= u'9'; }
 
     bool isNumeric(const DatePatternToken &token) const
     {
@@ -241,22 +258,44 @@ private:
     }
 
     // Reads what NumberFormat accepts, which includes a minus sign and an exponent.
-    bool readNumber(char letter, qsizetype count, qsizetype end)
+    std::optional<int> takeNumber(qsizetype end)
     {
+        // Nearly always, there are just a few ASCII digits.
+        constexpr int maxPlainDigits = 9;
+        int plain = 0;
+        qsizetype at = m_position;
+        for (; at < std::min(end, m_position + maxPlainDigits) && isAsciiDigit(m_text[at]); ++at)
+            plain = 10 * plain + m_text[at].digitValue();
+        const auto mayContinue = [](QChar c) {
+            return c.unicode() >= 0x80 || c == u'E' || isAsciiDigit(c);
+        };
+        if (at > m_position && (at == end || !mayContinue(m_text[at]))) {
+            m_position = at;
+            return plain;
+        }
+
         static const QRegularExpression number(uR"((-?)(\p{Nd}+)(?:E(-?[0-9]+))?)"_s);
         const QRegularExpressionMatch match = take(number, end);
         if (!match.hasMatch())
-            return false;
+            return std::nullopt;
         QString digits = match.captured(1);
         for (const char32_t c : match.captured(2).toUcs4())
             digits += QString::number(QChar::digitValue(c));
         const double real = (digits + u'e' + QString::number(match.captured(3).toInt())).toDouble();
         bool isLong = false;
         const qint64 whole = digits.toLongLong(&isLong);
-        int value = isLong && match.capturedLength(3) == 0
+        return isLong && match.capturedLength(3) == 0
             ? int(whole)
             : int(std::clamp<double>(real, INT_MIN, INT_MAX));
+    }
 
+    bool readNumber(char letter, qsizetype count, qsizetype end)
+    {
+        const qsizetype start = m_position;
+        const std::optional<int> number = takeNumber(end);
+        if (!number)
+            return false;
+        int value = *number;
         const int clockLimit = letter == 'k' ? 24 : letter == 'h' ? 12 : letter == 'u' ? 7 : 0;
         if (clockLimit && isStrict() && (value < 1 || value > clockLimit))
             return false;
@@ -266,8 +305,8 @@ private:
             value = 0;
         else if (fieldOf(letter) == CalendarFields::Month)
             value = int(qint64(value) - 1);
-        else if (fieldOf(letter) == CalendarFields::Year && count <= 2
-                 && match.capturedLength() == 2 && match.capturedLength(2) == 2) {
+        else if (fieldOf(letter) == CalendarFields::Year && count <= 2 && m_position == start + 2
+                 && m_text[start] != u'-') {
             const int first = windowStart().date().year();
             value = first + int(days::floorMod(value - first, 100));
             m_isCenturyOpen = value == first;
@@ -449,6 +488,12 @@ Result<std::vector<DatePatternToken>> tokenizeDatePattern(const QString &pattern
     return tokens;
 }
 
+Result<void> checkJavaDatePattern(const QString &pattern)
+{
+    RETURN_IF_ERROR(compiledPattern(pattern));
+    return {};
+}
+
 Result<QString> formatJavaDate(const QString &pattern, Timestamp time, DateZone zone)
 {
     if (zone == DateZone::Utc)
@@ -487,8 +532,8 @@ Result<QString> formatJavaDate(const QString &pattern, Timestamp time,
 Result<ScannedDate> scanJavaDate(const QString &pattern, const QString &text,
                                  const CalendarSettings &settings, const JavaLocale &locale)
 {
-    ASSIGN_OR_RETURN(const DateTokens tokens, checkedTokens(pattern));
-    return DateParser(text, settings, locale).parse(tokens);
+    ASSIGN_OR_RETURN(const auto tokens, compiledPattern(pattern));
+    return DateParser(text, settings, locale).parse(*tokens);
 }
 
 Result<ParsedDate> parseJavaDate(const QString &pattern, const QString &text, const QTimeZone &zone,

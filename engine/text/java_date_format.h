@@ -30,6 +30,9 @@ struct DatePatternToken
 /// without interpreting the letters. Fails with ErrorCode::Invalid if a quote is not closed.
 Result<std::vector<DatePatternToken>> tokenizeDatePattern(const QString &pattern);
 
+/// Fails as formatJavaDate() would with `pattern`.
+Result<void> checkJavaDatePattern(const QString &pattern);
+
 /// The system's time zone, or UTC.
 enum class DateZone { Local, Utc };
 

@@ -70,11 +70,14 @@ const localeData = new Map();
 class Locale {
     #language;
     #country;
+    #id;
+    #data;
     static construct = (language, country) => new Locale(language, country);
     constructor(language, country = '') {
         const renamed = {__proto__: null, iw: 'he', ji: 'yi', in : 'id'};
         this.#language = renamed[language.toLowerCase()] || language.toLowerCase();
         this.#country = country.toUpperCase();
+        this.#id = this.#language + (this.#country ? '_' + this.#country : '');
     }
     static getDefault() { return Locale.US; }
     static forLanguageTag(tag) {
@@ -82,12 +85,14 @@ class Locale {
         return found ? new Locale(found[1], found[2])
                      : refuse('the tag is not a language with an optional country');
     }
-    id_() { return this.#language + (this.#country ? '_' + this.#country : ''); }
+    id_() { return this.#id; }
     // The names, symbols and patterns; see engine/text/java_locale.h.
     data_() {
-        if (!localeData.has(this.id_()))
-            localeData.set(this.id_(), native.localeData(this.id_()));
-        return localeData.get(this.id_()) || refuse('there is no data for ' + this.id_());
+        if (this.#data)
+            return this.#data;
+        if (!localeData.has(this.#id))
+            localeData.set(this.#id, native.localeData(this.#id));
+        return this.#data = localeData.get(this.#id) || refuse('there is no data for ' + this.#id);
     }
     checkZoneNames_() {
         if (!/^en(_US)?$/.test(this.id_()))
@@ -139,21 +144,25 @@ const checkedField = (field) =>
 const minima = [0, 1, 0, 1, , 1, 1, 1, 1, 0, 0, 0, 0, 0, 0];
 const maxima = [1, , 11, , , , , 7, , 1, 11, 23, 59, 59, 999];
 
+const zeros = Array(FIELD_COUNT).fill(0), allComputed = Array(FIELD_COUNT).fill(1);
+
 // As in Java, set() only records a value. The time is computed when it is next needed, from the
 // fields that were set last.
 class GregorianCalendar {
     static implements = ['java.lang.Comparable'];
     #time = null;
-    #values = Array(FIELD_COUNT).fill(0);
-    #stamps = Array(FIELD_COUNT).fill(0); // See CalendarFields::Stamp.
+    // The arrays may be shared, so they are replaced instead of changed.
+    #values = zeros;
+    #stamps = zeros; // See CalendarFields::Stamp.
     #areFieldsCurrent = false;
     #zone;
     #firstDay;
     #minimalDays;
     #isLenient = true;
     static construct = (...args) => {
-        const made = new GregorianCalendar(args.find((value) => value instanceof TimeZone),
-                                           args.find((value) => value instanceof Locale));
+        const last = args[args.length - 1];
+        const made = new GregorianCalendar(args[0] instanceof TimeZone ? args[0] : undefined,
+                                           last instanceof Locale ? last : undefined);
         if (args.length < 3) {
             made.#setTime(Date.now());
             return made;
@@ -161,8 +170,8 @@ class GregorianCalendar {
         const [year, month, day, hour = 0, minute = 0, second = 0] = args;
         made.set(year, month, day, hour, minute, second);
         const isPm = hour >= 12 && hour <= 23;
-        made.#values.splice(AM_PM, 2, Number(isPm), isPm ? hour - 12 : hour);
-        made.#stamps.fill(1, AM_PM, HOUR + 1);
+        made.#values = made.#values.toSpliced(AM_PM, 2, Number(isPm), isPm ? hour - 12 : hour);
+        made.#stamps = made.#stamps.toSpliced(AM_PM, 2, 1, 1);
         return made;
     };
     constructor(zone, locale) {
@@ -171,11 +180,14 @@ class GregorianCalendar {
              (locale || Locale.US).data_());
     }
     settings_() { return [this.#zone, this.#firstDay, this.#minimalDays, this.#isLenient]; }
+    #fieldsAt(time) {
+        return native.calendarFields(this.#zone, this.#firstDay, this.#minimalDays, true, time);
+    }
     #setTime(time) {
         if (time === this.#time && this.#areFieldsCurrent)
             return;
-        this.#values = native.calendarFields(...this.settings_(), time);
-        this.#stamps.fill(1);
+        this.#values = this.#fieldsAt(time);
+        this.#stamps = allComputed;
         this.#time = time;
         this.#areFieldsCurrent = true;
     }
@@ -183,7 +195,7 @@ class GregorianCalendar {
         if (this.#time === null) {
             this.#time = native.calendarTime(...this.settings_(), ...this.#values, ...this.#stamps);
             const offsets = this.#values;
-            this.#values = native.calendarFields(...this.settings_(), this.#time);
+            this.#values = this.#fieldsAt(this.#time);
             if (this.#stamps[ZONE_OFFSET] > 1 || this.#stamps[DST_OFFSET] > 1) {
                 const [zone, daylight] = [ZONE_OFFSET, DST_OFFSET].map(
                     (field) => (this.#stamps[field] > 1 ? offsets : this.#values)[field]);
@@ -191,7 +203,7 @@ class GregorianCalendar {
                                                      this.#time + zone + daylight);
                 this.#values.splice(ZONE_OFFSET, 2, zone, daylight);
             }
-            this.#stamps.fill(1);
+            this.#stamps = allComputed;
             this.#areFieldsCurrent = true;
         }
         return this.#time;
@@ -201,8 +213,8 @@ class GregorianCalendar {
         return this.#values;
     }
     #assign(field, value) {
-        this.#values[field] = value;
-        this.#stamps[field] = Math.max(1, ...this.#stamps) + 1;
+        this.#values = this.#values.with(field, value);
+        this.#stamps = this.#stamps.with(field, Math.max(1, ...this.#stamps) + 1);
         this.#time = null;
         this.#areFieldsCurrent = false;
     }
@@ -225,6 +237,8 @@ class GregorianCalendar {
         const before = offset(), wanted = Math.floor((this.#time + before + millis) / dayMillis);
         this.#setTime(this.#time + millis);
         const change = before - offset();
+        if (change === 0)
+            return;
         this.#setTime(this.#time + change);
         if (day() !== wanted)
             this.#setTime(this.#time - change);
@@ -238,7 +252,7 @@ class GregorianCalendar {
         copy.clear(WEEK_OF_YEAR);
         copy.clear(WEEK_OF_MONTH);
         for (const field of computed)
-            this.#values[field] = copy.get(field);
+            this.#values = this.#values.with(field, copy.get(field));
     }
     // Returns the time without completing this calendar or rejecting its fields.
     // Not private, because another calendar may be a proxy for an object in a map.
@@ -290,7 +304,8 @@ class GregorianCalendar {
         } else if (field >= HOUR) {
             this.#setTime(this.#time + amount * [3600000, 3600000, 60000, 1000, 1][field - HOUR]);
         } else {
-            const isWeek = [WEEK_OF_YEAR, WEEK_OF_MONTH, DAY_OF_WEEK_IN_MONTH].includes(field);
+            const isWeek =
+                field === WEEK_OF_YEAR || field === WEEK_OF_MONTH || field === DAY_OF_WEEK_IN_MONTH;
             this.#addLocal(amount * dayMillis * (isWeek ? 7 : field === AM_PM ? 0.5 : 1));
         }
     }
@@ -326,8 +341,8 @@ class GregorianCalendar {
         }
     }
     clear(field) {
-        for (const each of field === undefined ? this.#values.keys() : [checkedField(field)])
-            this.#values[each] = this.#stamps[each] = 0;
+        this.#values = field === undefined ? zeros : this.#values.with(checkedField(field), 0);
+        this.#stamps = field === undefined ? zeros : this.#stamps.with(field, 0);
         this.#time = null;
         this.#areFieldsCurrent = false;
     }
@@ -357,8 +372,8 @@ class GregorianCalendar {
         const made = new GregorianCalendar();
         [made.#zone, made.#firstDay, made.#minimalDays, made.#isLenient] = this.settings_();
         made.#time = this.#time;
-        made.#values = [...this.#values];
-        made.#stamps = [...this.#stamps];
+        made.#values = this.#values;
+        made.#stamps = this.#stamps;
         made.#areFieldsCurrent = this.#areFieldsCurrent;
         return made;
     }
@@ -367,7 +382,7 @@ class GregorianCalendar {
         return 'java.util.GregorianCalendar[time=' + (this.#time ?? '?') + ',zone=' + this.#zone
             + ']';
     }
-    static getInstance(...args) { return GregorianCalendar.construct(...args); }
+    static getInstance = this.construct;
 }
 class Calendar {
     static construct = null;

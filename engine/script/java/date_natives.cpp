@@ -62,6 +62,16 @@ JSValue formatDate(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     return text ? js::newString(context, *text) : throwDateError(context, text.error());
 }
 
+// checkDatePattern(pattern): throws if SimpleDateFormat does not accept it.
+JSValue checkDatePattern(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const auto pattern = NativeArguments(context, argc, argv).text(0);
+    if (!pattern)
+        return JS_EXCEPTION;
+    const Result<void> checked = checkJavaDatePattern(*pattern);
+    return checked ? JS_UNDEFINED : throwDateError(context, checked.error());
+}
+
 // parseDate(pattern, text, zone, isStrict): [time, number of characters consumed].
 JSValue parseDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -241,6 +251,7 @@ void addDateNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
                {{"formatDate", formatDate, 3},
+                {"checkDatePattern", checkDatePattern, 1},
                 {"parseDate", parseDate, 4},
                 {"calendarFields", calendarFields, 5},
                 {"calendarTime", calendarTime, 4},

@@ -8,7 +8,8 @@ const {native, java, define, JavaDate, javaText, hashOf} = kit;
 const {Array, Date, Math, Number, String} = kit.builtIns;
 const {fail} = java;
 const {refuse, declared, simpleName, isNumber} = kit.calls;
-const defaultLocale = () => java.use('java.util.Locale').US;
+let english = null;
+const defaultLocale = () => english ??= java.use('java.util.Locale').US;
 const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
 
 java.throwables({'java.text.ParseException': 'java.lang.Exception'});
@@ -45,22 +46,28 @@ class SimpleDateFormat {
         this.#locale = locale;
         this.#apply(pattern);
     }
-    #arguments(pattern = this.#pattern) {
+    // Calls a native function with the settings, and then `last`.
+    #with(action, pattern, last) {
         const {firstDay, minimalDays} = this.#locale.data_();
-        return [this.#zone, firstDay, minimalDays, this.#isLenient, this.#locale.id_(), pattern];
+        return action(this.#zone, firstDay, minimalDays, this.#isLenient, this.#locale.id_(),
+                      pattern, last);
     }
     #apply(pattern) {
-        native.formatLocalDate(...this.#arguments(pattern), 0); // Validates the pattern.
+        this.#locale.data_(); // Refuses an unknown locale.
+        native.checkDatePattern(pattern);
         this.#pattern = pattern;
     }
-    #has(letter) { return this.#pattern.replace(/'[^']*'/g, '').includes(letter); }
+    #has(letter) {
+        return this.#pattern.includes(letter)
+            && this.#pattern.replace(/'[^']*'/g, '').includes(letter);
+    }
     format(date) {
         if (date === null)
             fail('java.lang.NullPointerException', 'date must not be null');
         if (!isDate(date) && !isNumber(date))
             invalid('Cannot format given Object as a Date');
-        const text = native.formatLocalDate(
-            ...this.#arguments(), isDate(date) ? date.getTime() : Math.trunc(Number(date)));
+        const text = this.#with(native.formatLocalDate, this.#pattern,
+                                isDate(date) ? date.getTime() : Math.trunc(Number(date)));
         // Only the abbreviation of UTC is the same in all languages.
         if (this.#has('z') && (this.#has('zzzz') || !/^(Etc\/)?UTC$/.test(this.#zone)))
             this.#locale.checkZoneNames_();
@@ -70,7 +77,8 @@ class SimpleDateFormat {
         const start = position ? position.getIndex() : 0;
         if (start < 0 || start > text.length)
             refuse('the position is outside the text');
-        const [time, end, zone] = native.scanLocalDate(...this.#arguments(), text.slice(start));
+        const {0: time, 1: end, 2: zone} =
+            this.#with(native.scanLocalDate, this.#pattern, text.slice(start));
         this.#zone = zone || this.#zone; // Java keeps the zone that it has read.
         if (time === null || (!position && end === 0)) {
             return position ? (position.setErrorIndex(start + end), null)
@@ -87,7 +95,8 @@ class SimpleDateFormat {
     toPattern() { return this.#pattern; }
     equals(other) {
         return other instanceof SimpleDateFormat
-            && String(other.#arguments()) === String(this.#arguments());
+            && String(other.#with(Array, other.#pattern))
+            === String(this.#with(Array, this.#pattern));
     }
     hashCode() { return hashOf(this.#pattern); }
 }

@@ -45,11 +45,17 @@ const epochDay = (year, month, day) => {
         + Math.floor((153 * floorMod(month - 3, 12) + 2) / 5) + day - 719469;
 };
 const monthLength = (year, month) => epochDay(year, month + 1, 1) - epochDay(year, month, 1);
+// Returns the year, month and day. Formats ask for the same day once for each field.
+let lastDay = null, lastParts = null;
 const dateParts = (day) => {
-    let count = 1970 * 12 + Math.floor(day / 30.436875) + 1;
-    while (epochDay(0, count + 1, 1) > day)
+    if (day === lastDay)
+        return lastParts;
+    let count = 1970 * 12 + Math.floor(day / 30.436875) + 1, first;
+    while ((first = epochDay(0, count + 1, 1)) > day)
         --count;
-    return [Math.floor(count / 12), floorMod(count, 12) + 1, day - epochDay(0, count + 1, 1) + 1];
+    lastParts = [Math.floor(count / 12), floorMod(count, 12) + 1, day - first + 1];
+    lastDay = day;
+    return lastParts;
 };
 const clampedDate = (year, month, day) =>
     epochDay(year, month, Math.min(day, monthLength(year, month)));
@@ -75,7 +81,10 @@ const fractionField = (size, whole) => ({
 const dateField = (range, get, set) => ({
     part: 'day_',
     range,
-    get: (t) => get(t.day_, ...dateParts(t.day_)),
+    get(t) {
+        const parts = dateParts(t.day_);
+        return get(t.day_, parts[0], parts[1], parts[2]);
+    },
     set: (t, value) => [set ? set(value, ...dateParts(t.day_))
                             : t.day_ + value - get(t.day_, ...dateParts(t.day_)),
                         t.nano_],
@@ -126,16 +135,16 @@ const fields = {
 };
 const ChronoField = camelCaseEnum('java.time.temporal.ChronoField', Object.keys(fields));
 const valid = (name, value) => {
-    const [low, high, highText = high] = fields[name].range;
-    return value >= low && value <= high
+    const {range} = fields[name];
+    return value >= range[0] && value <= range[1]
         ? value
-        : wrong(`Invalid value for ${ChronoField[name]} (valid values ${low} - ${highText}): ${
-              value}`);
+        : wrong(`Invalid value for ${ChronoField[name]} (valid values ${range[0]} - ${
+              range[2] ?? range[1]}): ${value}`);
 };
 const checkedDate = (year, month, day) => {
     valid('YEAR', year);
     valid('MONTH_OF_YEAR', month);
-    if (valid('DAY_OF_MONTH', day) > monthLength(year, month))
+    if (valid('DAY_OF_MONTH', day) > 28 && day > monthLength(year, month))
         wrong(day === 29 ? "Invalid date 'February 29' as '" + year + "' is not a leap year"
                          : "Invalid date '" + months[month - 1] + ' ' + day + "'");
     return epochDay(year, month, day);
@@ -428,7 +437,7 @@ const factories = (name, format, needs, convert) => {
 };
 
 const dateText = (day) => {
-    const [year, month, date] = dateParts(day);
+    const {0: year, 1: month, 2: date} = dateParts(day);
     return (year < 0          ? '-'
                 : year > 9999 ? '+'
                               : '')

@@ -9,7 +9,7 @@
 'use strict';
 
 const {native, java} = kit;
-const {Array, Math, Number, Object, RegExp, String} = kit.builtIns;
+const {Array, Map, Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail} = java;
 const {refuse, declared} = kit.calls;
 const {
@@ -36,10 +36,16 @@ const invalid = (message) => fail('java.lang.IllegalArgumentException', message)
 const isDateTimeError = (error) =>
     java.isThrowable(error.javaException, 'java.time.DateTimeException');
 const two = (number) => String(number).padStart(2, '0');
-const matchAt = (expression, text, at) => {
-    const sticky = new RegExp(expression, expression.flags + 'y');
+const matchAt = (sticky, text, at) => {
     sticky.lastIndex = at;
     return sticky.exec(text);
+};
+// Counts up to `limit` digits.
+const digitsAt = (text, at, limit) => {
+    let count = 0;
+    for (let code; count < limit && (code = text.charCodeAt(at + count)) >= 48 && code <= 57;)
+        ++count;
+    return count;
 };
 const store = (found, name, value, from, to) =>
     ((found[name] ?? value) === value ? (found[name] = value, to) : ~from);
@@ -90,13 +96,14 @@ const number = (name, least, most, sign) => ({
     },
     parse(text, at, found) {
         checkParsable(name);
-        const [, mark, run] = matchAt(/([+-]?)(\d*)/, text, at), from = at + mark.length;
+        const mark = text[at] === '+' || text[at] === '-' ? text[at] : '', from = at + mark.length;
+        const count = digitsAt(text, from, most + this.reserved);
         if (mark && (sign === 'never' || (mark === '+' && sign !== 'wide')))
             return ~at;
-        const length = Math.min(most, Math.max(least, run.length - this.reserved));
-        if (run.length < least)
+        const length = Math.min(most, Math.max(least, count - this.reserved));
+        if (count < least)
             return ~from;
-        const value = Number(mark + run.slice(0, length));
+        const value = Number(text.slice(at, from + length));
         if (Object.is(value, -0)
             || (sign === 'wide' && mark !== '-' && (mark === '+') !== (length > least)))
             return ~at;
@@ -174,7 +181,8 @@ const offset = (shape, zero, parsedShape = shape) => {
     const colon = shape.includes(':') ? ':' : '', part = '(?:' + colon + '([0-5]\\d))';
     const expression =
         new RegExp('([+-])([0-5]\\d)(?:' + part + (/ss/.test(parsedShape) ? part + '?' : '')
-                   + (/mm/.test(parsedShape) ? ')?' : ')'));
+                       + (/mm/.test(parsedShape) ? ')?' : ')'),
+                   'y');
     return {
         print(t) {
             const total = t.field_('OFFSET_SECONDS'),
@@ -201,8 +209,8 @@ const gmtOffset = (isFull) => ({
                 + (seconds ? ':' + two(seconds) : '');
     },
     parse(text, at, found) {
-        const match = matchAt(isFull ? /GMT(?:([+-])(\d\d):(\d\d)(?::(\d\d))?|(?![+-]))/
-                                     : /GMT(?:([+-])(\d\d?)(?::(\d\d)(?::(\d\d))?)?|(?![+-]))/,
+        const match = matchAt(isFull ? /GMT(?:([+-])(\d\d):(\d\d)(?::(\d\d))?|(?![+-]))/y
+                                     : /GMT(?:([+-])(\d\d?)(?::(\d\d)(?::(\d\d))?)?|(?![+-]))/y,
                               text, at);
         return match ? storeOffset(found, at, match) : ~at;
     },
@@ -234,7 +242,7 @@ const zone = (letters) => ({
     },
     parse(text, at, found) {
         const [id = ''] =
-            matchAt(/(?:UTC|GMT|UT)?[+-]\d\d:\d\d(?::\d\d)?|[A-Za-z]+(?:\/[\w+-]+)*/, text, at) ||
+            matchAt(/(?:UTC|GMT|UT)?[+-]\d\d:\d\d(?::\d\d)?|[A-Za-z]+(?:\/[\w+-]+)*/y, text, at) ||
             [];
         const name =
             letters > 0 && letters < 4 && shortZones[id.replace(/(?<=^CE)S?T$|(?<=^.)[SD]T$/, '')];
@@ -247,10 +255,17 @@ const zone = (letters) => ({
     },
 });
 
-const printAll = (elements, t, locale) =>
-    elements.map((element) => element.print(t, locale)).join('');
-const parseAll = (elements, text, at, found, locale) => elements.reduce(
-    (next, element) => (next < 0 ? next : element.parse(text, next, found, locale)), at);
+const printAll = (elements, t, locale) => {
+    let text = '';
+    for (let i = 0; i < elements.length; ++i)
+        text += elements[i].print(t, locale);
+    return text;
+};
+const parseAll = (elements, text, at, found, locale) => {
+    for (let i = 0; i < elements.length && at >= 0; ++i)
+        at = elements[i].parse(text, at, found, locale);
+    return at;
+};
 const optional = (...elements) => ({
     print(t, locale) {
         try {
@@ -340,7 +355,7 @@ const element = (letter, count) => {
                           : number(name, 1, 19, 'negative');
     }
 };
-const compiled = (pattern) => {
+const elementsOf = (pattern) => {
     const sections = [[]];
     const close = () => {
         const section = sections.pop();
@@ -369,6 +384,18 @@ const compiled = (pattern) => {
         close();
     return sections[0];
 };
+const compiledPatterns = new Map();
+const compiled = (pattern) => {
+    let elements = compiledPatterns.get(pattern);
+    if (elements === undefined) {
+        elements = elementsOf(pattern);
+        if (compiledPatterns.size >= 64)
+            compiledPatterns.clear();
+        if (pattern.length <= 200)
+            compiledPatterns.set(pattern, elements);
+    }
+    return elements;
+};
 
 // These two consume the entries of `found` that they use, and return null if some are missing.
 const taker = (found) => (name) => {
@@ -389,7 +416,7 @@ const resolvedDay = (found, style) => {
         merge(found, 'YEAR', (take('ERA') ?? (found.YEAR <= 0 ? 0 : 1)) === 1 ? year : 1 - year);
     }
     if ('YEAR' in found && 'MONTH_OF_YEAR' in found && 'DAY_OF_MONTH' in found) {
-        const [year, month, day] = ['YEAR', 'MONTH_OF_YEAR', 'DAY_OF_MONTH'].map(take);
+        const year = take('YEAR'), month = take('MONTH_OF_YEAR'), day = take('DAY_OF_MONTH');
         if (style === 'LENIENT')
             return epochDay(valid('YEAR', year), month, day);
         return checkedDate(year, month,
@@ -403,6 +430,8 @@ const resolvedDay = (found, style) => {
 };
 // The result may exceed a day.
 const resolvedNano = (found, style) => {
+    if (!Object.keys(found).some((name) => fields[name].part === 'nano_'))
+        return null;
     const take = taker(found), isLenient = style === 'LENIENT';
     const checked = (name) => (isLenient ? take(name) : valid(name, take(name)));
     for (const [name, last] of [['HOUR_OF_DAY', 24], ['HOUR_OF_AMPM', 12]]) {
@@ -442,16 +471,17 @@ const resolved = ({zone: parsedZone, instant, ignoresCase, ...found}, style, def
             wrong(`Conflict found: Field ${ChronoField[name]} ${value} differs from ${
                 ChronoField[name]} ${parsed}`);
     }
-    return day === null ? result : make(day + Math.floor(nano / dayNanos));
+    return day === null || (nano >= 0 && nano < dayNanos) ? result
+                                                          : make(day + Math.floor(nano / dayNanos));
 };
 
+const english = java.use('java.util.Locale').US;
 class DateTimeFormatter {
     static construct = null;
     #options;
     // `elementsFor` returns the elements for a locale.
     constructor(options) {
-        this.#options =
-            {style: 'SMART', zone: null, locale: java.use('java.util.Locale').US, ...options};
+        this.#options = {style: 'SMART', zone: null, locale: english, ...options};
     }
     static ofPattern(pattern, ...locale) {
         const elements = compiled(pattern),
@@ -505,7 +535,7 @@ class DateTimeFormatter {
 const isoFraction = {
     print: (t) => ('.' + nanoDigits(t.field_('NANO_OF_SECOND'))).replace(/\.?0*$/, ''),
     parse(text, at, found) {
-        const match = matchAt(/\.(\d{0,9})/, text, at);
+        const match = matchAt(/\.(\d{0,9})/y, text, at);
         return match ? store(found, 'NANO_OF_SECOND', nanoOf(match[1]), at, at + match[0].length)
                      : at;
     },
@@ -537,7 +567,6 @@ const isoInstant = {
         return end;
     },
 };
-const english = java.use('java.util.Locale').US;
 const iso = Object.fromEntries(
     Object
         .entries({
