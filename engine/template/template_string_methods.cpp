@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/charset.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java_regex_cache.h"
 
 #include <QString>
 
@@ -174,7 +174,7 @@ TemplateCall regexFailure(const Error &error)
 TemplateCall replaceMatches(const QString &text, const TemplateArguments &arguments,
                             JavaRegex::Replace scope)
 {
-    const Result<JavaRegex> regex = JavaRegex::compile(textAt(arguments, 0));
+    const Result<JavaRegex> regex = cachedJavaRegex(textAt(arguments, 0));
     const Result<QString> result = regex ? regex->replace(text, textAt(arguments, 1), scope)
                                          : regex.error();
     return result ? done(*result) : regexFailure(result.error());
@@ -185,14 +185,14 @@ TemplateCall split(const QString &text, const TemplateArguments &arguments)
     const std::optional<qint32> limit = arguments.size() > 1 ? intAt(arguments, 1) : 0;
     if (!limit)
         return {};
-    const Result<JavaRegex> regex = JavaRegex::compile(textAt(arguments, 0));
+    const Result<JavaRegex> regex = cachedJavaRegex(textAt(arguments, 0));
     const Result<QStringList> parts = regex ? regex->split(text, *limit) : regex.error();
     return parts ? done(listOf(*parts)) : regexFailure(parts.error());
 }
 
 TemplateCall matches(const QString &text, const TemplateArguments &arguments)
 {
-    const Result<JavaRegex> regex = JavaRegex::compile(textAt(arguments, 0));
+    const Result<JavaRegex> regex = cachedJavaRegex(textAt(arguments, 0));
     const Result<bool> result = regex ? regex->matches(text) : regex.error();
     return result ? done(*result) : regexFailure(result.error());
 }

@@ -16,6 +16,7 @@ millrace_add_module(millrace_text
         java_double.cpp
         java_locale.cpp
         java_regex.cpp
+        java_regex_cache.cpp
         java_time_zone.cpp
         json_text.cpp
         json_tokenizer.cpp

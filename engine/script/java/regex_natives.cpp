@@ -2,7 +2,7 @@
 // Exposes JavaRegex to java.lang.String.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
-#include "engine/text/java_regex.h"
+#include "engine/text/java_regex_cache.h"
 
 namespace millrace {
 
@@ -15,7 +15,7 @@ std::optional<JavaRegex> regexArgument(JSContext *context, const NativeArguments
     const auto pattern = arguments.text(index);
     if (!pattern)
         return std::nullopt;
-    const Result<JavaRegex> regex = JavaRegex::compile(*pattern);
+    const Result<JavaRegex> regex = cachedJavaRegex(*pattern);
     if (regex)
         return *regex;
     throwJava(context, "java.util.regex.PatternSyntaxException",

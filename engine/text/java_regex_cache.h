@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/text/java_regex.h"
+
+namespace millrace {
+
+/// Like JavaRegex::compile(), for callers that have nowhere to keep the result. Each thread keeps
+/// the last few dozen patterns that it has used.
+Result<JavaRegex> cachedJavaRegex(const QString &pattern);
+
+} // namespace millrace
