@@ -54,6 +54,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/natives.cpp
         host/raw_messages.cpp
         host/reader_object.cpp
+        host/replace_natives.cpp
         host/response_object.cpp
         host/result_rows.cpp
         host/rtf_text.cpp

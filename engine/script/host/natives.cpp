@@ -377,6 +377,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addCodecFunctions(context, native);
     addMailFunctions(context, native);
     addMessagePrototypes(context, native);
+    addReplaceFunctions(context, native);
     addXmlFunctions(context, native);
     addServiceFunctions(context, native);
     addDatabaseFunctions(context, native);

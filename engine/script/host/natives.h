@@ -28,6 +28,7 @@ void addNatives(JSContext *context, JSValueConst native,
 void addNativeFunctions(JSContext *context, JSValueConst native);
 void addCodecFunctions(JSContext *context, JSValueConst native); ///< Base64, digests, RTF.
 void addMailFunctions(JSContext *context, JSValueConst native);
+void addReplaceFunctions(JSContext *context, JSValueConst native);
 void addXmlFunctions(JSContext *context, JSValueConst native);
 void addServiceFunctions(JSContext *context, JSValueConst native);
 void addDatabaseFunctions(JSContext *context, JSValueConst native);

@@ -52,6 +52,11 @@ define(JSON, {
 define(String.prototype,
        {localeCompare(other) { return text().collate(String(this), String(other)); }});
 
+define(RegExp.prototype, {
+    [Symbol.replace]:
+        native.literalReplacer(RegExp.prototype[Symbol.replace], exec, RegExp.prototype)
+});
+
 // Like Rhino's sort of up to 17 items, this only asks whether an item is greater than a later one,
 // so comparators such as `a > b` work. Unlike Rhino's, it is also stable for longer arrays.
 const sortRange = (items, start, end, compare) => {
