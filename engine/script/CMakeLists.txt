@@ -45,6 +45,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/access.cpp
         host/attachment_natives.cpp
         host/bytecode_compiler.cpp
+        host/checked_calls.cpp
         host/codec_natives.cpp
         host/database_natives.cpp
         host/host.cpp

@@ -5,9 +5,11 @@
 'use strict';
 
 const {isJava, isXml, kindOfJava, isCalledByUser} = kit.native;
+const {checkedFunction, currentCall, javaString, withoutNegativeZero} = kit.native;
 const {isDescribedClass, membersInJava, memberWatch, noteUnsupported} = kit.native;
 const {InternalError} = kit.base;
-const {Array, ArrayBuffer, Date, Math, Number, Object, RegExp, String, TypeError} = kit.builtIns;
+const {Array, ArrayBuffer, Date, Math, Number, Object, Proxy, RegExp, String, TypeError} =
+    kit.builtIns;
 const sourceOf = Object.getPrototypeOf(Object).toString;
 
 // Classifies an argument. Values are kept out of error messages because they may be patient data.
@@ -53,13 +55,12 @@ const unsupportedText = (what, reason) => what + ' is not supported by the built
 const unsupportedError = (what, reason) =>
     noteUnsupported(new TypeError(unsupportedText(what, reason)));
 const unsupported = (method, args) => { throw unsupportedError(callText(method, args)); };
-// The innermost call that guarded() is making.
-let currentMethod = null, currentArguments = null;
-// Refuses the current call. Outside the built-in classes, `reason` is the whole message.
+// Refuses the innermost call that guarded() is making. Outside the built-in classes, `reason` is
+// the whole message.
 const refuse = (reason = '') => {
-    throw currentMethod === null
-        ? noteUnsupported(new TypeError(reason))
-        : unsupportedError(callText(currentMethod, currentArguments), reason);
+    const call = currentCall();
+    throw call === null ? noteUnsupported(new TypeError(reason))
+                        : unsupportedError(callText(call[0], call[1]), reason);
 };
 // Takes an object or a class, and returns '' if its class is not known.
 const classNameOf = (value) => (
@@ -161,6 +162,7 @@ const numeric = (cost, convert) => ({
         xml: 12,
         object: 12
     },
+    keepsInts: convert !== Math.fround,
     rejects: (value) => classOf(value) !== '' && !numberClasses.includes(simpleName(value)),
     convert
 });
@@ -212,9 +214,10 @@ const classType = (name) => (
         convert: (value) => (value instanceof Date ? new kit.JavaDate(value.getTime()) : value),
     }
                     : {accepts: (value) => (subtypes[name] ?? [name]).includes(simpleName(value))});
+const isInt = (value) => typeof value === 'number' && Object.is(value | 0, value);
 const parameterOf = (word) => {
     const [, name, mark] = /^(.*?)([?!]?)(?:\.\.\.)?$/.exec(word);
-    const {costs = {null: 1}, other = Infinity, accepts, rejects, convert = unchanged} =
+    const {costs = {null: 1}, other = Infinity, accepts, rejects, keepsInts, convert = unchanged} =
         types[name] ?? classType(name);
     return {
         refusesNull: mark === '!',
@@ -233,6 +236,12 @@ const parameterOf = (word) => {
                 throw kit.javaException('java.lang.NullPointerException', null);
             return value === null ? null : convert(value);
         },
+        // Returns the function for all arguments of the same type as `value`, if they need one.
+        converterFor: (value) =>
+            (convert === unchanged || value === null
+                     || (typeof value === 'string' ? convert === String : keepsInts && isInt(value))
+                 ? undefined
+                 : convert),
     };
 };
 // Parses overloads such as 'String int | String? Object?...'. A parameter throws
@@ -253,17 +262,22 @@ const isRival = ({parameters, rest}, best, args) => {
                                     : -Infinity));
     return !gains.includes(-Infinity) && gains.some((gain) => gain > 0);
 };
+// Returns `args`, or a copy with the elements of an array in place of the variable arguments.
+const spread = ({parameters, rest}, args) => {
+    const count = parameters.length;
+    const last = rest && args.length === count + 1 ? sortOf(args[count]) : '';
+    return last === 'array' || last === 'Object[]' || (last === 'null' && rest.isText)
+        ? [...args.slice(0, count), ...args[count] ?? []]
+        : args;
+};
 // Returns null if no overload fits.
-const converted = (name, overloads, args) => {
-    let best = null, bestArgs = args, lowest = Infinity, fitting = 0;
+const chosen = (name, overloads, args) => {
+    let best = null, lowest = Infinity, fitting = 0;
     for (let k = 0; k < overloads.length; ++k) {
         const {parameters, rest} = overloads[k], count = parameters.length;
         if (rest ? args.length < count : args.length !== count)
             continue;
-        const last = rest && args.length === count + 1 ? sortOf(args[count]) : '';
-        const given = last === 'array' || last === 'Object[]' || (last === 'null' && rest.isText)
-            ? [...args.slice(0, count), ...args[count] ?? []]
-            : args;
+        const given = spread(overloads[k], args);
         let cost = rest ? 100 : 0;
         for (let i = 0; i < given.length; ++i)
             cost += (parameters[i] || rest).cost(given[i]);
@@ -271,21 +285,41 @@ const converted = (name, overloads, args) => {
             ++fitting;
         if (cost < lowest) {
             best = overloads[k];
-            bestArgs = given;
             lowest = cost;
         }
     }
-    if (best === null)
-        return null;
     if (fitting > 1 && args.length > 1 && overloads.some((other) => isRival(other, best, args)))
         ambiguous(name, args);
-    for (let i = 0; i < bestArgs.length; ++i) {
-        const parameter = best.parameters[i] || best.rest;
-        if (bestArgs[i] === null && parameter.refusesNull)
+    return best;
+};
+const converted = (name, overload, args) => {
+    const values = spread(overload, args);
+    for (let i = 0; i < values.length; ++i) {
+        const parameter = overload.parameters[i] || overload.rest;
+        if (values[i] === null && parameter.refusesNull)
             ambiguous(name, args);
-        bestArgs[i] = parameter.convert(bestArgs[i]);
+        values[i] = parameter.convert(values[i]);
     }
-    return bestArgs;
+    return values;
+};
+// Returns the plan by which checked_calls.cpp passes arguments of the same types as `args` to
+// `overload`. Returns undefined if the choice depends on more than their types and prototypes.
+const planFor = (overload, args) => {
+    if (spread(overload, args) !== args)
+        return undefined;
+    const plan = [];
+    for (let i = 0; i < args.length; ++i) {
+        const value = args[i];
+        const prototype =
+            typeof value === 'object' && value !== null && !isJava(value) && !isXml(value)
+            ? Object.getPrototypeOf(value)
+            : undefined;
+        if (prototype !== undefined && classOf(prototype) === '' && !ArrayBuffer.isView(value)
+            && prototype !== Date.prototype && prototype !== RegExp.prototype)
+            return undefined;
+        plan.push(prototype, (overload.parameters[i] || overload.rest).converterFor(value));
+    }
+    return plan.some((step) => step !== undefined) ? plan : true;
 };
 
 // Function.length stops at the first default value, so the parameters are counted in the source.
@@ -316,38 +350,54 @@ const mostArguments = (method) => {
 // An empty array stands for no variable arguments, as in Files.exists(path, []).
 const isGiven = (value) =>
     value !== undefined && !(sortOf(value) === 'array' && value.length === 0);
-// Returns a function that checks its arguments, calls `method` and passes the result through
-// `finish`. Without `signatures`, it only refuses arguments for which `parameters`, a function or
-// class, has no parameter. Its takes_() tells whether it accepts a number of arguments.
-const guarded = (name, method, signatures, finish = unchanged, parameters = method) => {
-    let overloads = null, most = null;
-    const fitted = (args) => {
-        if (signatures !== undefined)
-            return converted(name, overloads ??= overloadsOf(signatures), args);
-        return args.length > parameters.length
-                && args.slice(most ??= mostArguments(parameters)).some(isGiven)
-            ? null
-            : args;
+// A mutable object may be part of another, so it must keep its identity.
+const isForJvm = (result) => kit.isOnJvm && kit.jvm().isImmutable(result);
+const handOver = (result) =>
+    (kit.isOnJvm && isForJvm(result) && isCalledByUser() ? kit.jvm().realValue(result) : result);
+const anyProxy = new Proxy({}, {});
+const maxPlans = 32;
+// Returns a function that checks its arguments and calls `method`. With `boxesText`, it returns a
+// string as a Java string. Without `signatures`, it only refuses arguments for which `parameters`,
+// a function or class, has no parameter. Its takes_() tells whether it accepts a number of
+// arguments.
+const guarded = (name, method, signatures, {boxesText = false, parameters = method} = {}) => {
+    const plans = {__proto__: null};
+    let overloads = null, most = null, planCount = 0;
+    const remember = (key, plan) => {
+        if (key !== undefined && plan !== undefined && (key in plans || ++planCount <= maxPlans))
+            plans[key] = plan;
     };
-    const made = function(...given) {
-        const outerMethod = currentMethod, outerArguments = currentArguments;
-        const args = kit.builtInValues(given);
-        currentMethod = name;
-        currentArguments = args;
-        try {
-            const accepted = fitted(args);
-            if (accepted === null)
-                return callMissing(name, this, given);
-            const result = finish(method.apply(this, accepted));
-            // A mutable object may be part of another, so it must keep its identity.
-            return kit.isOnJvm && kit.jvm().isImmutable(result) && isCalledByUser()
-                ? kit.jvm().realValue(result)
-                : result;
-        } finally {
-            currentMethod = outerMethod;
-            currentArguments = outerArguments;
+    // Returns null if the method does not take `args`.
+    const fitted = (args, key) => {
+        if (signatures === undefined) {
+            if (args.length > parameters.length
+                && args.length > (most ??= mostArguments(parameters)))
+                return args.slice(most).some(isGiven) ? null : args;
+            remember(key, true);
+            return args;
         }
+        const overload = chosen(name, overloads ??= overloadsOf(signatures), args);
+        if (overload === null)
+            return null;
+        const plan = key === undefined ? undefined : planFor(overload, args);
+        const accepted = converted(name, overload, args);
+        remember(key, plan);
+        return accepted;
     };
+    // refuse() lists `args`, so they are converted in place.
+    const general = function(args, key) {
+        const values = kit.builtInValues(args);
+        const given = values === args ? args : args.splice(0, args.length, ...values);
+        const accepted = fitted(args, key);
+        if (accepted === null)
+            return callMissing(name, this, given);
+        const result = method.apply(this, accepted);
+        if (boxesText && typeof result === 'string')
+            return javaString(result);
+        // Not handOver(), which would take this function for the caller.
+        return isForJvm(result) && isCalledByUser() ? kit.jvm().realValue(result) : result;
+    };
+    const made = checkedFunction(name, method, general, plans, handOver, anyProxy, boxesText);
     const takes = (count) =>
         (signatures === undefined
              ? count <= (most ??= mostArguments(parameters))
@@ -387,10 +437,7 @@ const declared = (type, table = {}) => {
             if (typeof method !== 'function' || ['constructor', 'toJSON'].includes(name)
                 || name.endsWith('_') || Object.hasOwn(methods, name))
                 continue;
-            methods[name] = function(...args) {
-                const result = method.apply(this, args);
-                return result === 0 ? 0 : result;
-            };
+            methods[name] = withoutNegativeZero(method);
         }
     }
     kit.define(type.prototype, methods);

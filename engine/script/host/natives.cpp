@@ -50,8 +50,9 @@ JSValue kindOfJava(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     constexpr const char *names[] = {"String", "Double", "Integer", "Long", "Boolean"};
     JavaKind kind;
     JSValueConst primitive;
-    return argc > 0 && javaBox(argv[0], kind, primitive) ? JS_NewString(context, names[int(kind)])
-                                                         : JS_UNDEFINED;
+    return argc > 0 && javaBox(argv[0], kind, primitive)
+        ? JS_NewAtomString(context, names[int(kind)])
+        : JS_UNDEFINED;
 }
 
 template<JavaKind kind>
@@ -374,6 +375,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     JS_SetPropertyStr(context, native, "noteThrow",
                       JS_NewCFunction(context, js::guarded<noteThrow>, "noteThrow", 1));
     addAttachmentFunctions(context, native);
+    addCheckedCallFunctions(context, native);
     addCodecFunctions(context, native);
     addMailFunctions(context, native);
     addMessagePrototypes(context, native);

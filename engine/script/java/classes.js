@@ -21,7 +21,8 @@ const {
 } = kit;
 const {javaString, isJava, kindOfJava} = native;
 const {unsupported, cannotConvert, int, long, char, isNumber, guarded, signaturesOf} = kit.calls;
-const {Array, Map, Math, Number, Object, Proxy, Set, String, Symbol, TypeError} = kit.builtIns;
+const {Array, Map, Math, Number, Object, Proxy, Reflect, Set, String, Symbol, TypeError} =
+    kit.builtIns;
 
 // Maps each package to the file that defines its classes.
 const files = new Map(
@@ -143,8 +144,7 @@ const callback = (value, ...methods) => {
 };
 
 // Returned strings are boxed. Methods whose names end in _ are internal and are not wrapped.
-const returned = (value) => (typeof value === 'string' ? javaString(value) : value);
-const wrapped = (name, method, signatures) => guarded(name, method, signatures, returned);
+const wrapped = (name, method, signatures) => guarded(name, method, signatures, {boxesText: true});
 const wrapMethods = (className, holder, signatures, skip) => {
     for (const name of Object.getOwnPropertyNames(holder)) {
         const method = Object.getOwnPropertyDescriptor(holder, name).value;
@@ -184,7 +184,7 @@ const facade = (name, construct, statics, isInstance) => {
     const type = function(...args) {
         if (!construct)
             unsupported('new ' + name, args);
-        return construct(...args);
+        return Reflect.apply(construct, undefined, args);
     };
     define(type, statics);
     const text = () => '[JavaClass ' + name + ']';
@@ -255,13 +255,13 @@ const defineClasses = (table) => {
             define(prototype, {hashCode() { return identityHash(this); }});
         if (!('toJSON' in prototype) && prototype.toString !== Object.prototype.toString)
             define(prototype, {toJSON() { return Array.isArray(this) ? this : String(this); }});
-        const construct =
-            Object.hasOwn(type, 'construct') ? type.construct : (...args) => new type(...args);
+        const construct = Object.hasOwn(type, 'construct')
+            ? type.construct
+            : (...args) => Reflect.construct(type, args);
         const isInstance = type.isInstance || ((value) => value instanceof type);
         const parameters = Object.hasOwn(type, 'construct') ? construct : type;
         const made = facade(
-            name,
-            construct && guarded('new ' + name, construct, signatures.new, undefined, parameters),
+            name, construct && guarded('new ' + name, construct, signatures.new, {parameters}),
             staticsOf(name, type, signatures), isInstance);
         classes.set(name, made);
         classesOfTypes.set(type, made);
@@ -437,11 +437,6 @@ const inventory = () => {
 const packageNames = new Set(
     Array.from(files.keys())
         .flatMap((name) => name.split('.').map((part, i, all) => all.slice(0, i + 1).join('.'))));
-const known = (name) => {
-    if (name === '' || packageNames.has(name) || !/(^|\.)[A-Z]/.test(name))
-        return {};
-    return function() {};
-};
 const packageOf = (name) => {
     const members = new Map();
     const use = () => {
@@ -451,7 +446,8 @@ const packageOf = (name) => {
         throw mayBeInOie(className) ? native.noteUnsupported(error)
                                     : define(error, {missingClass_: className});
     };
-    return new Proxy(known(name), {
+    const isPackage = name === '' || packageNames.has(name) || !/(^|\.)[A-Z]/.test(name);
+    const lookUp = new Proxy(isPackage ? {} : function() {}, {
         get: (target, key) => {
             if (key === Symbol.toPrimitive || key === 'toString')
                 return () => '[JavaPackage ' + name + ']';
@@ -466,6 +462,8 @@ const packageOf = (name) => {
             if (!members.has(key)) {
                 const path = name === '' ? key : name + '.' + key;
                 members.set(key, visibleClass(name, key) || packageOf(path));
+                if (isPackage)
+                    Reflect.defineProperty(made, key, {value: members.get(key)});
             }
             return members.get(key);
         },
@@ -474,6 +472,9 @@ const packageOf = (name) => {
         apply: use,
         construct: use,
     });
+    // A member that has been found once is then read without the proxy.
+    const made = isPackage ? Object.create(lookUp) : lookUp;
+    return made;
 };
 const packageTag = Symbol('package');
 // Returns simple names, each with a function that loads the class.

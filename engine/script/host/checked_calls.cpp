@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The entry to the methods of the built-in Java classes. java_calls.js chooses an overload once for
+// each combination of argument types, and leaves a plan by which later calls are made from here.
+//
+// The entries use nothing outside the realm and may run the user's functions, so they are not
+// registered through native_guard.h.
+#include "engine/script/e4x/e4x_runtime.h"
+#include "engine/script/host/natives.h"
+#include "engine/script/java/java_box.h"
+#include "engine/script/native_guard.h"
+
+#include <QScopeGuard>
+#include <QScopedValueRollback>
+
+#include <cmath>
+#include <span>
+
+namespace millrace {
+
+namespace {
+
+// The data of a checked function.
+struct Checked
+{
+    enum Index { Name, Method, General, Plans, HandOver, AnyProxy, Count };
+};
+
+// The types that a plan is made for. Each fits in four bits, and none is 0.
+enum class ArgumentType {
+    Undefined = 1,
+    Null,
+    Boolean,
+    Int,
+    Number,
+    String,
+    Function,
+    Xml,
+    Object,
+    FirstBox,
+};
+constexpr int maxPlannedArguments = 7;
+
+// A call in progress on this thread. The arguments are in `list` if it is an array.
+struct CallInProgress
+{
+    static constinit inline thread_local const CallInProgress *innermost = nullptr;
+
+    JSContext *context;
+    JSValueConst name;
+    std::span<const JSValue> arguments;
+    JSValueConst list = JS_UNDEFINED;
+    const CallInProgress *outer = innermost;
+};
+
+bool isWholeInt(double number)
+{
+    return number >= INT32_MIN && number <= INT32_MAX && number == std::trunc(number)
+        && (number != 0 || !std::signbit(number));
+}
+
+// A proxy has no type, since it may stand for anything.
+std::optional<ArgumentType> argumentType(JSContext *context, JSValueConst value, JSClassID proxy)
+{
+    switch (JS_VALUE_GET_NORM_TAG(value)) {
+    case JS_TAG_UNDEFINED: return ArgumentType::Undefined;
+    case JS_TAG_NULL: return ArgumentType::Null;
+    case JS_TAG_BOOL: return ArgumentType::Boolean;
+    case JS_TAG_INT: return ArgumentType::Int;
+    case JS_TAG_FLOAT64:
+        return isWholeInt(JS_VALUE_GET_FLOAT64(value)) ? ArgumentType::Int : ArgumentType::Number;
+    case JS_TAG_OBJECT: break;
+    default: return JS_IsString(value) ? std::optional(ArgumentType::String) : std::nullopt;
+    }
+    JavaKind kind;
+    if (JSValueConst primitive; javaBox(value, kind, primitive))
+        return ArgumentType(int(ArgumentType::FirstBox) + int(kind));
+    if (JS_GetClassID(value) == proxy)
+        return std::nullopt;
+    if (JS_IsFunction(context, value))
+        return ArgumentType::Function;
+    return e4x::isXmlValue(value) ? ArgumentType::Xml : ArgumentType::Object;
+}
+
+// Returns the key of the plan for `arguments`, if they can have one.
+std::optional<uint32_t> planKey(JSContext *context, std::span<const JSValue> arguments,
+                                JSClassID proxy)
+{
+    if (arguments.size() > maxPlannedArguments)
+        return std::nullopt;
+    uint32_t key = 0;
+    for (const JSValueConst argument : arguments) {
+        const std::optional<ArgumentType> type = argumentType(context, argument, proxy);
+        if (!type)
+            return std::nullopt;
+        key = key << 4 | uint32_t(*type);
+    }
+    return key;
+}
+
+// A plan is `true` if the arguments pass as they are. Otherwise it has two items for each: the
+// prototype that it must have, and the function that converts it. Either may be undefined.
+bool planApplies(JSContext *context, JSValueConst plan, std::span<const JSValue> arguments)
+{
+    if (!JS_IsObject(plan))
+        return JS_IsBool(plan);
+    for (uint32_t i = 0; i < arguments.size(); ++i) {
+        if (!JS_IsObject(arguments[i]))
+            continue;
+        const js::Owned expected(context, JS_GetPropertyUint32(context, plan, 2 * i));
+        if (JS_IsObject(expected)
+            && !JS_SameValue(context, expected,
+                             js::Owned(context, JS_GetPrototype(context, arguments[i]))))
+            return false;
+    }
+    return true;
+}
+
+JSValue callConverting(JSContext *context, JSValueConst method, JSValueConst self,
+                       JSValueConst plan, CallInProgress &call)
+{
+    std::array<JSValue, maxPlannedArguments> storage;
+    const std::span values(storage.data(), call.arguments.size());
+    for (size_t i = 0; i < values.size(); ++i)
+        values[i] = JS_DupValue(context, call.arguments[i]);
+    const auto freeValues = qScopeGuard([&] {
+        call.arguments = {};
+        for (const JSValue value : values)
+            JS_FreeValue(context, value);
+    });
+    call.arguments = values;
+    for (uint32_t i = 0; i < values.size(); ++i) {
+        const js::Owned convert(context, JS_GetPropertyUint32(context, plan, 2 * i + 1));
+        if (!JS_IsObject(convert))
+            continue;
+        const JSValue converted = JS_Call(context, convert, JS_UNDEFINED, 1, &values[i]);
+        if (JS_IsException(converted))
+            return converted;
+        JS_FreeValue(context, std::exchange(values[i], converted));
+    }
+    return JS_Call(context, method, self, int(values.size()), values.data());
+}
+
+JSValue listOfArguments(JSContext *context, std::span<const JSValue> arguments)
+{
+    js::Owned list(context, JS_NewArray(context));
+    for (uint32_t i = 0; i < arguments.size() && !list.isException(); ++i) {
+        if (JS_DefinePropertyValueUint32(context, list, i, JS_DupValue(context, arguments[i]),
+                                         JS_PROP_C_W_E)
+            < 0)
+            return JS_EXCEPTION;
+    }
+    return list.release();
+}
+
+JSValue boxedResult(JSContext *context, JSValueConst text)
+{
+    return newJavaBox(context, JavaKind::String, JS_DupValue(context, text));
+}
+
+JSValue callChecked(JSContext *context, JSValueConst self, int argc, JSValueConst *argv,
+                    int boxesText, JSValue *data)
+{
+    CallInProgress call{context, data[Checked::Name], {argv, size_t(argc)}};
+    const QScopedValueRollback<const CallInProgress *> inProgress(CallInProgress::innermost, &call);
+    const std::optional<uint32_t> key = planKey(context, call.arguments,
+                                                JS_GetClassID(data[Checked::AnyProxy]));
+    const js::Owned plan(
+        context, key ? JS_GetPropertyUint32(context, data[Checked::Plans], *key) : JS_UNDEFINED);
+    if (!planApplies(context, plan, call.arguments)) {
+        const js::Owned list(context, listOfArguments(context, call.arguments));
+        if (list.isException())
+            return JS_EXCEPTION;
+        call.list = list;
+        JSValueConst parameters[] = {list, key ? JS_NewUint32(context, *key) : JS_UNDEFINED};
+        return JS_Call(context, data[Checked::General], self, 2, parameters);
+    }
+
+    js::Owned result(context,
+                     JS_IsObject(plan)
+                         ? callConverting(context, data[Checked::Method], self, plan, call)
+                         : JS_Call(context, data[Checked::Method], self, argc, argv));
+    JSValueConst value = result;
+    if (boxesText && JS_IsString(value))
+        return js::guarded<boxedResult>(context, value);
+    JavaKind kind;
+    if (JSValueConst primitive; !JS_IsObject(value) || javaBox(value, kind, primitive))
+        return result.release();
+    return JS_Call(context, data[Checked::HandOver], JS_UNDEFINED, 1, &value);
+}
+
+// checkedFunction(name, method, general, plans, handOver, anyProxy, boxesText) returns a function
+// that calls `method` as plans[key] says, and passes a resulting object through handOver(). Without
+// a plan it returns general(arguments, key), where the key is undefined if no plan is possible.
+JSValue checkedFunction(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    return JS_NewCFunctionData(context, callChecked, 0, JS_ToBool(context, argv[Checked::Count]),
+                               Checked::Count, argv);
+}
+
+// currentCall(): the name and arguments of the innermost checked call in this realm, or null.
+JSValue currentCall(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    const CallInProgress *call = CallInProgress::innermost;
+    while (call && call->context != context)
+        call = call->outer;
+    if (!call)
+        return JS_NULL;
+    const JSValue list = JS_IsObject(call->list) ? JS_DupValue(context, call->list)
+                                                 : listOfArguments(context, call->arguments);
+    return JS_IsException(list) ? list
+                                : js::newArray(context, {JS_DupValue(context, call->name), list});
+}
+
+JSValue callWithoutNegativeZero(JSContext *context, JSValueConst self, int argc, JSValueConst *argv,
+                                int, JSValue *method)
+{
+    const JSValue result = JS_Call(context, *method, self, argc, argv);
+    const bool isZero = JS_TAG_IS_FLOAT64(JS_VALUE_GET_TAG(result))
+        && JS_VALUE_GET_FLOAT64(result) == 0;
+    return isZero ? JS_NewInt32(context, 0) : result;
+}
+
+// withoutNegativeZero(method): a function that returns 0 where `method` returns -0.
+JSValue withoutNegativeZero(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    return JS_NewCFunctionData(context, callWithoutNegativeZero, 0, 0, 1, argv);
+}
+
+} // namespace
+
+void addCheckedCallFunctions(JSContext *context, JSValueConst native)
+{
+    addNatives(context, native,
+               {{"checkedFunction", checkedFunction, Checked::Count + 1},
+                {"currentCall", currentCall, 0},
+                {"withoutNegativeZero", withoutNegativeZero, 1}});
+}
+
+} // namespace millrace
