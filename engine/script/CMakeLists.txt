@@ -53,6 +53,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/map_object.cpp
         host/message_object.cpp
         host/natives.cpp
+        host/object_natives.cpp
         host/raw_messages.cpp
         host/reader_object.cpp
         host/replace_natives.cpp

@@ -17,7 +17,6 @@ const {
     Math,
     Number,
     Object,
-    Reflect,
     RegExp,
     String,
     Symbol,
@@ -26,17 +25,8 @@ const {
     WeakMap
 } = kit.builtIns;
 
-const define = (target, members) => {
-    for (const name of Reflect.ownKeys(members)) {
-        const property = Object.getOwnPropertyDescriptor(members, name);
-        property.enumerable = false;
-        Object.defineProperty(target, name, property);
-    }
-    return target;
-};
-const {javaString, isJava, kindOfJava} = native;
+const {define, javaString, isJava, isXml, kindOfJava, putItem, textHash} = native;
 const {checked, unsupported, refuse} = kit.calls;
-const isXml = (value) => native.isXml(value);
 const text = (value) => (value === null || value === undefined ? null : javaString(String(value)));
 
 // Java exceptions: an error named JavaException whose text is "class: message".
@@ -184,12 +174,6 @@ const compare = (a, b) => {
 const digitsOf = (value, radix) => value.toString(radix).replace(/^(-?)0+(?=.)/, '$1');
 // QuickJS's BigInt.asUintN() wrongly leaves -1 unchanged.
 const unsignedOf = (value, bits) => (value < 0n ? value + (1n << BigInt(bits)) : value);
-const textHash = (text) => {
-    let hash = 0;
-    for (let i = 0; i < text.length; ++i)
-        hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
-    return hash;
-};
 const doubleHash = (number) => {
     const bits = new DataView(new Float64Array([number]).buffer);
     return bits.getInt32(0, true) ^ bits.getInt32(4, true);
@@ -235,21 +219,17 @@ const iteratorOf = (items, removeAt) => {
 
 // Makes `iterator` fail if the result of `edits` changes other than through it.
 const failFast = (iterator, edits) => {
+    const {next, remove} = iterator;
     let expected = edits();
-    const check = () => {
+    const fail = () => { throw javaException('java.util.ConcurrentModificationException', null); };
+    iterator.next = () => (edits() === expected ? next() : fail());
+    iterator.remove = () => {
         if (edits() !== expected)
-            throw javaException('java.util.ConcurrentModificationException', null);
+            fail();
+        remove();
+        expected = edits();
     };
-    return {
-        __proto__: iteratorPrototype,
-        ...iterator,
-        next: () => (check(), iterator.next()),
-        remove() {
-            check();
-            iterator.remove();
-            expected = edits();
-        },
-    };
+    return iterator;
 };
 // Calls `action` for each of `items`, and then fails if the result of `edits` has changed.
 const forEachOf = (items, action, edits) => {
@@ -259,8 +239,6 @@ const forEachOf = (items, action, edits) => {
         throw javaException('java.util.ConcurrentModificationException', null);
 };
 
-// Some subclasses give push() Java's meaning.
-const {push} = Array.prototype;
 class JavaList extends Array {
     static get[Symbol.species]() { return Array; }
     #additions = 0;
@@ -286,7 +264,7 @@ class JavaList extends Array {
         ++this.#additions;
         if (arguments.length > 1)
             return void this.splice(this.#at(first, this.length + 1), 0, boxed(second));
-        push.call(this, boxed(first));
+        putItem(this, this.length, boxed(first));
         return true;
     }
     append(value) {
@@ -316,7 +294,7 @@ class JavaList extends Array {
         const kept = Array.from(this).filter(wanted), changed = kept.length !== this.length;
         this.length = 0;
         for (const item of kept)
-            push.call(this, item);
+            putItem(this, this.length, item);
         return changed;
     }
     removeIf(test) { return this.#keep((item) => !call(test, 'test')(item)); }
@@ -388,10 +366,9 @@ const filledArray = (items, target) => {
 // An Object[] or String[]. It is not a JavaScript array but has the same methods.
 class JavaArray {
     constructor(items) {
-        define(this, {length: 0});
-        this.length = items.length;
+        define(this, {length: items.length});
         for (let i = 0; i < items.length; ++i)
-            this[i] = items[i];
+            putItem(this, i, items[i]);
     }
     toJSON() { return Array.from(this); }
     get elementClass_() { return 'java.lang.Object'; }
@@ -427,45 +404,55 @@ for (const {prototype} of [JavaBytes, JavaChars]) {
 const listOf = (items) => {
     const list = new JavaList();
     for (const item of items)
-        list.push(item);
+        putItem(list, list.length, item);
     return list;
 };
 
-const entry = (key, value) => ({
-    __proto__: entryPrototype,
-    getKey: () => key,
-    getValue: () => value,
-    key,
-    value,
+class Entry {
+    // Fields, since an assignment would go through the prototypes.
+    key;
+    value;
+    constructor(key, value) {
+        this.key = key;
+        this.value = value;
+    }
+    getKey() { return this.key; }
+    getValue() { return this.value; }
     equals(other) {
         return other !== null && typeof other === 'object' && typeof other.getKey === 'function'
-            && same(key, other.getKey()) && same(value, other.getValue());
-    },
-    hashCode: () => hashOf(key) ^ hashOf(value),
-    toString: () => javaText(key) + '=' + javaText(value),
-});
+            && same(this.key, other.getKey()) && same(this.value, other.getValue());
+    }
+    hashCode() { return hashOf(this.key) ^ hashOf(this.value); }
+    toString() { return javaText(this.key) + '=' + javaText(this.value); }
+}
+Object.setPrototypeOf(Entry.prototype, entryPrototype);
+const entry = (key, value) => new Entry(key, value);
 const pairs = (flat) => {
     const result = [];
     for (let i = 0; i < flat.length; i += 2)
         result.push(entry(flat[i], flat[i + 1]));
     return result;
 };
+// Returns [key, value] for each pair of items.
+const pairArrays = (flat) =>
+    Array.from({length: flat.length / 2}, (unused, i) => [flat[2 * i], flat[2 * i + 1]]);
 // The keys, values or entries that a map had. Removing one removes it from the map too.
 class MapView extends JavaList {
     #map;
-    #keys;
+    #pairs;
     #className;
-    constructor(className, map, entries, itemOf) {
+    constructor(className, map, pairs, itemOf) {
         super();
         this.#className = className;
         this.#map = map;
-        this.#keys = entries.map((e) => e.key);
-        entries.forEach((e) => push.call(this, itemOf(e)));
+        this.#pairs = pairs;
+        for (let i = 0; i < pairs.length; ++i)
+            putItem(this, i, itemOf(pairs[i]));
     }
     get className_() { return this.#className; }
     #removeAt(index) {
-        changeable(this.#map).remove(this.#keys[index]);
-        this.#keys.splice(index, 1);
+        changeable(this.#map).remove(this.#pairs[index][0]);
+        this.#pairs.splice(index, 1);
         this.splice(index, 1);
     }
     add() { throw javaException('java.lang.UnsupportedOperationException', null); }
@@ -506,23 +493,36 @@ const changeable = (map) => {
         throw javaException('java.lang.UnsupportedOperationException', null);
     return map;
 };
-const entryOfMap = (map, e) => Object.defineProperty(entry(e.key, e.value), 'setValue', {
-    value(value) {
+class EntryOfMap extends Entry {
+    #map;
+    constructor(map, key, value) {
+        super(key, value);
+        this.#map = map;
+    }
+    setValue(value) {
         const old = this.value;
-        changeable(map).put(e.key, value);
-        Object.assign(this, entry(e.key, boxed(value)));
+        changeable(this.#map).put(this.key, value);
+        this.value = boxed(value);
         return old;
     }
-});
-const mapMembers = (entriesOf) => ({
-    keySet() { return new MapView('java.util.Set', this, entriesOf(this), (e) => e.key); },
-    values() { return new MapView('java.util.Collection', this, entriesOf(this), (e) => e.value); },
-    entrySet() {
-        return new MapView('java.util.Set', this, entriesOf(this), (e) => entryOfMap(this, e));
+}
+// `pairsOf` returns a new list of [key, value] for a map.
+const mapMembers = (pairsOf) => ({
+    keySet() { return new MapView('java.util.Set', this, pairsOf(this), (pair) => pair[0]); },
+    values() {
+        return new MapView('java.util.Collection', this, pairsOf(this), (pair) => pair[1]);
     },
-    containsValue(value) { return entriesOf(this).some((e) => same(e.value, value)); },
-    toString() { return '{' + entriesOf(this).map(String).join(', ') + '}'; },
-    toJSON() { return Object.fromEntries(entriesOf(this).map((e) => [String(e.key), e.value])); },
+    entrySet() {
+        return new MapView('java.util.Set', this, pairsOf(this),
+                           (pair) => new EntryOfMap(this, pair[0], pair[1]));
+    },
+    containsValue(value) { return pairsOf(this).some((pair) => same(pair[1], value)); },
+    toString() {
+        return '{' + pairsOf(this).map((pair) => String(entry(pair[0], pair[1]))).join(', ') + '}';
+    },
+    toJSON() {
+        return Object.fromEntries(pairsOf(this).map((pair) => [String(pair[0]), pair[1]]));
+    },
     getOrDefault(key, value) { return this.containsKey(key) ? this.get(key) : boxed(value); },
     putAll(other) {
         for (const e of other.entrySet ? other.entrySet() : pairs(Object.entries(other).flat()))
@@ -537,7 +537,7 @@ const mapMembers = (entriesOf) => ({
         return old;
     },
 });
-define(native.mapPrototype, mapMembers((map) => pairs(map.entriesFlat())));
+define(native.mapPrototype, mapMembers((map) => pairArrays(map.entriesFlat())));
 define(native.mapPrototype, {
     putAllSync(other) { this.putAll.call({put: (key, value) => this.putSync(key, value)}, other); },
 });
@@ -605,9 +605,9 @@ class JavaMap {
         return found ? found.value : null;
     }
     containsKey(key) { return this.#entries.some((e) => same(e.key, key)); }
-    static entriesOf(map) { return map.#entries; }
+    static pairsOf(map) { return map.#entries.map((e) => [e.key, e.value]); }
 }
-define(JavaMap.prototype, mapMembers(JavaMap.entriesOf));
+define(JavaMap.prototype, mapMembers(JavaMap.pairsOf));
 define(JavaMap.prototype, {forEach: mapDefaults.forEach});
 
 // A java.util.Date. Local time fields are delegated to a JavaScript Date.
@@ -701,6 +701,7 @@ const whitespace =
     '\\t-\\r\\x1c-\\x20\\u1680\\u2000-\\u2006\\u2008-\\u200a\\u2028\\u2029\\u205f\\u3000';
 const isWhitespace = (c) => whitespacePattern.test(c);
 const whitespacePattern = new RegExp('[' + whitespace + ']');
+const isTrimmed = (c) => c <= ' ';
 const stripStart = (value, test = isWhitespace) => {
     let from = 0;
     while (from < value.length && test(value[from]))
@@ -732,7 +733,7 @@ const outOfText = (index) => {
 };
 // Java would match such a pattern between the halves of a surrogate pair, and so damage the text.
 const checkPairs = (value, pattern) => {
-    if (/[\ud800-\udbff]/.test(value)
+    if (native.hasHighSurrogate(value)
         && native.regexReplace('\ue000\ue000', pattern, 'x', true).includes('\ue000x\ue000'))
         refuse('the pattern matches inside a surrogate pair');
     return value;
@@ -809,7 +810,7 @@ const stringMethods = {
         return javaString(
             inLocale('java.lang.String.toLowerCase', String(this), locale).toLowerCase());
     },
-    trim() { return javaString(String(this).replace(/^[\0-\x20]+|[\0-\x20]+$/g, '')); },
+    trim() { return javaString(stripEnd(stripStart(String(this), isTrimmed), isTrimmed)); },
     concat(other) { return javaString(String(this) + String(other)); },
     repeat(count) {
         if (count < 0)

@@ -376,6 +376,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
                       JS_NewCFunction(context, js::guarded<noteThrow>, "noteThrow", 1));
     addAttachmentFunctions(context, native);
     addCheckedCallFunctions(context, native);
+    addObjectFunctions(context, native);
     addCodecFunctions(context, native);
     addMailFunctions(context, native);
     addMessagePrototypes(context, native);

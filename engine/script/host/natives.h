@@ -27,6 +27,7 @@ void addNatives(JSContext *context, JSValueConst native,
 /// Adds the core functions, such as logging and routing, and all groups below.
 void addNativeFunctions(JSContext *context, JSValueConst native);
 void addCheckedCallFunctions(JSContext *context, JSValueConst native);
+void addObjectFunctions(JSContext *context, JSValueConst native);
 void addCodecFunctions(JSContext *context, JSValueConst native); ///< Base64, digests, RTF.
 void addMailFunctions(JSContext *context, JSValueConst native);
 void addReplaceFunctions(JSContext *context, JSValueConst native);

@@ -60,6 +60,9 @@ const parseWhole = (text, radix, low, high) => {
         numberFormat(
             'radix ' + radix
             + (radix < 2 ? ' less than Character.MIN_RADIX' : ' greater than Character.MAX_RADIX'));
+    const plain = radix === 10 && /^-?\d{1,18}$/.test(text) ? BigInt(text) : null;
+    if (plain !== null && plain >= low && plain <= high)
+        return plain;
     const digits = text.replace(/^[+-]/, '').split('').map(digitOf);
     const value = digits.reduce((sum, digit) => sum * BigInt(radix) + BigInt(digit), 0n)
         * (text[0] === '-' ? -1n : 1n);
@@ -390,7 +393,7 @@ class StringBuilder {
         return this.#pieces[0];
     }
     append(value, start, end) {
-        let text = JavaStringType.valueOf(value);
+        let text = typeof value === 'string' ? value : JavaStringType.valueOf(value);
         if (end !== undefined) {
             const last = value instanceof JavaChars ? start + end : end;
             checkRange('IndexOutOfBoundsException', start, last, text.length);

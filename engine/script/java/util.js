@@ -25,7 +25,8 @@ const {
     javaTag
 } = kit;
 const {kindOfJava, isJava} = native;
-const {Array, Map, Math, Number, Object, Proxy, Reflect, String, Symbol, TypeError} = kit.builtIns;
+const {Array, Float64Array, Map, Math, Number, Object, Proxy, Reflect, String, Symbol, TypeError} =
+    kit.builtIns;
 const {fail, int} = java;
 const {refuse} = kit.calls;
 
@@ -60,14 +61,20 @@ const isIdentity = (equals) =>
 
 // Reproduces Java's hash table order: by bucket, then by insertion. An entry with a negative `rank`
 // was inserted at the head of its bucket.
-const bucketOf = ([key], capacity) => {
+const bucketOf = (key, capacity) => {
     const hash = hashOf(key);
     return (hash ^ hash >>> 16) & (capacity - 1);
 };
-const byBucket = (entries, capacity) =>
-    entries.map((pair) => [bucketOf(pair, capacity), pair.rank ?? 0, pair])
-        .sort((a, b) => a[0] - b[0] || a[1] - b[1])
-        .map(([, , pair]) => pair);
+const byBucket = (items, capacity, keyOfItem) => {
+    // Plain numbers are sorted without calling a script for each comparison.
+    const count = items.length, places = new Float64Array(count);
+    for (let i = 0; i < count; ++i)
+        places[i] = bucketOf(keyOfItem(items[i]), capacity) * count + i;
+    places.sort();
+    return items.map((unused, i) => items[places[i] % count]);
+};
+const keyOfPair = (pair) => pair[0];
+const rankOf = (pair) => pair.rank ?? 0;
 const tableSize = (wanted) => {
     let size = 1;
     while (size < wanted)
@@ -75,7 +82,9 @@ const tableSize = (wanted) => {
     return size;
 };
 
-// Maps. A Proxy makes map.key and map['key'] work.
+// Maps. A Proxy makes map.key and map['key'] work. It makes every access slow, so the frequent
+// methods go around it.
+const unproxied = Symbol('unproxied');
 class HashMap {
     static implements = ['java.util.Map'];
     constructor(other, loadFactor = 0.75) {
@@ -90,11 +99,17 @@ class HashMap {
             map.putAll(other);
         return map;
     }
+    get[unproxied]() { return this; }
     prepare(other) {
         if (java.isNumber(other))
             this.planned_ = tableSize(capacityOf(other));
     }
-    entries() { return byBucket(Array.from(this.table.values()), this.capacity_); }
+    entries() {
+        const pairs = Array.from(this.table.values());
+        if (pairs.some(rankOf))
+            pairs.sort((a, b) => rankOf(a) - rankOf(b));
+        return byBucket(pairs, this.capacity_, keyOfPair);
+    }
     // Allocates the table, and doubles it if it is full.
     grow_() {
         this.capacity_ ||= this.planned_ || 16;
@@ -122,19 +137,19 @@ class HashMap {
     size() { return this.table.size; }
     isEmpty() { return this.table.size === 0; }
     get(key) {
-        const found = this.table.get(this.slot_(key));
+        const map = this[unproxied], found = map.table.get(map.slot_(key));
         return found ? found[1] : null;
     }
     put(key, value) {
-        const name = this.slot_(key), found = this.table.get(name);
+        const map = this[unproxied], name = map.slot_(key), found = map.table.get(name);
         if (found) {
             const old = found[1];
             found[1] = boxed(value);
             return old;
         }
-        this.table.set(name, [boxed(key), boxed(value)]);
-        ++this.edits_;
-        this.grow_();
+        map.table.set(name, [boxed(key), boxed(value)]);
+        ++map.edits_;
+        map.grow_();
         return null;
     }
     add(key, value) {
@@ -148,7 +163,10 @@ class HashMap {
         this.edits_ += Number(isRemoved);
         return arguments.length < 2 ? old : isRemoved;
     }
-    containsKey(key) { return this.table.has(this.slot_(key)); }
+    containsKey(key) {
+        const map = this[unproxied];
+        return map.table.has(map.slot_(key));
+    }
     clear() {
         this.table.clear();
         ++this.edits_;
@@ -168,10 +186,11 @@ class HashMap {
 }
 const mapHandler = {
     get: (map, name, self) =>
-        (typeof name === 'symbol' || name in map ? Reflect.get(map, name, self)
-             : map.containsKey(name)             ? map.get(name)
-             : kit.native.isCalledByUser()       ? kit.calls.missingMember(self, name)
-                                                 : undefined),
+        (name === unproxied                            ? map
+             : typeof name === 'symbol' || name in map ? Reflect.get(map, name, self)
+             : map.containsKey(name)                   ? map.get(name)
+             : kit.native.isCalledByUser()             ? kit.calls.missingMember(self, name)
+                                                       : undefined),
     set: (map, name, value, self) =>
         (name in map ? Reflect.set(map, name, value, map) : (self.put(name, value), true)),
     has: (map, name) => name in map || map.containsKey(name),
@@ -185,11 +204,12 @@ const mapHandler = {
              ? {value: map.get(name), writable: true, enumerable: true, configurable: true}
              : undefined),
 };
-const members = mapMembers((map) => map.entries().map(([key, value]) => entry(key, value)));
+const members = mapMembers((map) => map[unproxied].entries());
 const {current_, store_, ...defaults} = kit.mapDefaults;
 // Makes the loops over a view fail if its map changes.
 const watched = (name) => function() {
-    const view = members[name].call(this), {iterator} = view, edits = () => this.changes_();
+    const view = members[name].call(this), {iterator} = view;
+    const map = this[unproxied], edits = () => map.changes_();
     return define(view, {
         iterator: () => failFast(iterator.call(view), edits),
         forEach: (action) => forEachOf(view, action, edits),
@@ -307,7 +327,7 @@ class ConcurrentHashMap extends HashMap {
     // before it are inserted at the heads of their new buckets.
     double_() {
         const pairs = this.entries(), old = this.capacity_;
-        const buckets = pairs.map((pair) => bucketOf(pair, 2 * old));
+        const buckets = pairs.map((pair) => bucketOf(pair[0], 2 * old));
         pairs.forEach((pair, i) => {
             let end = i;
             while (buckets[end + 1] === buckets[i])
@@ -385,10 +405,7 @@ class HashSet {
     }
     prepare(other) {}
     slot_(value) { return keyOf(value); }
-    items() {
-        return byBucket(Array.from(this.table.values(), (item) => [item, item]), this.capacity)
-            .map(([item]) => item);
-    }
+    items() { return byBucket(Array.from(this.table.values()), this.capacity, (item) => item); }
     [Symbol.iterator]() { return this.items()[Symbol.iterator](); }
     add(value) {
         const key = this.slot_(value);
