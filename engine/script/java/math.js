@@ -4,11 +4,12 @@
 'use strict';
 
 const {java, JavaBytes, define} = kit;
-const {BigInt, DataView, Float64Array, Math, Number, String, Symbol} = kit.builtIns;
+const {Array, BigInt, DataView, Float64Array, Math, Number, String, Symbol} = kit.builtIns;
 const {fail, int, unsupported} = java;
 
 const absolute = (value) => (value < 0n ? -value : value);
-const power = (exponent) => 10n ** BigInt(exponent);
+const smallPowers = Array.from({length: 19}, (unused, exponent) => 10n ** BigInt(exponent));
+const power = (exponent) => smallPowers[exponent] ?? 10n ** BigInt(exponent);
 const digitCount = (value) => (value === 0n ? 1 : absolute(value).toString().length);
 
 java.enumeration(
@@ -16,8 +17,7 @@ java.enumeration(
     ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY']);
 const modes =
     ['UP', 'DOWN', 'CEILING', 'FLOOR', 'HALF_UP', 'HALF_DOWN', 'HALF_EVEN', 'UNNECESSARY'];
-const modeOf = (mode) =>
-    modes.find((name, i) => (java.isNumber(mode) ? i === int(mode) : name === String(mode)))
+const modeOf = (mode) => modes[java.isNumber(mode) ? int(mode) : modes.indexOf(String(mode))]
     ?? fail('java.lang.IllegalArgumentException', 'Invalid rounding mode');
 // Hashes the 32-bit words of the magnitude, most significant first.
 const magnitudeHash = (value) => {
@@ -216,6 +216,12 @@ const exactDouble = (number) => {
                          : [value * 5n ** BigInt(-exponent), -exponent];
 };
 const parsed = (text) => {
+    if (/^-?\d+(?:\.\d+)?$/y.test(text)) {
+        const point = text.indexOf('.');
+        return point < 0
+            ? [BigInt(text), 0]
+            : [BigInt(text.slice(0, point) + text.slice(point + 1)), text.length - point - 1];
+    }
     const found = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/.exec(asciiDigits(text, 10));
     if (!found || (found[2] === '' && !found[3]))
         fail(
@@ -271,16 +277,16 @@ class BigDecimal {
     #value; // unscaled
     #scale;
     constructor(first, second) {
-        if (typeof first === 'bigint')
-            [this.#value, this.#scale] = [first, second];
-        else if (first instanceof BigInteger)
-            [this.#value, this.#scale] =
-                [BigInteger.of(first), java.isNumber(second) ? int(second) : 0];
-        else if (java.isNumber(first))
-            [this.#value, this.#scale] = exactDouble(Number(first));
-        else
-            [this.#value, this.#scale] = parsed(
-                first instanceof kit.JavaChars ? String.fromCharCode(...first) : String(first));
+        const parts = typeof first === 'bigint' ? [first, second]
+            : typeof first === 'string'         ? parsed(first)
+            : first instanceof BigInteger
+            ? [BigInteger.of(first), java.isNumber(second) ? int(second) : 0]
+            : java.isNumber(first)
+            ? exactDouble(Number(first))
+            : parsed(first instanceof kit.JavaChars ? String.fromCharCode(...first)
+                                                    : String(first));
+        this.#value = parts[0];
+        this.#scale = parts[1];
         if (second instanceof MathContext)
             return this.round(second);
     }
