@@ -5,7 +5,7 @@
 
 const {native, java} = kit;
 const {javaString} = kit.native;
-const {String} = kit.builtIns;
+const {Object, String} = kit.builtIns;
 const {fail} = java;
 const {checked} = kit.calls;
 
@@ -37,14 +37,19 @@ const decoder = (alphabet, lenient) => checked('java.util.Base64.Decoder', {
         return native.bytesOfBase64(units);
     },
 });
+// Each is made on first use. As in Java, there is only one.
+const once = (make, ...settings) => {
+    let made = null;
+    return () => made ??= Object.freeze(make(...settings));
+};
 class Base64 {
     static construct = null;
-    static getEncoder() { return encoder('plain', 0, true); }
-    static getUrlEncoder() { return encoder('url', 0, true); }
-    static getMimeEncoder() { return encoder('plain', 76, true); }
-    static getDecoder() { return decoder('plain', false); }
-    static getUrlDecoder() { return decoder('url', false); }
-    static getMimeDecoder() { return decoder('plain', true); }
+    static getEncoder = once(encoder, 'plain', 0, true);
+    static getUrlEncoder = once(encoder, 'url', 0, true);
+    static getMimeEncoder = once(encoder, 'plain', 76, true);
+    static getDecoder = once(decoder, 'plain', false);
+    static getUrlDecoder = once(decoder, 'url', false);
+    static getMimeDecoder = once(decoder, 'plain', true);
 }
 
 java.define({'java.util.Base64': Base64});
