@@ -395,7 +395,7 @@ class ByteArrayOutputStream extends OutputStream {
         this.#size = 0;
     }
     writeBytes(bytes) { this.write(bytes); }
-    toByteArray() { return new JavaBytes(this.#all()); }
+    toByteArray() { return joinedBytes(this.#pieces); }
     writeTo(out) { out.write(this.#all()); }
     toString(charset) { return native.textOfBytes(this.#all(), charsetName(charset)); }
 }
@@ -422,6 +422,9 @@ class Reader {
     static construct = null;
     static signatures = {read: ' | char[] | char[] int int', skip: 'long'};
     #pushed = '';
+    #at = 0; // What comes before this in #pushed has been read.
+    #nextReturn = -1; // Where the last searches for CR and LF have ended.
+    #nextFeed = -1;
     #ended = false;
     #isClosed = false;
     static next(reader, limit) {
@@ -434,20 +437,20 @@ class Reader {
     #fill() {
         if (this.#isClosed)
             closed();
-        while (this.#pushed === '' && !this.#ended) {
+        while (this.#at === this.#pushed.length && !this.#ended) {
             const text = this.takeText(chunkSize);
-            if (text === null)
-                this.#ended = true;
-            else
-                this.#pushed = text;
+            this.#ended = text === null;
+            this.#pushed = text ?? '';
+            this.#at = 0;
+            this.#nextReturn = this.#nextFeed = -1;
         }
-        return this.#pushed !== '';
+        return this.#at < this.#pushed.length;
     }
     text_(limit) {
         if (!this.#fill())
             return null;
-        const piece = this.#pushed.slice(0, limit);
-        this.#pushed = this.#pushed.slice(limit);
+        const piece = this.#pushed.slice(this.#at, this.#at + limit);
+        this.#at += piece.length;
         return piece;
     }
     read(buffer, offset = 0, length) {
@@ -463,20 +466,25 @@ class Reader {
             buffer[int(offset) + i] = piece.charCodeAt(i);
         return piece.length;
     }
+    // Returns the end of #pushed if it has no more `character`.
+    #find(character, last) {
+        const found = last >= this.#at ? last : this.#pushed.indexOf(character, this.#at);
+        return found < 0 ? this.#pushed.length : found;
+    }
     line_() {
         let line = null;
         while (this.#fill()) {
-            const end = this.#pushed.search(/[\r\n]/);
-            line =
-                (line === null ? '' : line) + (end < 0 ? this.#pushed : this.#pushed.slice(0, end));
-            if (end >= 0) {
-                const isReturn = this.#pushed[end] === '\r';
-                this.#pushed = this.#pushed.slice(end + 1);
-                if (isReturn && this.#fill() && this.#pushed[0] === '\n')
-                    this.#pushed = this.#pushed.slice(1);
+            this.#nextReturn = this.#find('\r', this.#nextReturn);
+            this.#nextFeed = this.#find('\n', this.#nextFeed);
+            const end = Math.min(this.#nextReturn, this.#nextFeed);
+            line = (line ?? '') + this.#pushed.slice(this.#at, end);
+            this.#at = end;
+            if (end < this.#pushed.length) {
+                ++this.#at;
+                if (end === this.#nextReturn && this.#fill() && this.#pushed[this.#at] === '\n')
+                    ++this.#at;
                 return line;
             }
-            this.#pushed = '';
         }
         return line;
     }
@@ -488,7 +496,9 @@ class Reader {
             left -= this.text_(left).length;
         return count - left;
     }
-    ready() { return this.#isClosed ? closed() : this.#pushed !== '' || this.hasInput_(); }
+    ready() {
+        return this.#isClosed ? closed() : this.#at < this.#pushed.length || this.hasInput_();
+    }
     hasInput_() { return true; }
     close() { this.#isClosed = true; }
 }
