@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Kills an engine that routes and queues a steady load, which the store's journal has taken over."""
+import itertools
+import pathlib
+import socket
+import sys
+import threading
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from driver import TESTS, Mllp, accepted, adt, reserve_port, until
+from harness import check, expect, main
+
+KILLS = 3
+BACKLOG = 10
+
+
+class Receiver:
+    """Accepts MLLP messages from one connection at a time, and records their control IDs."""
+
+    def __init__(self, box):
+        self.ids = []
+        self.server = box.enter_context(socket.create_server(("127.0.0.1", 0)))
+        self.port = self.server.getsockname()[1]
+        threading.Thread(target=self.run, daemon=True).start()
+
+    def run(self):
+        while self.server.fileno() >= 0:
+            try:
+                with self.server.accept()[0] as connection:
+                    self.serve(connection)
+            except OSError:
+                pass  # The engine was killed, or the check has ended.
+
+    def serve(self, connection):
+        frame = b""
+        while chunk := connection.recv(65536):
+            frame += chunk
+            if frame.endswith(b"\x1c\r"):
+                self.ids.append(frame.split(b"|")[9])
+                reply = b"\vMSH|^~\\&|||||20260102||ACK|1|P|2.5\rMSA|AA|%s\r\x1c\r"
+                connection.sendall(reply % self.ids[-1])
+                frame = b""
+
+
+def write_channels(box, port):
+    """A channel with a source queue feeds three others, each of which queues for a Receiver."""
+    files, receivers = [], []
+    for source in sorted((TESTS / "bench/channels/site/hub").glob("*.xml")):
+        text = source.read_text().replace("@N@", "0").replace("@IN@", str(port))
+        if "@OUT@" in text:
+            receivers.append(Receiver(box))
+            text = text.replace("@OUT@", str(receivers[-1].port))
+        files.append(box.folder / source.name)
+        files[-1].write_text(text)
+    return files, receivers
+
+
+@check
+def kills_lose_and_reorder_nothing(box):
+    port = reserve_port()
+    files, receivers = write_channels(box, port)
+    box.serve(*files)
+    acknowledged = set()
+    for _ in range(KILLS):
+        sender, start = Mllp(port), len(acknowledged)
+
+        def sends_until_journaled(sender=sender, start=start):
+            delivered = len(set(receivers[0].ids))
+            while len(acknowledged) < delivered + BACKLOG:
+                control = b"%07d" % len(acknowledged)
+                assert accepted(sender.send(adt(control)), control)
+                acknowledged.add(control)
+            # Each channel begins to use the journal after 32 messages.
+            return delivered > start + 45 and (box.data / "millrace.db-redo").exists()
+
+        until(sends_until_journaled, "the journal", pause=0.01)
+        box.kill()
+        sender.close()
+        box.serve()
+    for receiver in receivers:
+        until(lambda ids=receiver.ids: acknowledged <= set(ids), "the acknowledged messages")
+        ids = list(receiver.ids)
+        expect(ids, sorted(ids))
+        # A kill repeats at most the message that was being routed and the one that was being sent.
+        assert len(ids) - len(list(itertools.groupby(ids))) <= 2 * KILLS, ids
+    box.run("check")
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
