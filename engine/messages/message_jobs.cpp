@@ -72,7 +72,9 @@ Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution
         for (const MessageSummary &message : found.messages) {
             std::vector<MetaDataId> connectors;
             for (const ConnectorSummary &connector : message.connectors) {
-                if (wanted.causes.contains(connector.cause))
+                if (wanted.causes.contains(connector.cause)
+                    && (wanted.connectors.empty()
+                        || std::ranges::count(wanted.connectors, connector.metaDataId) > 0))
                     connectors.push_back(connector.metaDataId);
             }
             if (!connectors.empty())

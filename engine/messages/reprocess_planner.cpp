@@ -72,7 +72,7 @@ bool isOutsideDestinationSet(const ConnectorMessage &source, MetaDataId destinat
 }
 
 // Returns whether a destination got the message, although it has no row: the user has deleted that.
-bool wasDeletedAt(const Message &message, const ChannelConfig &channel, MetaDataId destination)
+bool wasDeletedAt(const Message &message, MetaDataId destination)
 {
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
     if (!source || source->status != MessageStatus::Transformed || !message.processed
@@ -80,19 +80,20 @@ bool wasDeletedAt(const Message &message, const ChannelConfig &channel, MetaData
         return false;
     if (source->responseMap.contains(u"d%1"_s.arg(destination)))
         return true;
-    if (!source->sourceMap.contains(MapKey::destinationSet))
+    const Value set = source->sourceMap.value(MapKey::destinationSet);
+    if (!set.list())
         return false;
-    // Otherwise, only a failure earlier in its chain can have kept the message from it.
-    for (const auto &chain : destinationChains(channel)) {
-        const auto place = std::ranges::find(chain, destination, &ChainPosition::metaDataId);
-        if (place == chain.end())
-            continue;
-        return std::none_of(chain.begin(), place, [&message](const ChainPosition &earlier) {
-            const ConnectorMessage *row = connectorAt(message, earlier.metaDataId);
-            return row && row->status == MessageStatus::Error;
-        });
+    // Otherwise, only a failure just before it can have kept the message from it. The channel may
+    // have been edited since, but the set has the order in which the message ran.
+    const ConnectorMessage *before = nullptr;
+    for (const Value &each : *set.list()) {
+        const auto id = MetaDataId(each.toText().toDouble());
+        if (id == destination)
+            break;
+        if (const ConnectorMessage *row = connectorAt(message, id))
+            before = row;
     }
-    return false;
+    return !before || before->status != MessageStatus::Error;
 }
 
 // Returns whether sending a message again has failed after a destination had it.
@@ -105,14 +106,14 @@ bool hasFailedSince(const Family &family, const Message &delivery, MetaDataId de
 }
 
 // Returns whether a destination that no member was delivered to is still to get the message.
-bool isAwaitedAt(const Family &family, const ChannelConfig &channel, MetaDataId destination)
+bool isAwaitedAt(const Family &family, MetaDataId destination)
 {
     bool isReached = false;
     bool isSettled = false;
     for (const Message &member : family) {
         const ConnectorMessage *row = connectorAt(member, destination);
         if (!row) {
-            isSettled = isSettled || wasDeletedAt(member, channel, destination);
+            isSettled = isSettled || wasDeletedAt(member, destination);
             continue;
         }
         if (isUnresolvedFailure(*row))
@@ -311,7 +312,7 @@ Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
             continue;
         const Message *delivery = deliveryTo(family, md);
         const bool isDelivered = delivery;
-        const bool isAwaited = !isDelivered && isAwaitedAt(family, m_channel, md);
+        const bool isAwaited = !isDelivered && isAwaitedAt(family, md);
         const bool isChosen = !m_request.destinations
             || std::ranges::count(*m_request.destinations, md) > 0;
         if (isChosen && (isAwaited || !repairs)) {

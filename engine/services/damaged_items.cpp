@@ -96,6 +96,8 @@ Result<void> DamagedItems::setAside(const QString &folder) const
     for (const Item &item : m_items) {
         if (!item.category.isEmpty())
             changes.push_back({item.category, item.key, std::nullopt});
+        if (item.category == u"pruner") // With a default, it might delete without archiving.
+            changes.push_back({item.category, u"enabled"_s, std::nullopt});
     }
     ASSIGN_OR_RETURN(const StoredSettings reset, DeploymentRecord::resetChanges(configuration));
     changes.insert(changes.end(), reset.begin(), reset.end());

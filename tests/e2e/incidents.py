@@ -152,6 +152,31 @@ def a_deleted_delivery_is_not_repeated(box):
 
 
 @check
+def a_repair_reaches_the_rest_of_a_chain_that_has_been_changed(box):
+    def serve(edit):
+        file = write_channel(box)
+        channel = ET.parse(file).getroot()
+        edit(channel, channel.find("destinationConnectors"))
+        file.write_bytes(ET.tostring(channel))
+        box.serve(file)
+
+    def break_first(channel, destinations):
+        steps = copy.deepcopy(channel.find("sourceConnector/transformer/elements"))
+        steps.find(".//script").text = "throw new Error('bad');"
+        destinations[0].find("transformer/elements").extend(steps)
+
+    for text, edit in (
+        ("a", lambda _, destinations: apply_settings(destinations[1], {"waitForPrevious": False})),
+        ("b", lambda _, destinations: apply_settings(destinations[0], {"enabled": False})),
+    ):
+        serve(break_first)
+        send(box, text)
+        serve(edit)
+        repair(box)
+    expect((received(box, "one"), received(box, "two")), (["a"], ["a", "b"]))
+
+
+@check
 def resolving_one_cause_leaves_the_others(box):
     box.serve(write_channel(box))
     set_faults(box, "one", "two")
