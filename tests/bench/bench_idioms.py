@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures the idioms of data/script_idioms.js, in microseconds of the script thread's processor time per call.
 
-    bench_idioms.py --millrace BIN [--baseline BIN] [--java built-in|jvm] [--rhino] [--only REGEX] [--rounds 5]
+    bench_idioms.py --millrace BIN [--baseline BIN] [--java built-in|jvm] [--rhino] [--only REGEX] [--runs 5]
 
-The contestants take turns, and each figure is the best of the rounds.
+The contestants take turns, and each figure is the best of the runs. A JVM needs about ten to warm up.
 The x_ columns are the other's time divided by Millrace's, so
 more than 1 means that Millrace is faster. Each set of idioms ends with their geometric mean.
 
@@ -16,7 +16,6 @@ import contextlib
 import json
 import os
 import pathlib
-import re
 import statistics
 import subprocess
 import sys
@@ -28,62 +27,65 @@ from harness import Sandbox, program
 IDIOMS = (pathlib.Path(__file__).parent / "data/script_idioms.js").read_text()
 MESSAGE = "<HL7Message><PID><PID.5><PID.5.1>DOE</PID.5.1></PID.5></PID></HL7Message>"
 SCRIPT = f"msg = new XML('{MESSAGE}');\n{IDIOMS}\n"
-JIT_ROUNDS = 10  # More rounds on a JVM, which first has to compile the code.
 
 
 def start_millrace(stack, binary, options):
-    """Returns a function that passes a request to answer() in the script."""
+    """Returns a function that measures all idioms once."""
     box = stack.enter_context(Sandbox(argparse.Namespace(millrace=binary)))
-    result = box.folder / "answer.json"
-    rounds = options.rounds + (JIT_ROUNDS if options.java == "jvm" else 0)
-    call = f"answer(String(connectorMessage.getRawData()), {rounds})"
+    result = box.folder / "timings.json"
+    call = f"measureAll({json.dumps(options.only)})"
     step = f"{SCRIPT}FileUtil.write({json.dumps(str(result))}, false, {call});"
     box.run("import", box.channel("idioms", step=step))
     box.run("java", "--channel", "idioms", "--mode", options.java)
     box.serve(options=["--deploy-all"])
 
-    def ask(request):
+    def measure():
         result.unlink(missing_ok=True)
-        box.send("idioms", request.encode())
+        box.send("idioms", b"start")
         if not result.exists():
-            raise SystemExit(f"{request}: {json.dumps(box.engine.messages('idioms')[-1])}")
+            raise SystemExit(f"the script failed: {json.dumps(box.engine.messages('idioms')[-1])}")
         return json.loads(result.read_text())
 
-    return ask
+    return measure
 
 
 def start_rhino(stack, options):
-    """Like start_millrace(). The answer is None if the idiom fails."""
-    loop = f"""var input = new java.util.Scanner(java.lang.System['in']);
-        while (input.hasNextLine()) {{
-            try {{ print(answer(String(input.nextLine()), {options.rounds + JIT_ROUNDS})); }}
-            catch (error) {{ print('null'); }}
-        }}"""
+    """Like start_millrace()."""
+    loop = (
+        f"while (java.lang.System['in'].read() >= 0) print(measureAll({json.dumps(options.only)}));"
+    )
     shell = [program("java"), "-jar", "/usr/share/java/js.jar", "-version", "200", "-opt", "-1"]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
     rhino = stack.enter_context(subprocess.Popen([*shell, "-e", SCRIPT + loop], **pipes))
 
-    def ask(request):
-        print(request, file=rhino.stdin, flush=True)
+    def measure():
+        print(file=rhino.stdin, flush=True)
         return json.loads(rhino.stdout.readline())
 
-    return ask
+    return measure
 
 
-def compare(title, idioms, ours, others):
+def best(runs, group, idiom):
+    """Returns the shortest time, or the error of an idiom that has failed."""
+    times = [run[group][idiom] for run in runs]
+    return next((time for time in times if isinstance(time, str)), None) or min(times)
+
+
+def report(group, ours, others):
     columns = ["millrace", *(column for name in others for column in (name, "x_" + name))]
-    print(f"{title:30}", *(f"{column:>10}" for column in columns))
+    print(f"{group:30}", *(f"{column:>10}" for column in columns))
     ratios = {name: [] for name in others}
-    for idiom in idioms:
-        time = ours(idiom)
+    for idiom in ours[0][group]:
+        if isinstance(time := best(ours, group, idiom), str):
+            raise SystemExit(f"{idiom}: {time}")
         cells = [f"{time:10.2f}"]
-        for name, ask in others.items():
-            if (theirs := ask(idiom)) is None:
+        for name, runs in others.items():
+            if isinstance(theirs := best(runs, group, idiom), str):
                 cells += [f"{'-':>10}"] * 2
                 continue
             ratios[name].append(theirs / time)
             cells += [f"{theirs:10.2f}", f"{theirs / time:10.2f}"]
-        print(f"{idiom:30}", *cells, flush=True)
+        print(f"{idiom:30}", *cells)
     if means := [statistics.geometric_mean(each) for each in ratios.values() if each]:
         print(f"{'geometric mean':41}", *(f"{mean:21.2f}" for mean in means))
 
@@ -97,17 +99,22 @@ def main():
     parser.add_argument("--java", choices=["built-in", "jvm"], default="built-in")
     parser.add_argument("--rhino", action="store_true")
     parser.add_argument("--only", default="")
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--runs", type=int, default=5)
     options = parser.parse_args()
     with contextlib.ExitStack() as stack:
-        ours, others = start_millrace(stack, options.millrace, options), {}
+        contestants = {"millrace": start_millrace(stack, options.millrace, options)}
         if options.baseline:
-            others["baseline"] = start_millrace(stack, options.baseline, options)
+            contestants["baseline"] = start_millrace(stack, options.baseline, options)
         if options.rhino:
-            others["rhino"] = start_rhino(stack, options)
-        for title, idioms in ours("names").items():
-            if chosen := [name for name in idioms if re.search(options.only, f"{title} {name}")]:
-                compare(title, chosen, ours, others)
+            contestants["rhino"] = start_rhino(stack, options)
+        runs = {name: [] for name in contestants}
+        for _ in range(options.runs):
+            for name, measure in contestants.items():
+                runs[name].append(measure())
+    ours = runs.pop("millrace")
+    for group, idioms in ours[0].items():
+        if idioms:
+            report(group, ours, runs)
 
 
 if __name__ == "__main__":

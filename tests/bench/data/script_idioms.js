@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The idioms that bench_idioms.py times. With a call of answer() at the end, this is a
+// The idioms that bench_idioms.py times. With a call of measureAll() at the end, this is a
 // transformer step for any HL7 message, which also runs on OIE.
 var text = new Array(10001).join('0123456789'); // 100 KB
 var bytes = new java.lang.String(text).getBytes('UTF-8');
@@ -147,25 +147,34 @@ function processorTime() {
     return Number(line.split(' ')[0]);
 }
 
-// Returns the microseconds of a call in the best round. A round takes about 15 ms.
-function measure(idiom, rounds) {
+// Returns the microseconds of a call in the better of two rounds of about 15 ms.
+function measure(idiom) {
     var best = Infinity, calls = 1;
     idiom();
-    while (rounds > 0) {
+    for (var rounds = 0; rounds < 2;) {
         var start = processorTime();
         for (var i = 0; i < calls; i++) idiom();
         var time = processorTime() - start;
         if (time > 8e6) {
             best = Math.min(best, time / calls / 1000);
-            rounds--;
+            rounds++;
         }
-        calls = Math.ceil(calls * Math.min(8, 15e6 / time));
+        calls = Math.ceil(calls * Math.min(16, 15e6 / time));
     }
     return best;
 }
 
-// Returns JSON with the time of the idiom that `request` names, or else with the names of all.
-function answer(request, rounds) {
-    var idiom = idioms[request] || publicIdioms[request];
-    return JSON.stringify(idiom ? measure(idiom, rounds) : {everyday: Object.keys(idioms), 'public': Object.keys(publicIdioms)});
+// Returns JSON with a time or an error for each idiom whose set and name match `only`.
+function measureAll(only) {
+    var timings = {everyday: {}, 'public': {}}, sets = {everyday: idioms, 'public': publicIdioms};
+    for (var set in sets) {
+        for (var name in sets[set]) {
+            try {
+                if (new RegExp(only).test(set + ' ' + name)) timings[set][name] = measure(sets[set][name]);
+            } catch (error) {
+                timings[set][name] = String(error);
+            }
+        }
+    }
+    return JSON.stringify(timings);
 }
