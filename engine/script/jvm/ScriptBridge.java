@@ -65,8 +65,8 @@ final class ScriptBridge extends ContextFactory {
     }
 
     /**
-     * Takes the name of an operation and its operands. Returns the result or what was thrown,
-     * followed by the final content of the byte arrays that were copied from the script.
+     * Takes the name of an operation and its operands. Returns the result or what was thrown. If
+     * byte arrays were copied from the script, returns "copied", that outcome and their content.
      */
     Object perform(Object[] request) {
         Thread thread = Thread.currentThread();
@@ -74,12 +74,14 @@ final class ScriptBridge extends ContextFactory {
         thread.setContextClassLoader(loader);
         try (Context context = enterContext()) {
             Transfer transfer = new Transfer(this, context);
-            List<Object> reply = new ArrayList<>();
             // Rhino implements interfaces only within what it takes for a running script.
             Callable work = (c, s, self, arguments) -> outcome(transfer, request);
-            reply.add(ScriptRuntime.hasTopCall(context)
-                    ? outcome(transfer, request)
-                    : ScriptRuntime.doTopCall(work, context, scope, scope, new Object[0], false));
+            Object outcome = ScriptRuntime.hasTopCall(context)
+                ? outcome(transfer, request)
+                : ScriptRuntime.doTopCall(work, context, scope, scope, new Object[0], false);
+            if (transfer.copiedBytes.isEmpty())
+                return outcome;
+            List<Object> reply = new ArrayList<>(Arrays.asList("copied", outcome));
             reply.addAll(transfer.copiedBytes);
             return reply.toArray();
         } finally {

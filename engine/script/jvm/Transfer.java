@@ -14,10 +14,33 @@ import org.mozilla.javascript.Wrapper;
 
 /**
  * Converts between Rhino's values and the form in which jvm_bridge.cpp passes values to jvm.js:
- * null, Boolean, Double, String, byte[], JavaReference, ScriptReference, or an Object[] that starts
- * with a tag. Used by one thread, for one call.
+ * null, Boolean, Double, String, byte[], Box, JavaReference, ScriptReference, or an Object[] that
+ * starts with a tag. Used by one thread, for one call.
  */
 final class Transfer {
+    /** A boxed value. Made and read by jvm_bridge.cpp. */
+    static final class Box {
+        // As in JavaKind of java_box.h.
+        static final int string = 0, real = 1, integer = 2, longInteger = 3, truth = 4;
+
+        final int kind;
+        /** A String, Double or Boolean. */
+        final Object primitive;
+
+        Box(int kind, Object primitive) {
+            this.kind = kind;
+            this.primitive = primitive;
+        }
+
+        Object value() {
+            if (kind == integer)
+                return ((Double) primitive).intValue();
+            if (kind == longInteger)
+                return ((Double) primitive).longValue();
+            return primitive;
+        }
+    }
+
     private static final long largestExactLong = 1L << 53;
 
     final Context context;
@@ -57,10 +80,12 @@ final class Transfer {
         if (object instanceof ScriptValue)
             return tagged("script", ((ScriptValue) object).reference());
         if (object instanceof String || object instanceof Boolean)
-            return tagged("box", object.getClass().getSimpleName(), object);
-        if (object instanceof Double || object instanceof Integer || isExactLong(object))
-            return tagged(
-                "box", object.getClass().getSimpleName(), ((Number) object).doubleValue());
+            return new Box(object instanceof String ? Box.string : Box.truth, object);
+        if (object instanceof Double)
+            return new Box(Box.real, object);
+        if (object instanceof Integer || isExactLong(object))
+            return new Box(object instanceof Integer ? Box.integer : Box.longInteger,
+                ((Number) object).doubleValue());
         if (object == value && ((Scriptable) value).getClassName().equals("Date"))
             return tagged("date", Context.toNumber(value));
         return new JavaReference((Scriptable) value, object);
@@ -80,6 +105,8 @@ final class Transfer {
     Object decode(Object encoded) {
         if (encoded instanceof JavaReference)
             return ((JavaReference) encoded).value;
+        if (encoded instanceof Box)
+            return new NativeJavaObject(bridge.scope, ((Box) encoded).value(), null);
         if (encoded instanceof byte[]) {
             copiedBytes.add((byte[]) encoded);
             return wrap(encoded);
@@ -90,20 +117,11 @@ final class Transfer {
         switch ((String) parts[0]) {
         case "undefined": return Undefined.instance;
         case "bigint": return wrap(new BigInteger((String) parts[1]));
-        case "box": return new NativeJavaObject(bridge.scope, boxed(parts[1], parts[2]), null);
         case "date": return context.newObject(bridge.scope, "Date", new Object[] {parts[1]});
         case "thrown": throw new JavaScriptException(decode(parts[1]), null, 0);
         case "items": return decodeAll(parts, 1);
         default: return decodeScriptValue(parts, ((ScriptReference) parts[1]).boundTo(bridge));
         }
-    }
-
-    private static Object boxed(Object className, Object primitive) {
-        if (className.equals("Integer"))
-            return ((Double) primitive).intValue();
-        if (className.equals("Long"))
-            return ((Double) primitive).longValue();
-        return primitive;
     }
 
     private Object decodeScriptValue(Object[] parts, ScriptReference reference) {

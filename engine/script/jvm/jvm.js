@@ -12,9 +12,21 @@ const {isJava, isXml, kindOfJava} = native;
 
 const [objectShape, classShape, functionShape, arrayShape, iterableShape, iteratorShape] =
     [0, 1, 2, 3, 4, 5];
-// By proxy. The entry outlives its proxy until the cycle collector runs, so it is weak too.
-const handles = new WeakMap();
-const handleOf = (value) => handles.get(value)?.deref();
+// Gives a proxy its handle as a private field, which no trap sees.
+class Attached extends (function
+(object) { return object; }) {
+    #handle;
+    constructor(proxy, handle) {
+        super(proxy);
+        this.#handle = handle;
+    }
+    static handleOf(value) {
+        const isObject = typeof value === 'object' ? value !== null : typeof value === 'function';
+        return isObject && #handle in value ? value.#handle : undefined;
+    }
+}
+const {handleOf} = Attached;
+const hasHandle = (value) => handleOf(value) !== undefined;
 
 // From scripts to Java.
 
@@ -64,16 +76,17 @@ const shapeOf = (value) => {
 };
 // `copiedBytes` receives the byte arrays that Java gets a copy of.
 const encode = (value, copiedBytes = []) => {
+    if (typeof value === 'string' || typeof value === 'number')
+        return value;
+    const handle = handleOf(value);
+    if (handle !== undefined)
+        return handle;
     if (value === undefined)
         return ['undefined'];
     if (typeof value === 'bigint')
         return ['bigint', String(value)];
-    if (Object(value) !== value)
+    if (Object(value) !== value || isJava(value))
         return value;
-    if (handles.has(value))
-        return handleOf(value);
-    if (isJava(value))
-        return ['box', kindOfJava(value), value.valueOf()];
     if (value instanceof String || value instanceof Number || value instanceof Boolean)
         return value.valueOf();
     if (value instanceof Date)
@@ -96,7 +109,6 @@ const method = Symbol('method');
 const decoders = {
     undefined: () => undefined,
     method: () => method,
-    box: (kind, primitive) => native['java' + kind](primitive),
     date: (time) => new Date(time),
     script: (value) => value,
     thrown(value) { throw decode(value); },
@@ -110,14 +122,17 @@ const decode = (value) => {
                                 : decoders[value[0]](value[1], value[2]);
 };
 
-// Performs an operation of ScriptBridge.java.
-const perform = (operation, ...operands) => {
-    const copiedBytes = [];
-    const reply =
-        native.jvmPerform([operation, ...operands.map((operand) => encode(operand, copiedBytes))]);
-    copiedBytes.forEach((bytes, i) => reply[i + 1] && bytes.set(reply[i + 1]));
-    return decode(reply[0]);
+// Appends `operands` to a request for ScriptBridge.java, and performs it.
+const send = (request, operands, copiedBytes) => {
+    for (let i = 0; i < operands.length; ++i)
+        request.push(encode(operands[i], copiedBytes));
+    const reply = native.jvmPerform(request);
+    if (copiedBytes.length === 0 || !Array.isArray(reply) || reply[0] !== 'copied')
+        return decode(reply);
+    copiedBytes.forEach((bytes, i) => reply[i + 2] && bytes.set(reply[i + 2]));
+    return decode(reply[1]);
 };
+const perform = (operation, ...operands) => send([operation], operands, []);
 
 const classes = new Map();
 const classNames = new WeakMap();
@@ -166,18 +181,21 @@ const withLocalPath = (member, args) => {
 const invoke = (target, name, args) => {
     const makesPath = name === 'getPath' && args.length > 0
         && perform('hasInstance', jdk('nio.file.FileSystem'), target);
-    const member = makesPath ? 'java.nio.file.Paths.get'
-                             : classNames.has(target) && classNames.get(target) + '.' + name;
-    return perform('invoke', target, name, ...withLocalPath(member, args));
+    const type = typeof target === 'function' && classNames.get(target);
+    const member = makesPath ? 'java.nio.file.Paths.get' : type && type + '.' + name;
+    const copiedBytes = [];
+    return send(['invoke', encode(target, copiedBytes), name],
+                member ? withLocalPath(member, args) : args, copiedBytes);
 };
 
 const callerOf = (name) => function(...args) { return invoke(this, name, args); };
-const methodsOfTypes = new Map();
-const methodsOf = (type) => {
-    if (type > 0 && !methodsOfTypes.has(type))
-        methodsOfTypes.set(type, new Map());
-    return methodsOfTypes.get(type) ?? new Map();
+const methodsOfTypes = {
+    __proto__: null
 };
+const methodsOf = (type) => (type > 0 ? methodsOfTypes[type] ??= {
+    __proto__: null
+}
+                                      : {__proto__: null});
 function* itemsOf(iterator) {
     while (iterator.hasNext())
         yield iterator.next();
@@ -190,7 +208,7 @@ const iterators = {
 function toPrimitive(hint) { return perform('primitive', this, hint); }
 function hasInstance(value) {
     // The results of OIE's API are built-in objects.
-    const builtIn = classNames.has(this) && Object(value) === value && !handles.has(value)
+    const builtIn = classNames.has(this) && Object(value) === value && !hasHandle(value)
         && !isJava(value) && kit.java().use(classNames.get(this));
     return builtIn ? value instanceof builtIn : perform('hasInstance', this, value);
 }
@@ -208,7 +226,9 @@ const objectMethods = ['clone', 'equals', 'getClass', 'class', 'hashCode', 'toSt
 // Handles the proxy of one Java object. Its target is an empty stand-in.
 class JavaObject {
     constructor(handle, shape, type) {
-        Object.assign(this, {handle, shape, methods: methodsOf(type)});
+        this.handle = handle;
+        this.shape = shape;
+        this.methods = methodsOf(type);
     }
     get self() { return this.handle.proxy.deref(); }
     #special(key) {
@@ -225,19 +245,20 @@ class JavaObject {
         }
     }
     get(target, key) {
+        const known = this.methods[key];
+        if (known !== undefined)
+            return known;
         if (typeof key === 'symbol')
             return this.#special(key);
-        if (this.methods.has(key))
-            return this.methods.get(key);
         if (key === 'toJSON')
             return toJSON;
         if (this.shape === arrayShape && Number.isNaN(Number(key)) && !objectMethods.includes(key))
             return Array.prototype[key];
-        const self = this.self, member = perform('get', self, key);
+        const member = send(['get', this.handle, key], [], []);
         if (member !== method)
             return member;
-        this.methods.set(key, this.shape === classShape ? callerOf(key).bind(self) : callerOf(key));
-        return this.methods.get(key);
+        return this.methods[key] =
+                   this.shape === classShape ? callerOf(key).bind(this.self) : callerOf(key);
     }
     set(target, key, value) { return perform('set', this.self, key, value) === null; }
     has(target, key) { return typeof key === 'string' && perform('has', this.self, key); }
@@ -251,11 +272,11 @@ class JavaObject {
     defineProperty() { return false; }
     preventExtensions() { return false; }
     apply(target, self, args) {
-        return perform('call', this.self, handles.has(self) ? self : null,
-                       ...withLocalPath(classNames.get(this.self), args));
+        return send(['call', this.handle, handleOf(self) ?? null],
+                    withLocalPath(classNames.get(this.self), args), []);
     }
     construct(target, args) {
-        return perform('construct', this.self, ...withLocalPath(classNames.get(this.self), args));
+        return send(['construct', this.handle], withLocalPath(classNames.get(this.self), args), []);
     }
 }
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
@@ -264,7 +285,7 @@ const proxyOf = (handle, shape, type) => {
     if (proxy === undefined) {
         const target = shape === classShape || shape === functionShape ? function() {}.bind() : {};
         proxy = new Proxy(target, new JavaObject(handle, shape, type));
-        handles.set(proxy, new WeakRef(handle));
+        new Attached(proxy, handle);
         handle.proxy = new WeakRef(proxy);
     }
     return proxy;
@@ -292,7 +313,7 @@ const answer = (object, [operation, ...operands]) => {
     }
 };
 
-const isJvmObject = (value) => typeof value === 'object' && handles.has(value);
+const isJvmObject = (value) => typeof value === 'object' && hasHandle(value);
 // Returns the built-in equivalent of a JVM object, for OIE's API and for storing. The items of a
 // collection are not converted. Any other value is returned itself.
 const builtInCopy = (value) => {
@@ -335,7 +356,7 @@ const builtInValue = (value) => {
 };
 
 const isBuiltInObject = (value) =>
-    typeof value === 'object' && value !== null && !handles.has(value) && !isXml(value);
+    typeof value === 'object' && value !== null && !hasHandle(value) && !isXml(value);
 const isJdkValue = (value) =>
     isBuiltInObject(value) && /^java\.(?!lang\.)/.test(value[javaTag] ?? '');
 // Returns the JVM's copy of a built-in date, number or similar value, and any other value itself.
@@ -377,7 +398,7 @@ return {
     useForBoxes,
     findClass,
     handleOf,
-    nameOf: (type) => handles.has(type) && /^\[JavaClass (.*)]$/.exec(String(type))?.[1],
+    nameOf: (type) => hasHandle(type) && /^\[JavaClass (.*)]$/.exec(String(type))?.[1],
     classLoader: () => perform('loader'),
     adapt: (...args) => perform('adapt', ...args),
     classesIn(name) {

@@ -6,6 +6,7 @@
 #include "engine/jvm/jvm.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
+#include "engine/script/java/java_box.h"
 #include "engine/script/java_classes.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/script_realm.h"
@@ -14,6 +15,7 @@
 #include <QScopeGuard>
 #include <QScopedValueRollback>
 
+#include <cstring>
 #include <thread>
 
 namespace millrace {
@@ -62,6 +64,7 @@ struct JvmBridge::JavaNames
     jclass number = find(env, "java/lang/Double");
     jclass boolean = find(env, "java/lang/Boolean");
     jclass bytes = find(env, "[B");
+    jclass box = find(env, "millrace/Transfer$Box");
     jclass javaReference = find(env, "millrace/JavaReference");
     jclass scriptReference = find(env, "millrace/ScriptReference");
     jmethodID bridgeOf = env->GetStaticMethodID(bridge, "of",
@@ -74,6 +77,9 @@ struct JvmBridge::JavaNames
     jmethodID booleanOf = env->GetStaticMethodID(boolean, "valueOf", "(Z)Ljava/lang/Boolean;");
     jmethodID newScriptReference = env->GetMethodID(scriptReference, "<init>",
                                                     "(JJLjava/lang/String;J)V");
+    jmethodID newBox = env->GetMethodID(box, "<init>", "(ILjava/lang/Object;)V");
+    jfieldID boxKind = env->GetFieldID(box, "kind", "I");
+    jfieldID boxPrimitive = env->GetFieldID(box, "primitive", "Ljava/lang/Object;");
     jfieldID numberValue = env->GetFieldID(number, "value", "D");
     jfieldID booleanValue = env->GetFieldID(boolean, "value", "Z");
     jfieldID address = env->GetFieldID(scriptReference, "address", "J");
@@ -118,6 +124,8 @@ jstring newJavaText(JNIEnv *env, JSContext *context, JSValueConst value)
         return nullptr;
     const auto freeChars = qScopeGuard([&] { JS_FreeCString(context, chars); });
     // JNI's modified UTF-8 differs from CESU-8 only in the NUL character.
+    if (std::strlen(chars) == length)
+        return env->NewStringUTF(chars);
     QByteArray text(chars, qsizetype(length));
     return env->NewStringUTF(text.replace('\0', "\xc0\x80").constData());
 }
@@ -158,6 +166,15 @@ public:
                 m_env->GetIntField(value, m_names.shape), m_env->GetIntField(value, m_names.type),
                 bool(m_env->GetBooleanField(value, m_names.isOwned))}));
         }
+        if (is(m_names.box)) {
+            const jobject primitive = m_env->GetObjectField(value, m_names.boxPrimitive);
+            const JSValue content = toScript(primitive);
+            m_env->DeleteLocalRef(primitive);
+            return JS_IsException(content)
+                ? content
+                : newJavaBox(m_context, JavaKind(m_env->GetIntField(value, m_names.boxKind)),
+                             content);
+        }
         if (is(m_names.scriptReference)) {
             const jlong address = m_env->GetLongField(value, m_names.address);
             return m_bridge.m_realm.exchange().unpack(
@@ -182,6 +199,15 @@ private:
             return newJavaText(m_env, m_context, value);
         if (const auto *handle = static_cast<const Handle *>(JS_GetOpaque(value, handleClass())))
             return m_env->NewLocalRef(handle->object->reference);
+        JavaKind kind;
+        if (JSValueConst primitive; javaBox(value, kind, primitive)) {
+            const jobject content = convert(primitive);
+            const jobject box = content
+                ? m_env->NewObject(m_names.box, m_names.newBox, jint(kind), content)
+                : nullptr;
+            m_env->DeleteLocalRef(content);
+            return box;
+        }
         if (JS_IsArray(m_context, value))
             return arrayToJava(value);
         const js::Owned held(m_context, JS_GetPropertyStr(m_context, value, "value"));
