@@ -58,7 +58,16 @@ class Recipe {
 }
 const items = (list) => new Recipe(['items', ...list]);
 const record = (object) => new Recipe(['record', ...Object.entries(object).flat()]);
+// A method of a Java object. Since it stays the same, the proxy asks for it only once.
+class JavaMethod {
+    #method;
+    constructor(method) { this.#method = method; }
+    get method() { return this.#method; }
+    // Unlike instanceof, this does not ask a proxy for its prototype.
+    static is(value) { return typeof value === 'object' && value !== null && #method in value; }
+}
 const builders = {
+    javaMethod: (method) => new JavaMethod(method),
     named: (name) => named.get(name),
     symbol: (key, description) => (key === undefined ? Symbol(description) : Symbol.for(key)),
     bigint: BigInt,
@@ -209,6 +218,13 @@ const thrownRecipe = (error) => {
     return new Recipe(['thrown', new Recipe(['error', Object.getPrototypeOf(error), members])]);
 };
 const operations = {
+    get(object, key) {
+        const value = object[key];
+        const isMethod = typeof value === 'function' && !proxies.has(value)
+            && Object.hasOwn(value, 'takes_') && typeof object[javaTag] === 'string'
+            && !Object.hasOwn(object, key);
+        return isMethod ? new Recipe(['javaMethod', value]) : value;
+    },
     ownKeys: (object) => items(Reflect.ownKeys(object)),
     getOwnPropertyDescriptor(object, key) {
         const found = Reflect.getOwnPropertyDescriptor(object, key);
@@ -232,6 +248,7 @@ const sharedKey = (key) => {
 };
 // The target of a proxy is an empty stand-in, so properties must be reported as configurable.
 class Forwarder {
+    #methods = null;
     constructor(handle, shape) {
         this.handle = handle;
         this.shape = shape;
@@ -239,12 +256,16 @@ class Forwarder {
     #ask(...args) { return this.handle.forward(false, ...args); }
     #call(...args) { return this.handle.forward(this.shape === userFunctionShape, ...args); }
     get(target, key, receiver) {
-        const value = key === handleKey ? this.handle : this.#ask('get', key);
+        const value =
+            key === handleKey ? this.handle : this.#methods?.[key] ?? this.#ask('get', key);
+        if (JavaMethod.is(value))
+            return (this.#methods ??= {__proto__: null})[key] = value.method;
         const isMissing = value === undefined && typeof key === 'string'
             && kit.native.isCalledByUser() && 'missingMember_' in receiver;
         return isMissing ? kit.calls.missingMember(receiver, key) : value;
     }
     set(target, key, value, receiver) {
+        this.#methods = null;
         return proxies.has(receiver) ? this.#ask('set', sharedKey(key), value)
                                      : Reflect.set({}, key, value, receiver);
     }
@@ -258,6 +279,7 @@ class Forwarder {
         return found && {...found, configurable: true};
     }
     defineProperty(target, key, property) {
+        this.#methods = null;
         return this.#ask('defineProperty', sharedKey(key), record(property));
     }
     getPrototypeOf() { return this.#ask('getPrototypeOf'); }
