@@ -260,10 +260,10 @@ class JavaList extends Array {
         this[at] = boxed(value);
         return old;
     }
-    add(first, second) {
+    add(first, ...rest) { // Making `arguments` would take longer than all else.
         ++this.#additions;
-        if (arguments.length > 1)
-            return void this.splice(this.#at(first, this.length + 1), 0, boxed(second));
+        if (rest.length > 0)
+            return void this.splice(this.#at(first, this.length + 1), 0, boxed(rest[0]));
         putItem(this, this.length, boxed(first));
         return true;
     }
@@ -352,7 +352,10 @@ class JavaList extends Array {
     toString() { return javaString('[' + Array.from(this, javaText).join(', ') + ']'); }
     [Symbol.toPrimitive]() { return '[' + Array.from(this, javaText).join(', ') + ']'; }
 }
+const addToList = kit.calls.guarded('java.util.List.add', JavaList.prototype.add, undefined,
+                                    {parameters: (index, value) => {}});
 checked('java.util.List', JavaList.prototype, {subList: 'int int', toArray: ' | Object[]'});
+JavaList.prototype.add = addToList;
 // Collection.toArray(), which uses the given array if the items fit.
 const filledArray = (items, target) => {
     if (!(target instanceof JavaArray))
@@ -441,8 +444,10 @@ class MapView extends JavaList {
     #map;
     #pairs;
     #className;
-    constructor(className, map, pairs, itemOf) {
+    #changes; // If given, loops fail when its result changes.
+    constructor(className, map, pairs, itemOf, changes) {
         super();
+        this.#changes = changes;
         this.#className = className;
         this.#map = map;
         this.#pairs = pairs;
@@ -480,7 +485,13 @@ class MapView extends JavaList {
         return this.removeIf((item) => !items.contains(item));
     }
     clear() { this.removeIf(() => true); }
-    iterator() { return iteratorOf(this, (index) => this.#removeAt(index)); }
+    iterator() {
+        const iterator = iteratorOf(this, (index) => this.#removeAt(index));
+        return this.#changes ? failFast(iterator, this.#changes) : iterator;
+    }
+    forEach(action) {
+        return this.#changes ? forEachOf(this, action, this.#changes) : super.forEach(action);
+    }
     equals(other) {
         if (this.#className !== 'java.util.Set')
             return this === other;
@@ -506,15 +517,20 @@ class EntryOfMap extends Entry {
         return old;
     }
 }
-// `pairsOf` returns a new list of [key, value] for a map.
-const mapMembers = (pairsOf) => ({
-    keySet() { return new MapView('java.util.Set', this, pairsOf(this), (pair) => pair[0]); },
+// `pairsOf` returns a new list of [key, value] for a map. `counterOf` may return a function that
+// counts the changes of a map, which make the loops over its views fail.
+const mapMembers = (pairsOf, counterOf) => ({
+    keySet() {
+        return new MapView('java.util.Set', this, pairsOf(this), (pair) => pair[0],
+                           counterOf?.(this));
+    },
     values() {
-        return new MapView('java.util.Collection', this, pairsOf(this), (pair) => pair[1]);
+        return new MapView('java.util.Collection', this, pairsOf(this), (pair) => pair[1],
+                           counterOf?.(this));
     },
     entrySet() {
         return new MapView('java.util.Set', this, pairsOf(this),
-                           (pair) => new EntryOfMap(this, pair[0], pair[1]));
+                           (pair) => new EntryOfMap(this, pair[0], pair[1]), counterOf?.(this));
     },
     containsValue(value) { return pairsOf(this).some((pair) => same(pair[1], value)); },
     toString() {

@@ -71,7 +71,10 @@ const byBucket = (items, capacity, keyOfItem) => {
     for (let i = 0; i < count; ++i)
         places[i] = bucketOf(keyOfItem(items[i]), capacity) * count + i;
     places.sort();
-    return items.map((unused, i) => items[places[i] % count]);
+    const sorted = items.slice();
+    for (let i = 0; i < count; ++i)
+        sorted[i] = items[places[i] % count | 0];
+    return sorted;
 };
 const keyOfPair = (pair) => pair[0];
 const rankOf = (pair) => pair.rank ?? 0;
@@ -91,7 +94,8 @@ class HashMap {
         if (Number(loadFactor) !== 0.75)
             java.unsupported('new ' + this[javaTag], [other, loadFactor]);
         // The capacity is 0 until the first insertion, and then starts at `planned_` or 16.
-        define(this, {table: new Map(), capacity_: 0, planned_: 0, edits_: 0});
+        // `order_` keeps the last result of entries().
+        define(this, {table: new Map(), capacity_: 0, planned_: 0, edits_: 0, order_: null});
         this.prepare(other);
         const map = new Proxy(this, mapHandler);
         if (other !== undefined && other !== null && typeof other === 'object' && !isJava(other)
@@ -105,10 +109,18 @@ class HashMap {
             this.planned_ = tableSize(capacityOf(other));
     }
     entries() {
-        const pairs = Array.from(this.table.values());
-        if (pairs.some(rankOf))
-            pairs.sort((a, b) => rankOf(a) - rankOf(b));
-        return byBucket(pairs, this.capacity_, keyOfPair);
+        const map = this[unproxied];
+        if (map.order_?.edits !== map.edits_ || map.order_.capacity !== map.capacity_) {
+            const pairs = Array.from(map.table.values());
+            if (pairs.some(rankOf))
+                pairs.sort((a, b) => rankOf(a) - rankOf(b));
+            map.order_ = {
+                edits: map.edits_,
+                capacity: map.capacity_,
+                pairs: byBucket(pairs, map.capacity_, keyOfPair)
+            };
+        }
+        return map.order_.pairs.slice();
     }
     // Allocates the table, and doubles it if it is full.
     grow_() {
@@ -161,6 +173,7 @@ class HashMap {
         const matches = arguments.length < 2 || same(old, boxed(value));
         const isRemoved = matches && this.table.delete(this.slot_(key));
         this.edits_ += Number(isRemoved);
+        this.order_ = null;
         return arguments.length < 2 ? old : isRemoved;
     }
     containsKey(key) {
@@ -170,6 +183,7 @@ class HashMap {
     clear() {
         this.table.clear();
         ++this.edits_;
+        this.order_ = null;
     }
     equals(other) {
         return other !== null && other !== undefined && typeof other.entrySet === 'function'
@@ -204,25 +218,16 @@ const mapHandler = {
              ? {value: map.get(name), writable: true, enumerable: true, configurable: true}
              : undefined),
 };
-const members = mapMembers((map) => map[unproxied].entries());
+const members = mapMembers((map) => map[unproxied].entries(), (map) => {
+    const target = map[unproxied];
+    return () => target.changes_();
+});
 const {current_, store_, ...defaults} = kit.mapDefaults;
-// Makes the loops over a view fail if its map changes.
-const watched = (name) => function() {
-    const view = members[name].call(this), {iterator} = view;
-    const map = this[unproxied], edits = () => map.changes_();
-    return define(view, {
-        iterator: () => failFast(iterator.call(view), edits),
-        forEach: (action) => forEachOf(view, action, edits),
-    });
-};
 define(HashMap.prototype, {
     ...members,
     ...defaults,
     isJavaMap: true,
     changes_() { return this.edits_; },
-    keySet: watched('keySet'),
-    values: watched('values'),
-    entrySet: watched('entrySet'),
     putAll(other) {
         this.reserve_(typeof other.size === 'function' ? other.size() : Object.keys(other).length);
         members.putAll.call(this, other);
