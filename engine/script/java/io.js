@@ -321,13 +321,14 @@ class ByteArrayInputStream extends InputStream {
             refuse('the range is outside the array');
         this.#bytes =
             offset === undefined ? all : all.subarray(int(offset), int(offset) + int(length));
-        this.take = (limit) => {
-            if (this.#at >= this.#bytes.length)
-                return null;
-            const piece = this.#bytes.subarray(this.#at, this.#at + limit);
-            this.#at += piece.length;
-            return piece;
-        };
+        this.take = this.#take; // A closure would keep the bytes until the next garbage collection.
+    }
+    #take(limit) {
+        if (this.#at >= this.#bytes.length)
+            return null;
+        const piece = this.#bytes.subarray(this.#at, this.#at + limit);
+        this.#at += piece.length;
+        return piece;
     }
     step() { return 1; }
     available() { return this.#bytes.length - this.#at; }
@@ -366,7 +367,8 @@ class OutputStream {
         if (typeof first === 'number')
             return this.put(new JavaBytes([first]));
         checkRange(first.length, offset, length);
-        return this.put(java.bytes(first).subarray(offset, offset + length));
+        const bytes = java.bytes(first);
+        return this.put(length === bytes.length ? bytes : bytes.subarray(offset, offset + length));
     }
     flush() {}
     close() {}
@@ -379,10 +381,11 @@ class ByteArrayOutputStream extends OutputStream {
     #size = 0;
     constructor() {
         super();
-        this.put = (bytes) => {
-            this.#pieces.push(bytes.slice());
-            this.#size += bytes.length;
-        };
+        this.put = this.#put; // A closure would keep the bytes until the next garbage collection.
+    }
+    #put(bytes) {
+        this.#pieces.push(new JavaBytes(bytes));
+        this.#size += bytes.length;
     }
     #all() {
         const all = joinedBytes(this.#pieces);
