@@ -444,7 +444,9 @@ const dateText = (day) => {
         + String(Math.abs(year)).padStart(4, '0') + '-' + two(month) + '-' + two(date);
 };
 const timeText = (nano, alwaysSeconds) => {
-    const fraction = ('.' + String(nano % 1e9).padStart(9, '0')).replace(/\.0{9}$|(000){1,2}$/, '');
+    const fraction = nano % 1e9 === 0
+        ? ''
+        : ('.' + String(nano % 1e9).padStart(9, '0')).replace(/\.0{9}$|(000){1,2}$/, '');
     return two(Math.floor(nano / 3600e9)) + ':' + two(Math.floor(nano / 60e9) % 60)
         + (alwaysSeconds || nano % 60e9 > 0 ? ':' + two(Math.floor(nano / 1e9) % 60) + fraction
                                             : '');
@@ -550,11 +552,14 @@ class ZoneRules {
         return new ZoneOffset(wallSeconds(t) - secondsOf(zonedAt(t.day_, t.nano_, this.#zone)));
     }
 }
+let lastRegion = null; // An ID whose form has been checked.
 class ZoneId {
     static construct = null;
     // `seconds` is the offset if it is fixed.
     constructor(id, seconds = null) { define(this, {id_: id, seconds_: seconds}); }
     static of(id) {
+        if (id === lastRegion && native.zoneExists(id))
+            return new ZoneId(id);
         if (id.length <= 1 || /^[+-]/.test(id))
             return ZoneOffset.of(id);
         const [, prefix, offset = 'Z'] = /^(UTC|GMT|UT)([+-].*)?$/.exec(id) || [];
@@ -567,6 +572,7 @@ class ZoneId {
         // Only java.util.TimeZone knows abbreviations such as EST.
         if (/^(?![CEMW]ET|PRC|ROK|UCT)[A-Z]{3}$/.test(id) || !native.zoneExists(id))
             fail('java.time.zone.ZoneRulesException', 'Unknown time-zone ID: ' + id);
+        lastRegion = id;
         return new ZoneId(id);
     }
     static systemDefault() { return new ZoneId(native.localZone()); }
@@ -615,7 +621,7 @@ class Instant extends Temporal {
     static construct = null;
     constructor(day, nano) { super(day, nano, 0, null); }
     with_(day, nano) { return new Instant(day, nano); }
-    has_(name) { return /_OF_SECOND|INSTANT/.test(name); }
+    has_(name) { return name === 'INSTANT_SECONDS' || name.endsWith('_OF_SECOND'); }
     hasUnit_(unit) { return unit.size_ > 0 && unit.size_ <= dayNanos; }
     static ofEpochMilli(time) {
         return instantAt(floorDiv(time, 1000), floorMod(time, 1000) * 1e6);
@@ -703,7 +709,7 @@ class ZonedDateTime extends Temporal {
 define(ZonedDateTime.prototype, zonedMembers);
 define(ZonedDateTime,
        factories('ZonedDateTime', 'ISO_ZONED_DATE_TIME', ['INSTANT_SECONDS'],
-                 (t) => zoneOf(t) && zonedFrom(t, zoneOf(t))));
+                 (t) => (t instanceof ZonedDateTime ? t : zoneOf(t) && zonedFrom(t, zoneOf(t)))));
 
 class Year {
     static construct = null;

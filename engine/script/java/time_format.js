@@ -167,9 +167,14 @@ const named = (name, letter, count, fixedLocale) => {
     };
 };
 
-const offsetParts =
-    (seconds) => [Math.abs(seconds) / 3600, Math.abs(seconds) / 60 % 60, Math.abs(seconds) % 60]
-                     .map(Math.floor);
+const offsetParts = (total) => {
+    const size = Math.abs(total);
+    return {
+        hours: Math.floor(size / 3600),
+        minutes: Math.floor(size / 60) % 60,
+        seconds: size % 60
+    };
+};
 const storeOffset = (found, at, [all, sign, hours = 0, minutes = 0, seconds = 0]) => {
     if (hours > 23)
         wrong('Value out of range: Hour[0-23], Minute[0-59], Second[0-59]');
@@ -186,10 +191,10 @@ const offset = (shape, zero, parsedShape = shape) => {
     return {
         print(t) {
             const total = t.field_('OFFSET_SECONDS'),
-                  [hours, minutes, seconds] = offsetParts(total);
-            const shown = /ss/.test(shape) && seconds ? [hours, minutes, seconds]
-                : /MM/.test(shape) || minutes         ? [hours, minutes]
-                                                      : [hours];
+                  {hours, minutes, seconds} = offsetParts(total);
+            const shown = shape.includes('ss') && seconds ? [hours, minutes, seconds]
+                : shape.includes('MM') || minutes         ? [hours, minutes]
+                                                          : [hours];
             return shown.some(Boolean) ? (total < 0 ? '-' : '+') + shown.map(two).join(colon)
                                        : zero;
         },
@@ -202,7 +207,7 @@ const offset = (shape, zero, parsedShape = shape) => {
 };
 const gmtOffset = (isFull) => ({
     print(t) {
-        const total = t.field_('OFFSET_SECONDS'), [hours, minutes, seconds] = offsetParts(total);
+        const total = t.field_('OFFSET_SECONDS'), {hours, minutes, seconds} = offsetParts(total);
         return total === 0 ? 'GMT'
                            : (total < 0 ? 'GMT-' : 'GMT+') + (isFull ? two(hours) : hours)
                 + (isFull || minutes || seconds ? ':' + two(minutes) : '')
@@ -533,7 +538,10 @@ class DateTimeFormatter {
 
 // Elements of the ISO formats that patterns cannot express.
 const isoFraction = {
-    print: (t) => ('.' + nanoDigits(t.field_('NANO_OF_SECOND'))).replace(/\.?0*$/, ''),
+    print(t) {
+        const digits = kit.texts.stripEnd(nanoDigits(t.field_('NANO_OF_SECOND')), (c) => c === '0');
+        return digits && '.' + digits;
+    },
     parse(text, at, found) {
         const match = matchAt(/\.(\d{0,9})/y, text, at);
         return match ? store(found, 'NANO_OF_SECOND', nanoOf(match[1]), at, at + match[0].length)
