@@ -207,7 +207,8 @@ JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *
     auto text = NativeArguments(context, argc, argv).utf8(0);
     if (!text)
         return JS_EXCEPTION;
-    text->replace('-', '+').replace('_', '/');
+    if (text->contains('-') || text->contains('_')) // Searching is much faster than replacing.
+        text->replace('-', '+').replace('_', '/');
     return bytesToScript(Host::of(context), QByteArray::fromBase64(*text));
 }
 
