@@ -92,6 +92,26 @@ private Q_SLOTS:
     }
     void spacing() { runRow(); }
 
+    void literalReplace_data()
+    {
+        columns();
+        row("return 'a&b&&'.replace(/&/g, '&amp;') + 'aaa'.replace(/aa/g, 'b')",
+            "a&amp;b&amp;&amp;ba");
+        row(R"(return 'a\r\nb.c/d\\'.replace(/\r\n/g, '').replace(/\./g, '-').replace(/\/d\\/g, '!'))",
+            "ab-c!");
+        row(R"(return 'a.1d'.replace(/\d/g, '#').replace(/a./g, 'x'))", "x#d");
+        row("return 'aAa'.replace(/a/, '1') + 'aAa'.replace(/a/gi, '2') + 'aba'.replace(/a/gy, "
+            "'3')",
+            "1Aa2223ba");
+        row("return 'ab'.replace(/a/g, '[$&$$]') + 'ab'.replace(/a/g, () => '$&')", "[a$]b$&b");
+        row(R"(return escape('\ufeff\u00e9-\ud83d-\ude00\0-'.replace(/-/g, '')))",
+            "%uFEFF%E9%uD83D%uDE00%00");
+        row("var r = /a/g; r.lastIndex = 2; return 'aba'.replace(r, 'x') + r.lastIndex", "xbx0");
+        row("'abc'.replace(/b/g, 'x'); return RegExp.leftContext + RegExp.lastMatch", "ab");
+        row("return '' + 'aa'.repeat(100).replace(/a/g, 'b'.repeat(100000)).length", "20000000");
+    }
+    void literalReplace() { runRow(); }
+
     void declarations_data()
     {
         columns();

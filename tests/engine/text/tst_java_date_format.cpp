@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/text/java_date_format.h"
+#include "engine/text/java_time_zone.h"
 #include "tests/support/test_main.h"
 
 #include <QDateTime>
@@ -78,8 +79,11 @@ void TestJavaDateFormat::localTime()
     tzset();
     const qint64 summer = 1719835200000; // 2024-07-01T12:00:00Z
     QCOMPARE(*formatJavaDate(u"HH:mm Z XXX X z"_s, summer), u"14:00 +0200 +02:00 +02 CEST"_s);
+    QCOMPARE(defaultTimeZoneId(), "Europe/Berlin");
     qputenv("TZ", "UTC");
     tzset();
+    QCOMPARE(defaultTimeZoneId(), "UTC");
+    QCOMPARE(*formatJavaDate(u"HH:mm z"_s, summer), u"12:00 UTC"_s);
 }
 
 void TestJavaDateFormat::refuses_data()
