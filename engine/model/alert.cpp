@@ -40,7 +40,7 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
     if (!pattern)
         return false;
     // If matching fails, a needless alert is better than a missed one.
-    const Result<QRegularExpressionMatch> match = pattern->match(event.error);
+    const Result<JavaRegexMatch> match = pattern->match(event.error);
     return !match || match->hasMatch();
 }
 

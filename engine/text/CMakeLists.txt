@@ -4,6 +4,7 @@ millrace_add_module(millrace_text
         millrace_base
     PRIVATE_DEPENDS
         PkgConfig::icu
+        PkgConfig::pcre2
         PkgConfig::zlib
     SOURCES
         base64.cpp
@@ -21,4 +22,5 @@ millrace_add_module(millrace_text
         json_text.cpp
         json_tokenizer.cpp
         json_tree.cpp
+        pcre_pattern.cpp
 )

@@ -4,16 +4,19 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/nesting.h"
+#include "engine/text/pcre_pattern.h"
+
+#include <QRegularExpression>
 
 #include <unicode/uniset.h>
 
 #include <algorithm>
+#include <mutex>
 
 namespace millrace {
 
 namespace {
 
-constexpr auto javaLineEnds = "(*ANYCRLF)"_L1;
 // Java 17 finds word boundaries in all scripts, although its \w matches only ASCII.
 constexpr auto javaWordCharacter = R"([\p{L}\p{Nd}\p{Mn}_])"_L1;
 constexpr qsizetype maxReplacedLength = 1 << 28;
@@ -176,7 +179,7 @@ private:
     bool m_allowsComments = false;
 };
 
-// PCRE2 counts each character of `.*?` toward a limit that Qt cannot raise. Returns an equivalent
+// PCRE2 counts each character of `.*?` toward its backtracking limit. Returns an equivalent
 // pattern that skips from one occurrence of the following delimiter to the next instead.
 QString withDelimiterSkipping(const QString &pattern)
 {
@@ -201,40 +204,19 @@ QString withDelimiterSkipping(const QString &pattern)
     return result + pattern.mid(copied);
 }
 
-Result<QRegularExpressionMatch> checkedMatch(const QRegularExpression &expression,
-                                             const QString &text, qsizetype from,
-                                             QRegularExpression::MatchOption option)
-{
-    if (from > text.size())
-        return QRegularExpressionMatch();
-    // PCRE2 does not accept an offset inside a surrogate pair.
-    if (from > 0 && from < text.size() && text[from].isLowSurrogate())
-        ++from;
-    Budget::check();
-    auto result = expression.match(text, from, QRegularExpression::NormalMatch, option);
-    if (!result.isValid()) {
-        const QRegularExpression skipping(withDelimiterSkipping(expression.pattern()));
-        if (skipping != expression)
-            result = skipping.match(text, from, QRegularExpression::NormalMatch, option);
-    }
-    if (!result.isValid())
-        return Error{ErrorCode::Timeout, u"The regular expression is too complex for this text"_s};
-    return result;
-}
-
 Error resultSizeError()
 {
     return {ErrorCode::Invalid, u"The result of the regular expression is too large"_s};
 }
 
 // Consumes the group number or `{name}` that follows a '$'.
-Result<int> takeGroupReference(QStringView &rest, const QRegularExpression &expression)
+Result<int> takeGroupReference(QStringView &rest, const PcrePattern &pattern)
 {
     if (const qsizetype end = rest.startsWith(u'{') ? rest.indexOf(u'}') : -1; end > 1) {
         const QString name = rest.sliced(1, end - 1).toString();
         rest = rest.sliced(end + 1);
-        if (const qsizetype group = expression.namedCaptureGroups().indexOf(name); group > 0)
-            return int(group);
+        if (const int group = pattern.groupNamed(name); group > 0)
+            return group;
         return Error{ErrorCode::Invalid, u"No group with name {%1}"_s.arg(name)};
     }
     const auto atDigit = [&rest] { return !rest.isEmpty() && rest[0] >= u'0' && rest[0] <= u'9'; };
@@ -244,57 +226,108 @@ Result<int> takeGroupReference(QStringView &rest, const QRegularExpression &expr
     do {
         group = group * 10 + rest[0].digitValue();
         rest = rest.sliced(1);
-    } while (atDigit() && group * 10 + rest[0].digitValue() <= expression.captureCount());
-    if (group > expression.captureCount())
+    } while (atDigit() && group * 10 + rest[0].digitValue() <= pattern.groupCount());
+    if (group > pattern.groupCount())
         return Error{ErrorCode::NotFound, u"No group %1"_s.arg(group)};
     return group;
 }
 
 } // namespace
 
-// The suffix ends any quoted section or comment that is open at the end of the pattern.
+// A pattern, and its equivalent for texts on which it backtracks too often.
+class JavaRegex::Matcher
+{
+public:
+    explicit Matcher(const QString &pattern) : m_pattern(pattern) {}
+
+    const PcrePattern &pattern() const { return m_pattern; }
+
+    Result<JavaRegexMatch> match(const QString &text, qsizetype from,
+                                 PcrePattern::Search search) const
+    {
+        if (from > text.size())
+            return JavaRegexMatch();
+        // PCRE2 does not accept an offset inside a surrogate pair.
+        if (from > 0 && from < text.size() && text[from].isLowSurrogate())
+            ++from;
+        Budget::check();
+        for (const auto effort : {PcrePattern::Effort::Quick, PcrePattern::Effort::Full}) {
+            auto offsets = m_pattern.match(text, from, search, effort);
+            if (!offsets && skipping())
+                offsets = skipping()->match(text, from, search, effort);
+            if (offsets)
+                return JavaRegexMatch(text, std::move(*offsets));
+        }
+        return Error{ErrorCode::Timeout, u"The regular expression is too complex for this text"_s};
+    }
+
+private:
+    const std::optional<PcrePattern> &skipping() const
+    {
+        std::call_once(m_isSkippingKnown, [this] {
+            if (const QString other = withDelimiterSkipping(m_pattern.text());
+                other != m_pattern.text())
+                m_skipping.emplace(other);
+        });
+        return m_skipping;
+    }
+
+    const PcrePattern m_pattern;
+    mutable std::once_flag m_isSkippingKnown;
+    mutable std::optional<PcrePattern> m_skipping;
+};
+
+struct JavaRegex::Patterns
+{
+    // The suffix ends any quoted section or comment that is open at the end of the pattern.
+    explicit Patterns(const QString &translated)
+        : plain(translated), anchoredAtEnd("(?:"_L1 + translated + "\\E(?x)\n)\\z"_L1)
+    {}
+
+    const Matcher plain;
+    const Matcher anchoredAtEnd;
+};
+
 JavaRegex::JavaRegex(const QString &translated)
-    : m_expression(javaLineEnds + translated),
-      m_anchoredAtEnd(javaLineEnds + "(?:"_L1 + translated + "\\E(?x)\n)\\z"_L1)
+    : m_patterns(std::make_shared<const Patterns>(translated))
 {}
 
 Result<JavaRegex> JavaRegex::compile(const QString &pattern)
 {
     JavaRegex regex(PatternTranslator(pattern).translate());
-    const QRegularExpression &expression = regex.m_expression;
-    if (expression.isValid())
+    const std::optional<PcrePattern::Mistake> mistake = regex.m_patterns->plain.pattern().mistake();
+    if (!mistake)
         return regex;
-    const qsizetype offset = expression.patternErrorOffset() - javaLineEnds.size();
     return Error{ErrorCode::Invalid,
-                 u"%1 near index %2"_s.arg(expression.errorString())
-                     .arg(std::clamp<qsizetype>(offset, 0, pattern.size()))};
+                 u"%1 near index %2"_s.arg(mistake->text)
+                     .arg(std::clamp<qsizetype>(mistake->offset, 0, pattern.size()))};
 }
 
-Result<QRegularExpressionMatch> JavaRegex::match(const QString &text, Anchor anchor,
-                                                 qsizetype from) const
+int JavaRegex::groupCount() const
 {
-    return checkedMatch(anchor == Anchor::Both ? m_anchoredAtEnd : m_expression, text, from,
-                        anchor == Anchor::None ? QRegularExpression::NoMatchOption
-                                               : QRegularExpression::AnchorAtOffsetMatchOption);
+    return m_patterns->plain.pattern().groupCount();
 }
 
-// QRegularExpressionMatchIterator is unsuitable: it becomes invalid after an empty match at the end
-// of the text, just as it does on a failure. Validating the text again would take quadratic time.
-Result<QRegularExpressionMatch> JavaRegex::next(const QString &text,
-                                                const QRegularExpressionMatch &previous) const
+Result<JavaRegexMatch> JavaRegex::match(const QString &text, Anchor anchor, qsizetype from) const
 {
-    const qsizetype from = previous.capturedEnd() + (previous.capturedLength() == 0 ? 1 : 0);
-    return checkedMatch(m_expression, text, from,
-                        QRegularExpression::DontCheckSubjectStringMatchOption);
+    using enum PcrePattern::Search;
+    return (anchor == Anchor::Both ? m_patterns->anchoredAtEnd : m_patterns->plain)
+        .match(text, from, anchor == Anchor::None ? First : Anchored);
+}
+
+Result<JavaRegexMatch> JavaRegex::next(const QString &text, const JavaRegexMatch &previous) const
+{
+    const qsizetype from = previous.capturedEnd() + (previous.capturedView().isEmpty() ? 1 : 0);
+    return m_patterns->plain.match(text, from, PcrePattern::Search::Next);
 }
 
 Result<bool> JavaRegex::matches(const QString &text) const
 {
-    ASSIGN_OR_RETURN(const QRegularExpressionMatch result, match(text, Anchor::Both));
+    ASSIGN_OR_RETURN(const JavaRegexMatch result, match(text, Anchor::Both));
     return result.hasMatch();
 }
 
-Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpressionMatch &match)
+Result<QString> JavaRegex::expand(const QString &replacement, const JavaRegexMatch &match) const
 {
     const Budget::Scope scope;
     QString result;
@@ -302,8 +335,9 @@ Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpr
         const QChar c = rest[0];
         rest = rest.sliced(1);
         if (c == u'$') {
-            ASSIGN_OR_RETURN(const int group, takeGroupReference(rest, match.regularExpression()));
-            Budget::charge(2 * match.capturedLength(group));
+            ASSIGN_OR_RETURN(const int group,
+                             takeGroupReference(rest, m_patterns->plain.pattern()));
+            Budget::charge(2 * match.capturedView(group).size());
             result += match.capturedView(group);
             if (result.size() > maxReplacedLength)
                 return resultSizeError();

@@ -224,12 +224,12 @@ private:
                        std::vector<Attachment> &attachments) const
     {
         const QString &text = content.text();
-        const int group = rule.pattern.expression().captureCount();
+        const int group = rule.pattern.groupCount();
         QString rest;
         qsizetype done = 0;
-        Result<QRegularExpressionMatch> result = rule.pattern.match(text);
+        Result<JavaRegexMatch> result = rule.pattern.match(text);
         for (; result && result->hasMatch(); result = rule.pattern.next(text, *result)) {
-            const QRegularExpressionMatch &match = *result;
+            const JavaRegexMatch &match = *result;
             const QStringView found = match.capturedView(group);
             if (found.trimmed().isEmpty() || match.capturedStart(group) < done)
                 continue;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>

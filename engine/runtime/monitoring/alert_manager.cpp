@@ -13,6 +13,7 @@
 #include "engine/workspace/event_log.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 #include <algorithm>
 

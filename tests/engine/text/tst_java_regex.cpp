@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/text/java_regex.h"
 #include "tests/support/test_main.h"
@@ -74,6 +75,26 @@ private Q_SLOTS:
             QVERIFY(!regex.matches(u"ab\n"_s).value());
             QVERIFY(!regex.matches(u"cab"_s).value());
         }
+    }
+
+    void aBudgetEndsALongMatch()
+    {
+        // The first is slow over all starting positions, and the second from a single one.
+        for (const QString &pattern : {u"\\s+[xy]"_s, u"^\\s*\\s*[xy]"_s}) {
+            const JavaRegex regex = JavaRegex::compile(pattern).value();
+            const Result<void> done = withinBudget(
+                {.processorTime = std::chrono::milliseconds(50)}, 0, {},
+                [&] { std::ignore = regex.match(QString(1'000'000, u' ')); });
+            QVERIFY2(!done && done.error().code == ErrorCode::Timeout, qPrintable(pattern));
+        }
+    }
+
+    void aLongTextMayBacktrackAsOftenAsAShortOne()
+    {
+        const QString text = QString(1'000'000, u'a') + u"bc"_s;
+        const Budget budget({}, 0, {});
+        const auto match = JavaRegex::compile(u"(\\w*?)bc"_s)->match(text);
+        QCOMPARE(match.value().capturedEnd(1), 1'000'000);
     }
 
     void reportsTheBacktrackingLimit()
