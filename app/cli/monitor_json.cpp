@@ -189,6 +189,8 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
                         {u"connectors"_s, connectors}};
         if (!channel.connectors.empty() && channel.connectors.front().isRetrying)
             row.insert(u"sourceFailing"_s, true);
+        if (!channel.problem.isEmpty())
+            row.insert(u"problem"_s, channel.problem);
         if (!channel.storageProblem.isEmpty())
             row.insert(u"storageProblem"_s, channel.storageProblem);
         if (!channel.waitingFor.empty())

@@ -7,6 +7,7 @@ millrace_add_module(millrace_base
         spdlog::spdlog
         PkgConfig::libcrypto
     SOURCES
+        abandoned_thread.cpp
         actor.cpp
         blob.cpp
         budget.cpp

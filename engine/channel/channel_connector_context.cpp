@@ -133,7 +133,11 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
         return outcome.value->response;
     }
     Response response = failure(outcome.failure->text(transport));
-    response.status = responses.failureStatus;
+    // Another attempt would hang too, and a Java call that is still running may yet deliver.
+    if (outcome.failure->kind == ScriptFailure::Kind::Abandoned)
+        response.retry = SendRetry::Never;
+    else
+        response.status = responses.failureStatus;
     response.errorLocation = outcome.failure->location;
     return response;
 }

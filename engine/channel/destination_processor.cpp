@@ -144,9 +144,9 @@ DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
             storeWarnings(*processed->last);
         return std::move(*processed);
     }
-    if (halted())
+    if (isInterrupted())
         return {Outcome::Lost, std::nullopt};
-    QString reason = done.error().message;
+    QString reason = m_abandonment.isEmpty() ? done.error().message : m_abandonment;
     if (m_wasDelivered || m_stored == MessageStatus::Pending)
         reason.prepend(u"The message was sent, but its response cannot be processed. "_s);
     m_message.responseMap.insert(responseKey(m_message.metaDataId),
@@ -169,7 +169,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     if (transformsInQueue() && !m_destination.sendsDirectly())
         return queueUnsent();
     const auto verdict = transform();
-    if (verdict == FilterTransformer::Verdict::Failed && halted())
+    if (verdict == FilterTransformer::Verdict::Failed && isInterrupted())
         return {Outcome::Lost, std::nullopt}; // the row stays RECEIVED
     if (verdict != FilterTransformer::Verdict::Accepted)
         return endWithoutSend(verdict);
@@ -217,7 +217,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         m_message.deferredTransformed.reset();
         m_message.encoded.reset();
         const auto verdict = transform();
-        if (verdict == FilterTransformer::Verdict::Failed && halted())
+        if (verdict == FilterTransformer::Verdict::Failed && isInterrupted())
             return {Outcome::Lost, std::nullopt};
         if (verdict != FilterTransformer::Verdict::Accepted)
             return endWithoutSend(verdict);
@@ -255,11 +255,18 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     return endSent(std::move(response));
 }
 
+ScriptContext DestinationProcessor::newScriptContext()
+{
+    ScriptContext context = scriptContext(m_compiled, m_message, m_processing, m_pending);
+    context.abandonment = &m_abandonment;
+    return context;
+}
+
 FilterTransformer::Verdict DestinationProcessor::transform()
 {
     const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Transformer,
                                               m_message);
-    ScriptContext context = scriptContext(m_compiled, m_message, m_processing, m_pending);
+    ScriptContext context = newScriptContext();
     const auto verdict = m_destination.filterTransformer().run(m_message, context,
                                                                m_compiled.storage);
     fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
@@ -307,9 +314,7 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.message = &m_message;
     outgoing.durability = m_processing.outputDurability;
     outgoing.trail = m_processing.trail;
-    outgoing.scriptScope = [this] {
-        return scriptContext(m_compiled, m_message, m_processing, m_pending);
-    };
+    outgoing.scriptScope = [this] { return newScriptContext(); };
     return outgoing;
 }
 
@@ -597,7 +602,7 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
     auto verdict = FilterTransformer::Verdict::Accepted;
     if (transformer.isActiveFor(response)) {
         verdict = transformResponse(response);
-        if (verdict == FilterTransformer::Verdict::Failed && halted())
+        if (verdict == FilterTransformer::Verdict::Failed && isInterrupted())
             return {Outcome::Lost, std::nullopt}; // the row stays PENDING
     } else if (auto adjusted = transformer.adjustResponse(response)) {
         response.message = *adjusted;
@@ -653,7 +658,7 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
     const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::ResponseTransformer,
                                               m_message);
     const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
-    ScriptContext context = scriptContext(m_compiled, m_message, m_processing, m_pending);
+    ScriptContext context = newScriptContext();
     if (m_destination.responseTransformer().runOnResponse(m_message, response, context)
         == FilterTransformer::Verdict::Failed) {
         m_message.connectorMap = before.connectorMap;

@@ -76,6 +76,9 @@ private:
             && m_settings.includeFilterTransformer;
     }
     bool halted() const { return m_processing.stop.stop_requested(); }
+    /// Returns whether a failure is to be left for recovery instead of being stored.
+    bool isInterrupted() const { return halted() && m_abandonment.isEmpty(); }
+    ScriptContext newScriptContext();
 
     const CompiledChannel &m_compiled;
     Destination &m_destination;
@@ -87,6 +90,7 @@ private:
     MessageStatus m_stored; ///< The status in the database.
     QStringList m_storedWarnings;
     QStringList m_unsetCredentials; ///< The labels of such settings in the latest properties.
+    QString m_abandonment; ///< See ScriptContext::abandonment.
     bool m_isTransformed = false;
     bool m_wasSendable = false; ///< Whether the last attempt had content that may be sent.
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.

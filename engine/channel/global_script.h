@@ -31,7 +31,7 @@ struct GlobalScriptEnvironment
     ScriptErrorReport report; ///< May be null.
 };
 
-/// Compiles `script` and runs it on the calling thread, until `halted` interrupts it. Fails with
+/// Compiles `script` and runs it, until `halted` interrupts it. Fails with
 /// Invalid if it cannot be started, and with Script if its run fails.
 Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
                              const std::stop_token &halted);

@@ -363,10 +363,11 @@ void MessageProcessor::runSourceStage()
     m_source.processedRaw = m_source.transformed = m_source.encoded = std::nullopt;
     m_source.deferredTransformed.reset();
     m_source.connectorMap = m_source.channelMap = m_source.responseMap = ValueMap();
-    if (halted())
+    if (isInterrupted())
         return;
-    publishError(m_compiled, m_source, ErrorEventType::Serializer, done.error().message);
-    failSource(done.error().message);
+    const QString &reason = m_abandonment.isEmpty() ? done.error().message : m_abandonment;
+    publishError(m_compiled, m_source, ErrorEventType::Serializer, reason);
+    failSource(reason);
 }
 
 // Returns false if it failed (the error is stored) or was halted (nothing is stored).
@@ -379,13 +380,14 @@ bool MessageProcessor::runPreprocessor()
     const ConnectorMessage before = m_source;
     ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
+    context.abandonment = &m_abandonment;
     auto outcome = runPreprocessors(m_compiled, context, m_source.raw->data);
     if (!outcome.failure) {
         if (*outcome.value)
             m_source.processedRaw = Content{std::move(**outcome.value), m_source.raw->dataType};
         return true;
     }
-    if (halted())
+    if (isInterrupted())
         return false;
     m_source = before; // As in OIE, a failed preprocessor's map changes are discarded.
     failSource(outcome.failure->text(u"Preprocessor"_s), outcome.failure->location);
@@ -425,12 +427,13 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
     ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
+    context.abandonment = &m_abandonment;
     switch (m_compiled.sourceFilterTransformer->run(m_source, context, m_compiled.storage)) {
     case FilterTransformer::Verdict::Accepted: m_source.status = MessageStatus::Transformed; break;
     case FilterTransformer::Verdict::Rejected: m_source.status = MessageStatus::Filtered; break;
     case FilterTransformer::Verdict::Failed: m_source.status = MessageStatus::Error; break;
     }
-    if (halted())
+    if (isInterrupted())
         return; // Discard the result; the row stays RECEIVED for recovery.
     if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
         if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
@@ -616,8 +619,10 @@ void MessageProcessor::finish()
         context.maps.connector = nullptr;
         context.maps.channelIsReadOnly = true;
         context.message = &whole;
+        m_abandonment.clear();
+        context.abandonment = &m_abandonment;
         auto outcome = runPostprocessors(m_compiled, context);
-        if (halted())
+        if (isInterrupted())
             return;
         if (outcome.failure) {
             m_source.setError(ErrorKind::Postprocessor, outcome.failure->text(u"Postprocessor"_s),

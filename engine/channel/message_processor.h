@@ -90,6 +90,8 @@ private:
     Message wholeMessage() const;
     std::vector<MetaDataId> destinationSet() const;
     bool halted() const { return m_processing.stop.stop_requested(); }
+    /// Returns whether the result of the script that has just run is to be left for recovery.
+    bool isInterrupted() const { return halted() && m_abandonment.isEmpty(); }
 
     const CompiledChannel &m_compiled;
     WorkerPool &m_pool;
@@ -108,6 +110,7 @@ private:
     std::optional<Response> m_response;
     bool m_finished = false; ///< Whether T4 has been submitted.
     bool m_contentRemoved = false;
+    QString m_abandonment; ///< See ScriptContext::abandonment.
 };
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/metrics/process_metrics.h"
 
+#include "engine/base/abandoned_thread.h"
 #include "engine/base/literals.h"
 #include "engine/metrics/metrics_text.h"
 
@@ -26,6 +27,8 @@ void addProcessMetrics(MetricsText &text)
         text.add("process_resident_memory_bytes", "Resident memory size.", {},
                  field(24) * double(::sysconf(_SC_PAGESIZE)));
     }
+    text.add("millrace_abandoned_threads", "Abandoned scripts that are still running.", {},
+             qint64(AbandonedThread::all().size()));
     if (DIR *folder = ::opendir("/proc/self/fd")) {
         qint64 count = -1; // Without the descriptor of `folder`.
         while (const dirent *entry = ::readdir(folder))

@@ -27,6 +27,7 @@ millrace_add_module(millrace_runtime UNITY_PER_FOLDER
         messaging/workspace_as4.cpp
         messaging/workspace_publisher.cpp
         missing_secrets.cpp
+        monitoring/abandoned_scripts.cpp
         monitoring/alert_manager.cpp
         monitoring/alert_queue.cpp
         monitoring/disk_monitor.cpp

@@ -7,6 +7,7 @@
 #include "engine/channel/global_script.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/model/script_text.h"
+#include "engine/runtime/monitoring/abandoned_scripts.h"
 
 #include <QDateTime>
 
@@ -141,7 +142,7 @@ void GlobalScripts::run(const QString &place, CodeContext codeContext, const QSt
                                               {m_workspace.scriptLimits(),
                                                codeTemplatesOf(libraries),
                                                m_workspace.locatedResources(),
-                                               {},
+                                               {.onAbandoned = reportAbandonedScriptsTo(m_events)},
                                                m_globalMap,
                                                m_workspace.configurationValues().current(),
                                                m_services,

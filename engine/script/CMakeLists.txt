@@ -49,6 +49,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/codec_natives.cpp
         host/database_natives.cpp
         host/host.cpp
+        host/long_arrays.cpp
         host/mail_natives.cpp
         host/map_object.cpp
         host/message_object.cpp
@@ -101,6 +102,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         script_program.cpp
         script_realm.cpp
         script_reference.cpp
+        script_thread.cpp
         shared_map.cpp
         sharing/map_values.cpp
         sharing/method_call.cpp

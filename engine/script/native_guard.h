@@ -8,6 +8,7 @@
 /// runtime.
 
 #include "engine/base/budget.h"
+#include "engine/script/tether.h"
 
 #include <array>
 #include <bit>
@@ -41,6 +42,7 @@ struct Guard<function>
         // QuickJS polls for interrupts only every few thousand calls, however long they take.
         constexpr qint64 stepsPerCall = 1024;
         try {
+            const Tether::Hold hold;
             const Budget::Scope scope; // The result moves to the script's heap.
             Budget::spend(stepsPerCall);
             return function(context, arguments...);
@@ -54,7 +56,8 @@ struct Guard<function>
     }
 };
 
-/// A callback that calls `function` and ends the script if memory or the Budget runs out.
+/// A callback that calls `function` and ends the script if memory or the Budget runs out. An
+/// abandoned script cannot call it.
 template<auto function>
 inline constexpr auto guarded = &Guard<function>::call;
 

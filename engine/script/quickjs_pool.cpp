@@ -43,7 +43,8 @@ QuickJsPool::~QuickJsPool()
 }
 
 QuickJsPool::Lease::Lease(QuickJsPool &pool)
-    : m_pool(pool), m_control(&pool.m_stop, pool.m_limits.timeout), m_realm(pool.acquireRealm())
+    : m_pool(pool), m_stop(pool.m_stop), m_control(m_stop.get(), pool.m_limits.timeout),
+      m_realm(pool.acquireRealm())
 {
     m_control.restart(); // Creating a realm does not count against the script.
 }
@@ -121,12 +122,26 @@ ScriptFailure noRealmFailure()
 JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
 {
     JSContext *context = realm.context();
-    const JSValueConst ofRun = realm.functionsOfRun(functions);
-    if (JS_IsException(ofRun))
-        return JS_EXCEPTION;
-    const js::Owned function(context, JS_GetPropertyUint32(context, ofRun, uint32_t(index)));
-    js::Owned result(context, JS_Call(context, function, JS_UNDEFINED, 0, nullptr));
-    return result.isException() || realm.finishJobs() ? result.release() : JS_EXCEPTION;
+    const auto call = [&] {
+        const JSValueConst ofRun = realm.functionsOfRun(functions);
+        if (JS_IsException(ofRun))
+            return js::Owned(context, JS_EXCEPTION);
+        const js::Owned function(context, JS_GetPropertyUint32(context, ofRun, uint32_t(index)));
+        js::Owned result(context, JS_Call(context, function, JS_UNDEFINED, 0, nullptr));
+        return result.isException() || realm.finishJobs() ? std::move(result)
+                                                          : js::Owned(context, JS_EXCEPTION);
+    };
+    return Tether::abandonable(call).release();
+}
+
+QString abandonmentText(ScriptThread::Overrun overrun)
+{
+    QString reason = u"The script did not react to a halt"_s;
+    if (overrun == ScriptThread::Overrun::Timeout)
+        reason = ScriptRealm::interruptionText(ScriptFailure::Kind::TimedOut);
+    else if (overrun == ScriptThread::Overrun::ProcessorTime)
+        reason = u"The script took longer than the Message time limit (messageSeconds)"_s;
+    return reason + u". It could not be interrupted, and was abandoned."_s;
 }
 
 // Converts a script's result to text: XML as markup, null as "null".
@@ -136,6 +151,13 @@ std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
         return e4x::xmlToText(context, value);
     QByteArray text;
     return js::toUtf8(context, value, text) ? std::optional(text) : std::nullopt;
+}
+
+// Like outgoingText(), which may call the user's toJSON() or toString().
+std::optional<QByteArray> outgoingResult(ScriptRealm &realm, JSValueConst value)
+{
+    const auto convert = [&] { return outgoingText(realm.host(), value); };
+    return e4x::isXmlValue(value) ? convert() : Tether::abandonable(convert);
 }
 
 // The serialized message as `msg`.
@@ -233,7 +255,7 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
         return std::nullopt;
     if (isAbsent(result))
         return std::optional<QByteArray>();
-    const std::optional<QByteArray> text = outgoingText(realm.host(), result);
+    const std::optional<QByteArray> text = outgoingResult(realm, result);
     return text ? std::optional(text) : std::nullopt;
 }
 
@@ -281,24 +303,78 @@ Result<ScriptId, CompileError> QuickJsPool::compileScript(const QString &name,
     return isEmptyScript(script) ? ScriptId() : compile(name, script, context);
 }
 
+// Scripts that do not belong to a message, such as a JavaScript Reader's, are limited only by the
+// script timeout.
+std::chrono::milliseconds QuickJsPool::processorTimeOf(ScriptStage stage) const
+{
+    const bool isTimed = stage != ScriptStage::Lifecycle && stage != ScriptStage::Reader;
+    return isTimed ? m_limits.message.processorTime : std::chrono::milliseconds(0);
+}
+
+// Returns a failure unless `task` has run to its end.
+std::optional<ScriptFailure> QuickJsPool::runOnScriptThread(std::function<void()> task,
+                                                            const CompiledScript *script,
+                                                            const ScriptContext &context,
+                                                            ScriptStage stage)
+{
+    std::unique_ptr<ScriptThread> thread;
+    if (const std::lock_guard lock(m_mutex); !m_idleThreads.empty()) {
+        thread = std::move(m_idleThreads.back());
+        m_idleThreads.pop_back();
+    }
+    if (!thread && !(thread = ScriptThread::start()))
+        return ScriptFailure{
+            ScriptFailure::Kind::OutOfMemory, u"The system allows no more threads"_s, {}, {}};
+    const RealmLoan loan; // The caller may be a script too.
+    const QString name = script ? script->name : QString();
+    const std::optional<ScriptThread::Overrun> overrun = thread->run(
+        std::move(task), {*m_stop, processorTimeOf(stage)}, {context.channelId, name});
+    if (!overrun) {
+        const std::lock_guard lock(m_mutex);
+        m_idleThreads.push_back(std::move(thread));
+        return std::nullopt;
+    }
+    const ScriptFailure failure{
+        ScriptFailure::Kind::Abandoned, abandonmentText(*overrun), {}, {}, false, name};
+    if (context.abandonment)
+        *context.abandonment = failure.message;
+    if (m_options.onAbandoned)
+        m_options.onAbandoned(context, failure);
+    return failure;
+}
+
 template<typename T, typename Body>
 ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptStage stage,
                                   const char *loggerName, Body body)
 {
-    if (m_stop)
+    if (*m_stop)
         return {std::nullopt,
                 ScriptFailure{ScriptFailure::Kind::Stopped, u"Scripts are stopped"_s, {}, {}}};
+    ScriptOutcome<T> outcome;
+    const auto task = [&] {
+        ScriptOutcome<T> ended = runOnThisThread<T>(id, context, stage, loggerName, body);
+        if (!Tether::isCurrentCut())
+            outcome = std::move(ended);
+    };
+    if (std::optional<ScriptFailure> failure = runOnScriptThread(task, find(id), context, stage))
+        return {std::nullopt, std::move(failure)};
+    return outcome;
+}
+
+// Once the run has been abandoned, neither the arguments nor the pool may be used.
+template<typename T, typename Body>
+ScriptOutcome<T> QuickJsPool::runOnThisThread(ScriptId id, ScriptContext &context,
+                                              ScriptStage stage, const char *loggerName,
+                                              const Body &body)
+{
     const Lease realm(*this);
     if (!realm)
         return {std::nullopt, noRealmFailure()};
 
     const CompiledScript *script = find(id);
-    // Native functions and maps use memory outside the script's heap. Scripts that do not belong to
-    // a message, such as a JavaScript Reader's, are limited only by the script timeout.
+    // Native functions and maps use memory outside the script's heap.
     const ConnectorMessage *current = context.connectorMessage;
-    const bool isTimed = stage != ScriptStage::Lifecycle && stage != ScriptStage::Reader;
-    Budget budget({qint64(m_limits.memoryBytes),
-                   isTimed ? m_limits.message.processorTime : std::chrono::milliseconds(0),
+    Budget budget({qint64(m_limits.memoryBytes), processorTimeOf(stage),
                    "Script memory limit (scriptMegabytes)"},
                   current && current->raw ? current->raw->data.size() : 0, RunControl::shouldStop);
     if (current && current->response)
@@ -328,6 +404,12 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
             outcome.value = body(*realm, script, functions);
     } catch (const std::bad_alloc &) {
         js::throwExhausted(realm->context());
+    }
+    if (Tether::isCurrentCut()) {
+        realm->invalidate();
+        realm->endRun();
+        realm->host().end();
+        return {};
     }
     if (!outcome.value)
         outcome.failure = realm->takeFailure(script ? script->program : noProgram);
@@ -410,7 +492,7 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     if (input.outboundTemplate ? input.templateView : input.messageView)
         output.lazyMessage = e4x::xmlToLazyXml(outgoing);
     std::optional<QByteArray> text = output.lazyMessage ? QByteArray()
-                                                        : outgoingText(realm.host(), outgoing);
+                                                        : outgoingResult(realm, outgoing);
     if (!text || !e4x::checkXmlLimits(context))
         return std::nullopt;
     output.message = std::move(*text);
@@ -539,7 +621,7 @@ ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptC
                 || (context.extracted
                     && !readAttachmentList(realm.context(), list, *context.extracted)))
                 return std::nullopt;
-            return outgoingText(realm.host(), result);
+            return outgoingResult(realm, result);
         });
 }
 

@@ -5,6 +5,7 @@
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
 #include "engine/script/script_realm.h"
+#include "engine/script/script_thread.h"
 
 #include <deque>
 #include <mutex>
@@ -13,9 +14,9 @@ namespace millrace {
 
 /// Implements ScriptPool with QuickJS; create it with ScriptPool::create().
 ///
-/// Each run leases an idle ScriptRealm or creates one, so the pool grows to the peak number of
-/// concurrent runs. Compile errors are Invalid, and run errors are returned as a ScriptFailure.
-/// Thread-safe; no lock is held while a script runs.
+/// Each run takes an idle ScriptThread and ScriptRealm or creates them, so the pool grows to the
+/// peak number of concurrent runs. Compile errors are Invalid, and run errors are returned as a
+/// ScriptFailure. Thread-safe; no lock is held while a script runs.
 class QuickJsPool final : public ScriptPool
 {
 public:
@@ -50,15 +51,15 @@ public:
     ScriptOutcome<ScriptVerdict> runAuthenticator(ScriptId id, ScriptContext &context) override;
     ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) override;
 
-    void requestStop() override { m_stop = true; }
-    void reset() override { m_stop = false; }
+    void requestStop() override { *m_stop = true; }
+    void reset() override { *m_stop = false; }
 
 private:
     /// A run and its realm, which returns to the pool on destruction.
     class Lease
     {
     public:
-        /// `pool` must outlive this object.
+        /// `pool` must outlive this object, unless the realm is invalidated.
         explicit Lease(QuickJsPool &pool);
         ~Lease();
         Lease(const Lease &) = delete;
@@ -70,6 +71,7 @@ private:
 
     private:
         QuickJsPool &m_pool;
+        const std::shared_ptr<const std::atomic<bool>> m_stop;
         RunControl m_control;
         std::shared_ptr<ScriptRealm> m_realm;
     };
@@ -77,6 +79,13 @@ private:
     template<typename T, typename Body>
     ScriptOutcome<T> run(ScriptId id, ScriptContext &context, ScriptStage stage,
                          const char *loggerName, Body body);
+    template<typename T, typename Body>
+    ScriptOutcome<T> runOnThisThread(ScriptId id, ScriptContext &context, ScriptStage stage,
+                                     const char *loggerName, const Body &body);
+    std::optional<ScriptFailure> runOnScriptThread(std::function<void()> task,
+                                                   const CompiledScript *script,
+                                                   const ScriptContext &context, ScriptStage stage);
+    std::chrono::milliseconds processorTimeOf(ScriptStage stage) const;
 
     template<typename... Source>
     Result<ScriptId, CompileError> compile(const Source &...source);
@@ -95,9 +104,11 @@ private:
     const std::vector<CodeTemplate> m_templates;
     const std::optional<ClassPath> m_jvm;
     const ScriptPoolOptions m_options; ///< Its runtime code is set.
-    std::atomic<bool> m_stop = false;
+    /// Shared with the runs, because an abandoned one outlives the pool.
+    const std::shared_ptr<std::atomic<bool>> m_stop = std::make_shared<std::atomic<bool>>();
     mutable std::mutex m_mutex;
     std::vector<std::shared_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
+    std::vector<std::unique_ptr<ScriptThread>> m_idleThreads; // guarded by m_mutex
     /// Guarded by m_mutex. Entries are immutable.
     std::deque<CompiledScript> m_scripts;
 };

@@ -165,6 +165,9 @@ struct ScriptContext
     Durability fileDurability = Durability::Durable;
     ProcessedRows processedRows = {}; ///< `$()` searches the row after all maps.
     const char *loggerName = nullptr; ///< If set, replaces the name that the kind of run implies.
+    /// If set, receives the reason when the script is abandoned. A halt must then not leave the
+    /// message for recovery, where it would hang again.
+    QString *abandonment = nullptr;
 
     void reportError(ErrorEventType type, const QString &error) const
     {

@@ -28,7 +28,8 @@ class ScriptTrace;
 /// Describes why a script run produced no result.
 struct ScriptFailure
 {
-    enum class Kind { Threw, SyntaxError, TimedOut, OutOfMemory, Stopped };
+    /// An Abandoned script has ignored a halt or a time limit, and may still be running.
+    enum class Kind { Threw, SyntaxError, TimedOut, OutOfMemory, Stopped, Abandoned };
     Kind kind = Kind::Threw;
     QString message; ///< For example, "TypeError: x is undefined".
     SourceLocation location; ///< The innermost position in the user's code, if known.
@@ -59,6 +60,8 @@ struct ScriptPoolOptions
     /// Saves the pool from compiling the script API, which takes longer than most scripts do.
     std::shared_ptr<RuntimeCode> runtimeCode = {};
     std::shared_ptr<ScriptTrace> trace = {}; ///< Set for a preview.
+    /// Called by the caller of a script that was abandoned, with the script's name and the reason.
+    std::function<void(const ScriptContext &, const ScriptFailure &)> onAbandoned = {};
 };
 
 /// The rules and steps of one connector, which are compiled together.

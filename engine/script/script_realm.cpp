@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/script/host/long_arrays.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/trace/tracing.h"
 
@@ -13,7 +14,9 @@ namespace {
 // The heap size above which the cycle collector runs.
 constexpr size_t garbageThreshold = 4u << 20;
 
-QString interruptionText(ScriptFailure::Kind kind)
+} // namespace
+
+QString ScriptRealm::interruptionText(ScriptFailure::Kind kind)
 {
     switch (kind) {
     case ScriptFailure::Kind::TimedOut:
@@ -24,8 +27,6 @@ QString interruptionText(ScriptFailure::Kind kind)
     default: return u"The script was stopped"_s;
     }
 }
-
-} // namespace
 
 std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
                                                  const std::optional<ClassPath> &jvm,
@@ -38,7 +39,7 @@ std::shared_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
     JS_SetGCThreshold(realm->m_runtime, garbageThreshold);
     JS_SetInterruptHandler(realm->m_runtime, interruptHandler, realm.get());
     realm->m_context = JS_NewContext(realm->m_runtime);
-    if (!realm->m_context)
+    if (!realm->m_context || !guardLongArrays(realm->m_context))
         return nullptr;
     realm->m_xmlLimits.maxBytes = limits.memoryBytes;
     realm->m_xmlLimits.shouldStop = RunControl::shouldStop;

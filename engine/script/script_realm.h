@@ -33,6 +33,8 @@ public:
                                                const std::optional<ClassPath> &jvm,
                                                const ScriptPoolOptions &options);
     static QString noMemoryText() { return u"There is not enough memory to run a script"_s; }
+    /// Explains a failure of the kind TimedOut, OutOfMemory or Stopped.
+    static QString interruptionText(ScriptFailure::Kind kind);
     ~ScriptRealm();
     ScriptRealm(const ScriptRealm &) = delete;
     ScriptRealm &operator=(const ScriptRealm &) = delete;

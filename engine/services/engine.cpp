@@ -24,6 +24,7 @@
 #include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/runtime/messaging/workspace_as4.h"
 #include "engine/runtime/messaging/workspace_publisher.h"
+#include "engine/runtime/monitoring/abandoned_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/runtime/monitoring/disk_monitor.h"
 #include "engine/runtime/monitoring/heartbeat.h"
@@ -216,7 +217,8 @@ struct Engine::Components
                 .scriptServices = scriptServices(),
                 .waits = waits,
                 .attempts = &attempts,
-                .scriptPool = {std::make_shared<RuntimeCode>()}};
+                .scriptPool = {.runtimeCode = std::make_shared<RuntimeCode>(),
+                               .onAbandoned = reportAbandonedScriptsTo(events)}};
     }
 
     const EngineOptions options;

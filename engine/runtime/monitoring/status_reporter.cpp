@@ -6,6 +6,7 @@
 #include "engine/channel/spi/retrying_source.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/monitoring/abandoned_scripts.h"
 #include "engine/runtime/monitoring/store_monitor.h"
 #include "engine/store/message_store.h"
 #include "engine/workspace/channel_repository.h"
@@ -97,7 +98,7 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.enabled = saved.enabled;
     result.needsReview = m_repository.needsReview(saved.id);
     result.storageMode = saved.storageMode;
-    result.problem = entry.problem;
+    result.problem = entry.problem.isEmpty() ? abandonedScriptsProblem(saved.id) : entry.problem;
     result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);
     result.lastMessageDate = entry.lastMessageDate;
     result.deployedDate = entry.deployment.date;

@@ -57,7 +57,13 @@ public:
     template<typename Work>
     std::invoke_result_t<Work, ScriptDatabase &> use(Work work, std::chrono::seconds timeout = {})
     {
-        const RealmLoan loan;
+        return withRealmLent([&] { return useInTurn(work, timeout); });
+    }
+
+private:
+    template<typename Work>
+    std::invoke_result_t<Work, ScriptDatabase &> useInTurn(Work &work, std::chrono::seconds timeout)
+    {
         std::unique_lock lock(m_mutex, std::defer_lock);
         // ThreadSanitizer does not see a lock that is taken with the steady clock.
         while (!lock.try_lock_until(std::chrono::system_clock::now() + RunControl::pollInterval)) {
@@ -72,7 +78,6 @@ public:
         return result;
     }
 
-private:
     AccessKind m_kind = AccessKind::Network;
     bool m_isSandboxed = false;
     std::timed_mutex m_mutex;

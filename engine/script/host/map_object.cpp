@@ -753,7 +753,10 @@ void storeLiveValues(Host &host, LiveValues after)
     // Conversion can call a script's toString(), which can add entries, so move the values out
     // first.
     std::vector<LiveValue> live;
-    live.swap(host.run()->live);
+    if (Tether::isCurrentCut()) // The maps may be gone, and the error is of no use to anyone.
+        JS_FreeValue(context, JS_GetException(context));
+    else
+        live.swap(host.run()->live);
     for (LiveValue &entry : live) {
         MapAccess map(context, entry.map, entry.section);
         if (!map.isWritable())

@@ -369,6 +369,7 @@ private:
 
     std::optional<jobject> asPartOf(const Caller &caller) const
     {
+        const Tether::Hold hold(caller.control->tether());
         Host &host = caller.realm->host();
         host.switchScope(caller.control);
         const auto back = qScopeGuard([&] { host.switchScope(RunControl::current()); });
@@ -474,15 +475,17 @@ JSValue JvmBridge::perform(JSValueConst request)
     if (!encoded)
         return JS_EXCEPTION;
     jobject reply = nullptr;
-    {
+    const QString failure = Tether::abandonable([&] {
         const Caller caller{&m_realm, host.scope().control, host.runNumber(),
                             std::chrono::steady_clock::now()};
         const QScopedValueRollback ofRealm(m_caller, &caller), ofThread(s_caller, &caller);
         const RealmLoan loan;
-        const InterruptibleCall call(env, RunControl::current()->stopTest());
-        reply = env->CallObjectMethod(m_java->bridge, names->perform, *encoded);
-    }
-    const QString failure = jni::takeException(env);
+        {
+            const InterruptibleCall call(env, RunControl::current()->stopTest());
+            reply = env->CallObjectMethod(m_java->bridge, names->perform, *encoded);
+        }
+        return jni::takeException(env);
+    });
     if (RunControl::shouldStop())
         return throwInterrupted(context);
     return failure.isNull() ? conversion.toScript(reply) : throwUnavailable(context, failure);

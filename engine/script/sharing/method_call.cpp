@@ -28,7 +28,7 @@ Result<std::optional<Value>> callInRealm(ScriptRealm &realm, const PortableValue
 {
     const RealmVisit visit(realm, RealmGate::Purpose::Access);
     if (!visit)
-        return Error{ErrorCode::Stopped,
+        return Error{RunControl::shouldStop() ? ErrorCode::Stopped : ErrorCode::Invalid,
                      u"the object could not be used within the script limits"_s};
     JSContext *context = realm.context();
     const js::Owned list(context, JS_NewArray(context));

@@ -90,14 +90,31 @@ JSValue ObjectExchange::callHelper(const char *name, std::vector<JSValue> argume
                      arguments.data());
 }
 
+std::optional<std::vector<js::Owned>> ObjectExchange::unpackAll(const PortableValue::Recipe &values)
+{
+    std::vector<js::Owned> unpacked;
+    for (const PortableValue &value : values) {
+        if (unpacked.emplace_back(m_realm.context(), unpack(value)).isException())
+            return std::nullopt;
+    }
+    return unpacked;
+}
+
 JSValue ObjectExchange::applyHelper(const char *name, const PortableValue::Recipe &arguments)
 {
-    std::vector<js::Owned> values;
-    for (const PortableValue &argument : arguments) {
-        if (values.emplace_back(m_realm.context(), unpack(argument)).isException())
-            return JS_EXCEPTION;
-    }
-    return callHelper(name, {values.begin(), values.end()});
+    const auto values = unpackAll(arguments);
+    return values ? callHelper(name, {values->begin(), values->end()}) : JS_EXCEPTION;
+}
+
+// Runs the operation of a visitor, which may be a function of the user's.
+js::Owned ObjectExchange::perform(const PortableValue::Recipe &arguments)
+{
+    const auto values = unpackAll(arguments);
+    return Tether::abandonable([&] {
+        return js::Owned(m_realm.context(),
+                         values ? callHelper("perform", {values->begin(), values->end()})
+                                : JS_EXCEPTION);
+    });
 }
 
 std::optional<PortableValue> ObjectExchange::pack(JSValueConst value)
@@ -338,7 +355,7 @@ JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc,
                                JS_ToBool(context, argv[0]) ? RealmGate::Purpose::UserFunction
                                                            : RealmGate::Purpose::Access);
         visit) {
-        const js::Owned value(owner.context(), owner.exchange().applyHelper("perform", arguments));
+        const js::Owned value = owner.exchange().perform(arguments);
         if (!value.isException())
             result = owner.exchange().pack(value);
         if (!result) {
@@ -346,6 +363,8 @@ JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc,
             if (!js::toUtf8(owner.context(), error, reason))
                 JS_FreeValue(owner.context(), JS_GetException(owner.context()));
         }
+    } else {
+        reason = "an abandoned script is using its runtime; redeploy the channel that made it";
     }
     // What the operation itself throws is part of the result.
     if (result)

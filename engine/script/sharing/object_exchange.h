@@ -131,7 +131,9 @@ private:
     std::optional<PortableValue::Recipe> packAll(JSValueConst array);
     JSValue unpackCopy(const Value &value);
     JSValue unpackReference(const PortableValue::Reference &object);
+    std::optional<std::vector<js::Owned>> unpackAll(const PortableValue::Recipe &values);
     JSValue applyHelper(const char *name, const PortableValue::Recipe &arguments);
+    js::Owned perform(const PortableValue::Recipe &arguments);
 
     static constexpr size_t fewProxies = 64;
     static constexpr size_t maxRecent = 32;

@@ -39,7 +39,8 @@ bool RealmGate::enter(const RunControl &run, Purpose purpose)
         lock.unlock();
         const bool isStopped = RunControl::shouldStop();
         lock.lock();
-        if (isStopped) {
+        const RunControl *holder = m_isHeld ? m_entries.back().run : nullptr;
+        if (isStopped || (holder && holder->isAbandoned())) {
             --m_waiting;
             return false;
         }

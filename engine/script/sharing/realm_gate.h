@@ -23,7 +23,8 @@ public:
     /// Enters if no run is inside, not even one that has lent the realm. `run` may be null if
     /// the realm will not be lent.
     bool enterIfEmpty(const RunControl *run);
-    /// Waits for admission. Returns false if `run`, which is the calling thread's, has to stop.
+    /// Waits for admission. Returns false if `run`, which is the calling thread's, has to stop,
+    /// or if an abandoned run is using the realm.
     bool enter(const RunControl &run, Purpose purpose);
     void leave();
 

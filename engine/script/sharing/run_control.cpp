@@ -42,16 +42,30 @@ RealmLoan::RealmLoan() : m_run(RunControl::current()), m_realm(m_run ? m_run->re
 
 RealmLoan::~RealmLoan()
 {
+    reclaim();
+}
+
+void RealmLoan::end()
+{
+    Tether::abandonable([this] { return reclaim(); });
+}
+
+// Returns whether the realm was still lent.
+bool RealmLoan::reclaim()
+{
     if (!m_realm)
-        return;
+        return false;
     m_realm->gate().reclaim(*m_run);
-    m_run->setRealm(m_realm);
+    m_run->setRealm(std::exchange(m_realm, nullptr));
+    return true;
 }
 
 RunControl::RunControl(const std::atomic<bool> *stop, std::chrono::milliseconds timeout)
     : m_outer(std::exchange(s_current, this)), m_stop(stop), m_timeout(timeout),
       m_stackBase(m_outer ? m_outer->m_stackBase : stackPosition())
 {
+    if (m_tether && !m_outer)
+        m_tether->setWhenCut([this] { releaseLocks(); });
     restart();
 }
 
@@ -61,13 +75,21 @@ void RunControl::restart(std::chrono::milliseconds timeout)
     m_deadline.reset();
     if (timeout.count() > 0)
         m_deadline = std::chrono::steady_clock::now() + timeout;
+    if (m_tether && !m_outer)
+        m_tether->setDeadline(m_deadline.value_or(Tether::Clock::time_point::max()));
 }
 
 RunControl::~RunControl()
 {
-    for (const auto &[locks, key] : m_locks)
-        locks->unlock(key, this);
+    releaseLocks();
     s_current = m_outer;
+}
+
+void RunControl::releaseLocks()
+{
+    for (const auto &[locks, key] : std::exchange(m_locks, {}))
+        locks->unlock(key, this);
+    m_holdsLocks = false;
 }
 
 bool RunControl::shouldStop()
@@ -77,8 +99,9 @@ bool RunControl::shouldStop()
         return false;
     using Kind = ScriptFailure::Kind;
     Budget *const budget = Budget::current();
-    if (run->m_stop ? run->m_stop->load(std::memory_order_relaxed)
-                    : budget && !budget->mayContinue())
+    if (run->isAbandoned()
+        || (run->m_stop ? run->m_stop->load(std::memory_order_relaxed)
+                        : budget && !budget->mayContinue()))
         run->m_interruption = Kind::Stopped;
     else if (run->m_deadline && std::chrono::steady_clock::now() >= *run->m_deadline)
         run->m_interruption = Kind::TimedOut;
@@ -93,7 +116,7 @@ bool RunControl::shouldStop()
 std::function<bool()> RunControl::stopTest() const
 {
     return [this] {
-        return (m_stop && *m_stop)
+        return isAbandoned() || (m_stop && *m_stop)
             || (m_deadline && std::chrono::steady_clock::now() >= *m_deadline);
     };
 }
@@ -124,8 +147,9 @@ RunControl::Locking RunControl::lock(KeyLocks &locks, const QString &key)
         // The holder may have unlocked just before it was blocked, so it is read again.
         if (m_realm->gate().isBlocking(holder) && locks.holder(key) == holder)
             return Locking::Deadlock;
-        const RealmLoan loan;
+        RealmLoan loan;
         locks.waitFor(key, pollInterval);
+        loan.end();
     }
     m_locks.emplace_back(&locks, key);
     m_holdsLocks = true;

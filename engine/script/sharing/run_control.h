@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/script/script_pool.h"
+#include "engine/script/tether.h"
 
 #include <atomic>
 #include <chrono>
@@ -24,21 +25,30 @@ public:
     ~RealmLoan();
     Q_DISABLE_COPY_MOVE(RealmLoan)
 
+    /// Like the destructor, but the run may be abandoned while it waits, and then this throws.
+    void end();
+
 private:
+    bool reclaim();
+
     RunControl *const m_run;
-    ScriptRealm *const m_realm;
+    ScriptRealm *m_realm;
 };
 
-/// Returns the result of the blocking `work`, during which the realm is lent.
+/// Returns the result of the blocking `work`, during which the realm is lent. Throws like
+/// RealmLoan::end().
 template<typename Work>
 auto withRealmLent(Work &&work)
 {
-    const RealmLoan loan;
-    return work();
+    RealmLoan loan;
+    auto result = work();
+    loan.end();
+    return result;
 }
 
 /// The state that follows a script run through all realms that it enters: its stop flag, deadline,
-/// stack limit and locks. Create it on the stack. Only holdsLocks() is thread-safe.
+/// stack limit and locks. Create it on the stack. Only holdsLocks(), isAbandoned() and tether() are
+/// thread-safe.
 class RunControl
 {
 public:
@@ -67,6 +77,10 @@ public:
     /// Returns why shouldStop() has returned true, if it has.
     std::optional<ScriptFailure::Kind> interruption() const { return m_interruption; }
 
+    /// Returns the tether of the run's thread, or null.
+    Tether *tether() const { return m_tether; }
+    bool isAbandoned() const { return m_tether && m_tether->isCut(); }
+
     /// Returns the first call that Millrace could not make; see host/unsupported_calls.h.
     const std::optional<ScriptFailure> &unsupportedCall() const { return m_unsupportedCall; }
     void setUnsupportedCall(std::optional<ScriptFailure> call)
@@ -89,7 +103,10 @@ public:
 private:
     static constinit inline thread_local RunControl *s_current = nullptr;
 
+    void releaseLocks();
+
     const RealmLoan m_outerLoan; ///< For a run that starts within another one.
+    Tether *const m_tether = Tether::current();
     RunControl *const m_outer;
     const std::atomic<bool> *m_stop;
     const std::chrono::milliseconds m_timeout;
