@@ -23,7 +23,8 @@ bool isDamaged(const Result<UserMessage> &message)
 std::optional<qint64> retriesAfter(const Error &error, const Policy &policy)
 {
     constexpr qint64 maxRetriesOfRefusal = 3;
-    if (error.code == ErrorCode::Invalid || error.code == ErrorCode::Script)
+    if (error.code == ErrorCode::Invalid || error.code == ErrorCode::Script
+        || error.code == ErrorCode::Exhausted)
         return std::min(policy.retry.count, maxRetriesOfRefusal);
     return std::nullopt;
 }

@@ -4,8 +4,11 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/response_selector.h"
 #include "engine/channel/script_splitter.h"
 #include "engine/text/byte_order_mark.h"
+
+#include <array>
 
 namespace millrace {
 
@@ -116,6 +119,51 @@ bool repliesEarly(const CompiledChannel &compiled, const StreamOptions &options)
         && compiled.config.attachmentHandler.type != "JavaScript"_L1;
 }
 
+// Passes another source on, and remembers whether it has ended.
+class SkippableSource final : public ByteSource
+{
+public:
+    explicit SkippableSource(ByteSource &source) : m_source(source) {}
+
+    Result<qsizetype> read(char *buffer, qsizetype size) override
+    {
+        return m_last = m_source.read(buffer, size);
+    }
+
+    // Returns whether the end was reached without an error.
+    bool skipRest()
+    {
+        for (std::array<char, 16384> skipped; m_last && *m_last > 0;)
+            m_last = m_source.read(skipped.data(), qsizetype(skipped.size()));
+        return m_last.ok();
+    }
+
+private:
+    ByteSource &m_source;
+    Result<qsizetype> m_last = qsizetype(1);
+};
+
+// Tells a waiting sender that its batch exceeds a limit. Without a reply, it would send the batch
+// again and again, repeating the messages before the failure each time.
+void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage,
+                 SkippableSource &payload, const StreamOptions &options, const Error &error)
+{
+    // Only TCP limits the precedence of a batch. HTTP reports the failure as a status instead.
+    const auto &reply = options.earlyReply.precedence ? options.earlyReply.send : options.reply;
+    if (!reply || !sendsResponses(compiled.sourceSettings))
+        return;
+    // The sender reads only after it has sent the whole frame, unless that has no end.
+    if (options.earlyReply.send && !payload.skipRest())
+        return;
+    DispatchResult refusal = answerOf(compiled, {});
+    refusal.response = Response{MessageStatus::Error,
+                                compiled.sourceInbound->fallbackAcknowledgement(firstMessage),
+                                {},
+                                error.message};
+    if (!refusal.response->message.isEmpty())
+        reply(refusal);
+}
+
 } // namespace
 
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
@@ -131,7 +179,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
                      u"A message with attachments cannot be split (Process Batch is on)"_s};
     // Left in the envelope, it would make all messages but the first count as repeats.
     const QString inputId = std::exchange(envelope.inputId, {});
-    ByteOrderMarkFilter text(payload);
+    SkippableSource input(payload);
+    ByteOrderMarkFilter text(input);
     BudgetedSplitter splitter(
         makeSplitter(compiled, envelope, {text, options.origin, options.maxMessageBytes}, halted),
         compiled.budget, halted);
@@ -175,6 +224,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     std::deque<RawMessage> held;
     qint64 heldBytes = 0;
     auto content = splitter.next();
+    const QByteArray firstMessage = content ? content->value_or(QByteArray()) : QByteArray();
     while (content && *content) {
         auto following = splitter.next();
         // A failed batch is incomplete, so the message before the failure is not marked as last.
@@ -192,8 +242,11 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         ++place.sequenceId;
         content = std::move(following);
     }
-    if (!content)
+    if (!content) {
+        if (content.error().code == ErrorCode::Exhausted)
+            refuseBatch(compiled, firstMessage, input, options, content.error());
         return fail(content.error());
+    }
     if (!held.empty()) {
         const Result<void> stored = dispatchRest(
             std::move(held), [&] { options.earlyReply.send(reply ? *reply : answer); });

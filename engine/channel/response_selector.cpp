@@ -43,13 +43,19 @@ QString responseSetting(const SourceSettings &settings)
                                                                                 : none;
 }
 
+bool sendsResponses(const SourceSettings &settings)
+{
+    const QString setting = responseSetting(settings);
+    return !setting.isEmpty() && setting != none;
+}
+
 Result<std::optional<Response>> selectResponse(
     const CompiledChannel &compiled, const ConnectorMessage &source,
     const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
 {
-    const QString setting = responseSetting(compiled.sourceSettings);
-    if (setting.isEmpty() || setting == none)
+    if (!sendsResponses(compiled.sourceSettings))
         return std::optional<Response>();
+    const QString setting = responseSetting(compiled.sourceSettings);
 
     const auto acknowledge = [&](MessageStatus status, const ConnectorMessage &scopeMessage) {
         TemplateSeries templates({&scopeMessage, sharedMaps(compiled)});

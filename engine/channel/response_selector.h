@@ -12,6 +12,8 @@ namespace millrace {
 /// Returns the effective Response setting. With the source queue on, the reply precedes processing,
 /// so every Auto-generate choice acts as "Before processing" and any other as "None".
 QString responseSetting(const SourceSettings &settings);
+/// Returns whether that setting is anything but None.
+bool sendsResponses(const SourceSettings &settings);
 
 /// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
 /// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the

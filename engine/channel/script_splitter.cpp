@@ -16,8 +16,13 @@ Result<std::optional<QByteArray>> ScriptSplitter::next()
                                                       m_reader);
     if (m_reader.failure()) // Even if the script caught the exception.
         return *m_reader.failure();
-    if (outcome.failure)
-        return Error{ErrorCode::Script, outcome.failure->text(u"Batch script"_s)};
+    if (outcome.failure) {
+        using enum ScriptFailure::Kind;
+        const ScriptFailure::Kind kind = outcome.failure->kind;
+        const bool hasRunOut = kind == TimedOut || kind == OutOfMemory || kind == Abandoned;
+        return Error{hasRunOut ? ErrorCode::Exhausted : ErrorCode::Script,
+                     outcome.failure->text(u"Batch script"_s)};
+    }
     if (!*outcome.value || (*outcome.value)->isEmpty())
         return std::optional<QByteArray>();
     return std::move(*outcome.value);

@@ -27,7 +27,7 @@ std::optional<Result<DispatchResult>> ConnectorContext::dispatchOrReply(RawMessa
     };
     MemorySource batch(std::exchange(payload.content, {}));
     Result<DispatchResult> result = dispatchStream(std::move(payload), batch, options);
-    if (hasReplied)
+    if (hasReplied && result) // A refused batch has both a reply and an error.
         return std::nullopt;
     return result;
 }
