@@ -6,9 +6,13 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 
+#include <QDeadlineTimer>
+
 #include <cerrno>
 #include <csignal>
 #include <fcntl.h>
+#include <optional>
+#include <poll.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -16,7 +20,9 @@ namespace millrace {
 
 namespace {
 
-constexpr unsigned secondsUntilForcedExit = 3;
+constexpr unsigned secondsAfterSecondSignal = 3;
+constexpr unsigned secondsAfterStopTimeout = 10;
+constexpr std::chrono::seconds haltInterval{2};
 
 // Carries signal numbers to the watcher thread; 0 ends it. Global because a handler has no context,
 // and never closed because a handler can run at any time.
@@ -33,6 +39,23 @@ void forwardSignal(int number)
 [[noreturn]] void exitAtOnce(int)
 {
     ::_exit(int(ExitCode::Failed));
+}
+
+// Never postpones an exit that is already due earlier. Async-signal-safe.
+void exitWithin(unsigned seconds)
+{
+    if (const unsigned left = ::alarm(seconds); left > 0 && left < seconds)
+        ::alarm(left);
+}
+
+// Returns the next signal, or nothing once `deadline` has passed.
+std::optional<char> nextSignal(const QDeadlineTimer &deadline)
+{
+    pollfd readable{signalPipe[0], POLLIN, 0};
+    if (TEMP_FAILURE_RETRY(::poll(&readable, 1, int(deadline.remainingTime()))) == 0)
+        return std::nullopt;
+    char number = 0;
+    return TEMP_FAILURE_RETRY(::read(signalPipe[0], &number, 1)) == 1 ? number : char(0);
 }
 
 void raiseDescriptorLimit()
@@ -55,7 +78,7 @@ void raiseDescriptorLimit()
 
 } // namespace
 
-EngineProcess::EngineProcess()
+EngineProcess::EngineProcess(std::chrono::seconds stopTimeout) : m_stopTimeout(stopTimeout)
 {
     raiseDescriptorLimit();
     std::signal(SIGPIPE, SIG_IGN);
@@ -75,26 +98,33 @@ EngineProcess::~EngineProcess()
         return;
     forwardSignal(0);
     m_watcher.join();
+    // The rest of the exit can block too, for example in a pool's thread.
     std::signal(SIGALRM, exitAtOnce);
+    for (const int number : {SIGTERM, SIGINT})
+        std::signal(number, [](int) { exitWithin(secondsAfterSecondSignal); });
 }
 
 // Has its own thread, because the main thread may be among those that are blocked.
 void EngineProcess::watchSignals()
 {
-    int requests = 0;
-    char number = 0;
-    while (TEMP_FAILURE_RETRY(::read(signalPipe[0], &number, 1)) == 1 && number != 0) {
+    bool isStopping = false;
+    QDeadlineTimer nextHalt(QDeadlineTimer::Forever);
+    for (std::optional<char> number; (number = nextSignal(nextHalt)) != char(0);) {
         if (number == SIGALRM)
             exitLeavingThreads();
-        if (number == SIGHUP && requests > 0) // A terminal that closes can send several.
+        if (number == SIGHUP && isStopping) // A terminal that closes can send several.
             continue;
-        if (++requests == 1) {
-            QMetaObject::invokeMethod(this, &EngineProcess::stopRequested, Qt::QueuedConnection);
-        } else if (requests == 2) {
+        if (!std::exchange(isStopping, true)) {
             std::signal(SIGALRM, forwardSignal);
-            ::alarm(secondsUntilForcedExit);
-            QMetaObject::invokeMethod(this, &EngineProcess::haltRequested, Qt::QueuedConnection);
+            exitWithin(unsigned(m_stopTimeout.count()) + secondsAfterStopTimeout);
+            nextHalt = QDeadlineTimer(m_stopTimeout);
+            QMetaObject::invokeMethod(this, &EngineProcess::stopRequested, Qt::QueuedConnection);
+            continue;
         }
+        if (number)
+            exitWithin(secondsAfterSecondSignal);
+        nextHalt = QDeadlineTimer(haltInterval);
+        QMetaObject::invokeMethod(this, &EngineProcess::haltRequested, Qt::QueuedConnection);
     }
 }
 

@@ -190,30 +190,31 @@ ChannelDeployer::Done ChannelDeployer::withHaltTimeout(const ChannelId &id, cons
     const auto timer = [this, id, done, halted = promise->get_future().share()] {
         if (halted.wait_for(m_haltTimeout) == std::future_status::ready)
             return done(halted.get());
-        reportBlockedThreads(id);
-        done({});
+        done(reportBlockedThreads(id));
     };
     if (!m_haltTimers.run(timer).valid())
         return done;
     return [promise](const Result<void> &outcome) { promise->set_value(outcome); };
 }
 
-void ChannelDeployer::reportBlockedThreads(const ChannelId &id)
+Error ChannelDeployer::reportBlockedThreads(const ChannelId &id)
 {
     QStringList threads;
     for (const QString &thread : ThreadName::all()) {
         if (thread.contains(u"(%1)"_s.arg(id)) && thread != taskThreadName(u"Halt"_s, id))
             threads << thread;
     }
-    const QString text =
-        u"The channel is halted, and stops when these blocked threads return: %1"_s.arg(
-            threads.isEmpty() ? taskThreadName(u"Halt"_s, id) : threads.join(u"; "_s));
     const auto config = m_repository.find(id);
     const QString name = config ? config->name : id;
-    m_deployments.setTaskProblem(id, text);
-    Log::warning("engine", text, {{"channel", name}});
-    m_events.publish(auditEvent(u"Threads left behind"_s, Error{ErrorCode::Timeout, text},
-                                {{u"channel"_s, name}, {u"channelId"_s, id}}));
+    const Error error{
+        ErrorCode::Timeout,
+        u"Channel \"%1\" has not halted, and stops when these blocked threads return: %2"_s.arg(
+            name, threads.isEmpty() ? taskThreadName(u"Halt"_s, id) : threads.join(u"; "_s))};
+    m_deployments.setTaskProblem(id, error.message);
+    Log::warning("engine", error.message, {{"channel", name}});
+    m_events.publish(
+        auditEvent(u"Threads left behind"_s, error, {{u"channel"_s, name}, {u"channelId"_s, id}}));
+    return error;
 }
 
 Result<void> ChannelDeployer::runJob(const ChannelId &id, const QString &name, const Job &job)

@@ -121,7 +121,7 @@ private:
     void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
     void undeploy(const ChannelId &id, Scope scope);
     Done withHaltTimeout(const ChannelId &id, const Done &done);
-    void reportBlockedThreads(const ChannelId &id);
+    Error reportBlockedThreads(const ChannelId &id);
     Result<void> remove(const ChannelId &id);
     void report(const ChannelConfig &config, Task task, const Result<void> &outcome);
     void publishState(const ChannelConfig &config, ChannelState state);

@@ -326,15 +326,17 @@ def halt_names_what_it_cannot_wake(w):
     w.start()
     w.spawn("undeploy", "--channel", "a")
     w.reached("inside")
-    w.output("halt", "--channel", "a")
+    w.output("halt", "--channel", "a", code=1)
     until(lambda: "UndeployTask Thread" in w.output("events"), "the event", PATIENCE)
 
 
 @check
 def the_second_signal_always_ends_the_process(w):
-    # No halt interrupts a built-in function. Its first read sets the mark.
+    # No halt interrupts this function, and inside E4X it cannot be abandoned. Its first read sets the mark.
     stuck = f"[].indexOf.call({{length: 9e15, get 0() {{ {w.mark('inside')} }}}}, 1);"
-    w.add_channel("a", settings={"undeployScript": stuck})
+    w.add_channel(
+        "a", settings={"undeployScript": f"var x = <a/>; x.b = {{toString() {{ {stuck} }} }};"}
+    )
     w.start()
     w.process.send_signal(signal.SIGINT)
     w.reached("inside")

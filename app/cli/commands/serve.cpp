@@ -16,6 +16,7 @@
 #include "engine/services/engine.h"
 
 #include <QCoreApplication>
+#include <QTimer>
 
 #include <algorithm>
 #include <atomic>
@@ -28,6 +29,8 @@ namespace millrace::commands {
 namespace {
 
 const QString maxFrameOption = u"--max-frame-bytes"_s; // The default is 128 MB.
+constexpr qint64 defaultStartSeconds = 60;
+constexpr qint64 maxTimeoutSeconds = 24 * 60 * 60;
 const QString metricsOption = u"--metrics"_s;
 
 // Returns the imported channels, or prints the error and returns std::nullopt.
@@ -138,12 +141,20 @@ ExitCode serve(const CommandLine &line)
     const Result<qint64> brokerPort = line.number(u"--broker-port"_s, 0, 0, 65535);
     if (!brokerPort)
         return misused(brokerPort.error());
+    const Result<qint64> startSeconds = line.number(u"--start-timeout"_s, defaultStartSeconds, 0,
+                                                    maxTimeoutSeconds);
+    if (!startSeconds)
+        return misused(startSeconds.error());
+    const Result<qint64> stopSeconds = line.number(
+        u"--stop-timeout"_s, EngineProcess::defaultStopTimeout.count(), 0, maxTimeoutSeconds);
+    if (!stopSeconds)
+        return misused(stopSeconds.error());
     const Result<MetricsAddress> metricsAddress = MetricsAddress::parse(line.value(metricsOption));
     if (line.has(metricsOption) && !metricsAddress)
         return misused({ErrorCode::Invalid, u"--metrics: "_s + metricsAddress.error().message});
     const ServiceNotifier notifier;
     notifier.setStatus("Opening the workspace");
-    const EngineProcess process;
+    const EngineProcess process{std::chrono::seconds(*stopSeconds)};
     options.haltTimeout = EngineProcess::haltTimeout;
     options.onFenced = exitAsFenced;
     auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
@@ -173,8 +184,12 @@ ExitCode serve(const CommandLine &line)
         whenReady(&application, engine->deployment().undeployAll(),
                   [](const Result<void> &) { QCoreApplication::quit(); });
     });
-    QObject::connect(&process, &EngineProcess::haltRequested, &process,
-                     [&engine] { engine->deployment().interruptAll(); });
+    bool isHalting = false;
+    QObject::connect(&process, &EngineProcess::haltRequested, &process, [&] {
+        if (!std::exchange(isHalting, true))
+            Log::warning("app", u"The channels that have not stopped yet are halted"_s);
+        engine->deployment().interruptAll();
+    });
     if (line.has(u"--broker-port"_s)) {
         if (const auto online = engine->services().broker.goOnline(int(*brokerPort)).result();
             !online)
@@ -185,22 +200,42 @@ ExitCode serve(const CommandLine &line)
     if (const auto listening = control.listen(); !listening)
         return failed(listening.error());
 
+    std::atomic<bool> isReady = false;
+    const auto reportReady = [&](const QByteArray &status) {
+        if (isReady.exchange(true))
+            return notifier.setStatus(status);
+        metrics.advanceTo(MetricsServer::Phase::Running);
+        notifier.reportReady(status);
+        printOut("ready");
+    };
+    const bool keepGoing = line.has(u"--keep-going"_s);
+    QTimer startTimer;
+    startTimer.setSingleShot(true);
+    // The deployments go on, because a slow deploy script may still succeed.
+    startTimer.callOnTimeout([&] {
+        if (isReady || isStopping)
+            return;
+        printError(u"Not all channels have started after %1 s; see the command status"_s.arg(
+                       *startSeconds),
+                   LogLevel::Warning);
+        reportReady("Running; some channels are still being deployed");
+    });
+    if (keepGoing)
+        startTimer.start(std::chrono::seconds(*startSeconds));
+
     // Deploy on another thread, so that signals and commands are handled meanwhile.
     std::atomic<ExitCode> code = ExitCode::Done;
     std::thread starter([&] {
         notifier.setStatus("Deploying channels");
-        const bool keepGoing = line.has(u"--keep-going"_s);
         const Imported imported = importAll(*engine, line.values(u"--deploy"_s));
         const bool deployed = !isStopping && (imported.all || keepGoing)
             && deployChannels(*engine, imported, line);
         if (isStopping)
             return;
         if (keepGoing || (imported.all && deployed)) {
-            metrics.advanceTo(MetricsServer::Phase::Running);
-            notifier.reportReady(imported.all && deployed
-                                     ? "Running"
-                                     : "Running; not all channels could be deployed at startup");
-            printOut("ready");
+            reportReady(imported.all && deployed
+                            ? "Running"
+                            : "Running; not all channels could be deployed at startup");
         } else {
             code = ExitCode::NotDeployed;
             QMetaObject::invokeMethod(&application, &QCoreApplication::quit, Qt::QueuedConnection);
@@ -225,6 +260,10 @@ void addServeCommands(CommandList &list)
         .option("--metrics", "[ADDRESS:]PORT",
                 "Serve /metrics and /healthz; on 127.0.0.1 by default")
         .flag("--keep-going", "Keep running if an import or deployment fails")
+        .option("--start-timeout", "SECONDS",
+                "With --keep-going, be ready after this long at the latest; 60 by default")
+        .option("--stop-timeout", "SECONDS",
+                "Halt the channels this long after a signal to stop; 45 by default")
         .option("--broker-port", "N", "Start the embedded broker on this port; 0 selects one")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")
         .flag("--standby", "Wait, and take over when the engine on the same database fails")
