@@ -43,10 +43,11 @@ QuickJsPool::~QuickJsPool()
 }
 
 QuickJsPool::Lease::Lease(QuickJsPool &pool)
-    : m_pool(pool), m_stop(pool.m_stop), m_control(m_stop.get(), pool.m_limits.timeout),
-      m_realm(pool.acquireRealm())
+    : m_pool(pool), m_stop(pool.m_stop), m_control(m_stop.get(), pool.m_limits.timeout)
 {
-    m_control.restart(); // Creating a realm does not count against the script.
+    m_control.restart({}); // Creating a realm does not count against the script.
+    m_realm = pool.acquireRealm();
+    m_control.restart();
 }
 
 QuickJsPool::Lease::~Lease()
