@@ -27,7 +27,8 @@ set(MILLRACE_HEAVY_TESTS accounting)
 
 # These start first, so that the run does not end with one of them alone, and have more time.
 set(MILLRACE_LONG_TESTS
-    as4_command attach bad_input cases_prepost_metadata cases_resp_d2 cases_resp_dest_completed
+    as4_command attach bad_input bystander cases_prepost_metadata cases_resp_d2
+    cases_resp_dest_completed
     destination_faults doubtful_deliveries durability durability_on_postgres failover
     interop_broker_proton interop_document interop_ftp interop_postgresql interop_sftp
     interop_tcp_tls interop_webdav key_rotation key_rotation_on_postgres large_backlog lifecycle

@@ -16760,6 +16760,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>A message that is empty, or has replaced characters or unset variables, is not sent. Applies from the next deployment.</source>
         <translation>Eine Nachricht, die leer ist oder ersetzte Zeichen oder nicht gesetzte Variablen enthält, wird nicht gesendet. Gilt ab der nächsten Bereitstellung.</translation>
     </message>
+    <message>
+        <source>Incoming memory limit</source>
+        <translation>Speicherlimit für eingehende Nachrichten</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>Memory for the large messages that all listeners are receiving and processing. Beyond it, senders wait. A message counts four times its size. Changes apply at once.</source>
+        <translation>Speicher für die großen Nachrichten, die alle Listener gerade empfangen und verarbeiten. Darüber hinaus warten die Absender. Eine Nachricht zählt mit dem Vierfachen ihrer Größe. Änderungen gelten sofort.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StageView</name>

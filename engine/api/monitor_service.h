@@ -30,6 +30,8 @@ public:
     /// Returns why the engine cannot store messages, or an empty string if it can. Does not wait
     /// for the database.
     virtual QFuture<Result<QString>> storageProblem() = 0;
+    /// Returns the use of the memory for incoming messages. Does not wait for the database.
+    virtual QFuture<Result<InFlightState>> inFlight() = 0;
     /// Returns the non-empty queues, sorted by channel name.
     virtual QFuture<Result<std::vector<QueueState>>> queues() = 0;
     /// Returns the global map, followed by the non-empty global channel maps of deployed channels.

@@ -20,4 +20,5 @@ millrace_add_module(millrace_as4
         splitter.cpp
         transfer_store.cpp
         transfer_table.cpp
+        upload.cpp
 )

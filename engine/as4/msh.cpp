@@ -6,6 +6,7 @@
 #include "engine/as4/pull_responder.h"
 #include "engine/as4/pusher.h"
 #include "engine/as4/splitter.h"
+#include "engine/as4/upload.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -82,16 +83,33 @@ struct Msh::Components
     }
 
     Result<std::unique_ptr<Incoming>, Fault> receive(const Request &request,
-                                                     const Consumer &consumer)
+                                                     const Consumer &consumer, Upload &upload)
     {
         qint64 maxBytes = maxSignalBytes;
         for (const Agreement &agreement : pushProfilesOf(consumer))
             maxBytes = std::max(maxBytes, agreement.maxBodyBytes());
-        const Result<Blob> body = options.spool.write(request.body, maxBytes, Spool::Use::Discard);
+        const Result<Blob> body = upload.receive(
+            request.body, maxBytes,
+            [&](const QByteArray &start) { return isFromPartner(start, request, consumer); });
         if (!body)
             return Fault(body.error());
         return Incoming::parse({request.contentType, *body},
                                {options.spool, options.now(), request.stop});
+    }
+
+    bool isFromPartner(const QByteArray &start, const Request &request,
+                       const Consumer &consumer) const
+    {
+        const std::unique_ptr<Incoming> incoming = Incoming::parseStart(
+            request.contentType, start, {options.spool, options.now(), request.stop});
+        if (!incoming || !incoming->header().user)
+            return false;
+        return std::ranges::any_of(pushProfilesOf(consumer), [&](const Agreement &each) {
+            if (!each.hasPartiesOf(*incoming->header().user))
+                return false;
+            const auto demanded = each.protection(options, Agreement::Purpose::UserMessage);
+            return demanded && incoming->hasSender(*demanded);
+        });
     }
 
     std::vector<Agreement> pushProfilesOf(const Consumer &consumer) const
@@ -222,6 +240,7 @@ struct Msh::Components
     Deliverer deliverer{options, table, inbound};
     Puller puller{options, table, inbound, deliverer};
     Outbox outbox{options, table, puller};
+    std::atomic<qint64> anonymousBytes = 0;
     Timestamp purgeDue = 0; // Guarded by the table's lock, like the next.
     bool isPurging = false;
     std::jthread scheduler;
@@ -292,7 +311,8 @@ void Msh::handle(const Request &request)
     lock.unlock();
     if (!isAttached)
         return void(request.respond({503}));
-    const Result<std::unique_ptr<Incoming>, Fault> incoming = d->receive(request, consumer);
+    Upload upload(d->options.spool, d->anonymousBytes);
+    const Result<std::unique_ptr<Incoming>, Fault> incoming = d->receive(request, consumer, upload);
     if (!incoming)
         return void(request.respond(d->refusal(incoming.error(), {})));
     if (const auto processed = d->process(**incoming, consumer, request); !processed) {

@@ -17,6 +17,7 @@ millrace_add_module(millrace_base
         fair_semaphore.cpp
         folder_lock.cpp
         log.cpp
+        machine_memory.cpp
         ordered_tasks.cpp
         path_map.cpp
         private_files.cpp

@@ -24,4 +24,13 @@ inline void pinMmapThreshold()
 #endif
 }
 
+/// Returns the allocator's free memory to the system. Otherwise each arena keeps what lies below
+/// its last block in use. Takes milliseconds, so call it only after much has been freed.
+inline void returnFreeMemory()
+{
+#ifdef __GLIBC__
+    malloc_trim(0);
+#endif
+}
+
 } // namespace millrace

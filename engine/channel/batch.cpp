@@ -232,6 +232,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         envelope.content = std::move(**content);
         place.bytes += envelope.content.size();
         heldBytes += heldBytesOf(held.emplace_back(envelope));
+        if (options.onSplit)
+            options.onSplit(heldBytes + (following && *following ? (*following)->size() : 0));
         const bool isReplyWaiting = reply ? reply->response.has_value() : answer.messageId != 0;
         const bool holdsBack = following && isReplyWaiting && repliesEarly(compiled, options);
         for (; heldBytes > (holdsBack ? maxHeldBytes : 0); held.pop_front()) {

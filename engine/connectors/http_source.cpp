@@ -100,6 +100,7 @@ Result<void> HttpSource::start()
     m_authenticator = std::move(*authenticator);
 
     options.tls = tls;
+    options.inFlight = context().limits().inFlight;
     options.name = u"%1 (%2)"_s.arg(context().channelName(), context().channelId());
     options.handle = [this](HttpExchange &exchange) { authenticateAndHandle(exchange); };
     options.failed = [this](const SocketAddress &peer, const Error &error) { report(peer, error); };

@@ -40,7 +40,7 @@ protected:
     /// Responds to an authenticated request. Called on one thread per connection.
     virtual void handle(HttpExchange &exchange) = 0;
 
-    /// Returns the whole body, decompressed and within the engine's size limit.
+    /// Returns the whole body, decompressed and within the engine's limits of size and memory.
     Result<QByteArray, HttpRefusal> readContent(HttpExchange &exchange) const;
     /// Returns the refusal for an error of ConnectorContext::dispatch().
     static HttpRefusal notAccepted(const Error &error);

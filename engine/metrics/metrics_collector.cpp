@@ -160,6 +160,17 @@ void addUndeliveredMetrics(MetricsText &text, const UndeliveredWork &work)
              qint64(!work.problem.isEmpty()));
 }
 
+void addInFlightMetrics(MetricsText &text, const InFlightState &state)
+{
+    text.add("millrace_in_flight_limit_bytes", "The memory limit for incoming messages.", {},
+             state.limitBytes);
+    text.add("millrace_in_flight_bytes", "How much of that limit is in use.", {}, state.usedBytes);
+    text.add("millrace_in_flight_waiting", "Connections that wait for that memory.", {},
+             state.waiting);
+    text.add("millrace_in_flight_refused_total", "Messages that were refused for lack of it.", {},
+             state.refused);
+}
+
 // Returns the result if it arrives in time, and records in `text` whether it did.
 template<typename T>
 std::optional<T> collected(MetricsText &text, const QString &collector,
@@ -202,6 +213,9 @@ void MetricsCollector::collect(MetricsText &text)
             addConnectorMetrics(text, connectorLabels(channel, connector), connector);
     }
     const QDeadlineTimer deadline(std::chrono::seconds(2));
+    if (const auto memory = collected(text, u"in_flight"_s, m_services.monitor.inFlight(),
+                                      deadline))
+        addInFlightMetrics(text, *memory);
     if (const auto states = collected(text, u"queue_age"_s, queues, deadline))
         addQueueAges(text, channels, *states);
     if (const auto work = collected(text, u"undelivered"_s, undelivered, deadline))

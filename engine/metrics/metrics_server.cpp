@@ -103,6 +103,8 @@ void MetricsServer::handle(HttpExchange &exchange)
         reply.body = "ok\n";
     }
     reply.headers.emplace_back("Content-Type", type);
+    // A few clients that keep asking without reading would otherwise occupy all connections.
+    reply.headers.emplace_back("Connection", "close");
     (void)exchange.respond(reply); // A client that is gone asks again.
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Snapshots of the engine's queues and shared maps, as plain values.
+/// Snapshots of the engine's queues, memory and shared maps, as plain values.
 
 #include "engine/base/ids.h"
 #include "engine/model/value.h"
@@ -20,6 +20,15 @@ struct QueueState
     int attempts = 0; ///< How often the destination has tried to send `oldest`.
     QString lastError = {}; ///< Why the last of those attempts failed. May quote the message.
     Timestamp nextAttempt = 0; ///< Zero unless the queue is waiting for its retry interval.
+};
+
+/// The memory that large messages take from their arrival at a listener until they are answered.
+struct InFlightState
+{
+    qint64 limitBytes = 0;
+    qint64 usedBytes = 0;
+    qint64 waiting = 0; ///< Connections that wait for memory.
+    qint64 refused = 0; ///< Messages that were refused for lack of it since the engine started.
 };
 
 /// The contents of the global map or of a global channel map.

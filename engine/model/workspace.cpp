@@ -127,6 +127,7 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"scriptMegabytes"_s, u"script.megabytes"_s, &WorkspaceSettings::scriptMegabytes},
         {u"messageSeconds"_s, u"message.seconds"_s, &WorkspaceSettings::messageSeconds},
         {u"messageMegabytes"_s, u"message.megabytes"_s, &WorkspaceSettings::messageMegabytes},
+        {u"inFlightMegabytes"_s, u"inflight.megabytes"_s, &WorkspaceSettings::inFlightMegabytes},
         {u"warningsAsErrors"_s, u"message.warningsAsErrors"_s,
          &WorkspaceSettings::warningsAsErrors},
         {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
@@ -216,6 +217,9 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
         return invalid(u"Messages can't be limited to %1 seconds"_s.arg(settings.messageSeconds));
     if (settings.messageMegabytes < 1)
         return invalid(u"Messages need at least 1 MB of memory"_s);
+    if (settings.inFlightMegabytes < 0)
+        return invalid(
+            u"Incoming messages can't be limited to %1 MB"_s.arg(settings.inFlightMegabytes));
     if (settings.scriptSeconds < 0)
         return invalid(u"Scripts can't be limited to %1 seconds"_s.arg(settings.scriptSeconds));
     if (settings.scriptMegabytes < minScriptMegabytes)

@@ -21,6 +21,7 @@ millrace_add_module(millrace_net
         http_exchange.cpp
         http_parser.cpp
         http_server.cpp
+        in_flight_budget.cpp
         key_store.cpp
         mail.cpp
         mime.cpp

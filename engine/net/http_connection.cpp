@@ -56,7 +56,7 @@ QByteArray currentHttpDate()
 HttpConnection::HttpConnection(TcpConnection &connection, const HttpServerOptions &options,
                                const StopSignal &stop, const StopSignal &abort)
     : m_connection(connection), m_socket(connection.socket()), m_options(options), m_stop(stop),
-      m_abort(abort)
+      m_abort(abort), m_memory(options.inFlight, &options, m_socket, stop)
 {
     m_head.local = m_socket.localAddress();
     m_head.peer = connection.peer();
@@ -143,6 +143,7 @@ void HttpConnection::handleRequest()
         refuse({500, {ErrorCode::Io, u"no response could be built"_s}});
     m_wholeBodySource.reset();
     m_wholeBody.reset();
+    m_memory.release();
     m_connection.expectMessage();
 }
 
@@ -179,16 +180,26 @@ Result<QByteArray, HttpRefusal> HttpConnection::readBody(qint64 maxBytes)
     };
     if (m_parser->contentLength().value_or(0) > quint64(maxBytes))
         return tooLarge();
+    const auto lacksMemory = [this](const Error &error) {
+        m_staysOpen = false;
+        return HttpRefusal::forMemory(error);
+    };
     QByteArray bytes = m_wholeBody.value_or(QByteArray(""));
     while (!m_parser->isDone() && bytes.size() <= maxBytes) {
+        if (const Result<void> claimed = m_memory.awaitMore(bytes.size()); !claimed)
+            return lacksMemory(claimed.error());
         char piece[16 << 10]; // Memory follows what arrives, not what the client announces.
         const Result<qsizetype> length = read(piece, sizeof piece);
+        if (const Result<void> claimed = m_memory.check(); !claimed)
+            return lacksMemory(claimed.error());
         if (!length)
             return unreadableRequest(length.error());
         bytes.append(piece, *length);
     }
     if (bytes.size() > maxBytes)
         return tooLarge();
+    if (const auto claimed = m_wholeBody ? Result<void>() : m_memory.hold(bytes.size()); !claimed)
+        return lacksMemory(claimed.error());
     m_wholeBody = bytes;
     m_wholeBodySource.emplace(bytes);
     return bytes;

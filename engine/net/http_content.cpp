@@ -32,6 +32,17 @@ QByteArrayList splitParameters(const QByteArray &text)
     return parts;
 }
 
+// Converts in pieces, because a QString would take twice the size of a large body.
+QByteArray latin1TextToUtf8(QByteArrayView text)
+{
+    QByteArray utf8("");
+    for (qsizetype count = 0; !text.isEmpty(); text = text.sliced(count)) {
+        count = std::min<qsizetype>(text.size(), 64 << 10);
+        utf8 += QString::fromLatin1(text.first(count)).toUtf8();
+    }
+    return utf8;
+}
+
 // For XML and JSON. Valid UTF-8 outranks an XML declaration, which is often wrong.
 QByteArray structuredTextToUtf8(const QByteArray &body)
 {
@@ -160,7 +171,7 @@ QByteArray withQuery(const QByteArray &url, const QByteArray &query)
 
 QByteArray headerTextToUtf8(const QByteArray &text)
 {
-    return text.isValidUtf8() ? text : QString::fromLatin1(text).toUtf8();
+    return text.isValidUtf8() ? text : latin1TextToUtf8(text);
 }
 
 Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type)
@@ -175,7 +186,7 @@ Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentTy
     }
     if (type.mimeType.endsWith("json") || type.mimeType.endsWith("xml"))
         return structuredTextToUtf8(body);
-    return QString::fromLatin1(body.constData(), body.size()).toUtf8();
+    return latin1TextToUtf8(body);
 }
 
 bool startsLikeHtml(const QByteArray &body)
@@ -197,12 +208,16 @@ bool hasPasswordField(const QByteArray &body)
     return firstInput >= 0 && type.match(page, firstInput).hasMatch();
 }
 
-Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes)
+Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes,
+                             const std::function<bool(qint64)> &shouldStop)
 {
     QByteArray content;
     while (!data.isEmpty()) { // There may be several members (RFC 1952, section 2.2).
-        const InflateResult member = inflateBytes(data, DeflateFormat::Gzip,
-                                                  maxBytes - content.size());
+        const InflateResult member = inflateBytes(
+            data, DeflateFormat::Gzip, maxBytes - content.size(),
+            [&](qsizetype size) { return shouldStop && shouldStop(content.size() + size); });
+        if (member.status == InflateResult::Status::Stopped)
+            return Error{ErrorCode::Stopped, u"decompression was stopped"_s};
         if (member.status == InflateResult::Status::TooLarge)
             return Error{ErrorCode::Exhausted,
                          u"the decompressed body exceeds the limit of %1 bytes"_s.arg(maxBytes)};

@@ -11,6 +11,7 @@
 #include <QByteArray>
 #include <QHash>
 
+#include <functional>
 #include <optional>
 
 namespace millrace {
@@ -66,7 +67,9 @@ bool startsLikeHtml(const QByteArray &body);
 bool hasPasswordField(const QByteArray &body);
 
 /// Decompresses all of `data`. Fails with Invalid, or with Exhausted beyond `maxBytes`.
-Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes);
+/// `shouldStop` is polled with the size of the output so far, and makes it fail with Stopped.
+Result<QByteArray> gunzipped(QByteArrayView data, qint64 maxBytes,
+                             const std::function<bool(qint64)> &shouldStop = {});
 /// Returns whether the `headers` of a request allow a response that is compressed with gzip.
 bool acceptsGzip(const HttpHeaders &headers);
 

@@ -3,11 +3,14 @@
 
 #include "engine/base/literals.h"
 #include "engine/net/http_content.h"
+#include "engine/net/in_flight_budget.h"
 #include "engine/text/deflate.h"
 
 namespace millrace {
 
-Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 maxBytes)
+namespace {
+
+Result<QByteArray, HttpRefusal> decodedBodyOf(HttpExchange &exchange, qint64 maxBytes)
 {
     QByteArrayList codings;
     for (const auto &[name, value] : exchange.request().headers) {
@@ -21,12 +24,37 @@ Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 m
     if (coding != "gzip" && coding != "x-gzip")
         return HttpRefusal(415, {ErrorCode::Invalid, u"the Content-Encoding is not gzip"_s});
     ASSIGN_OR_RETURN(const auto body, exchange.readBody(maxBytes));
-    const Result<QByteArray> content = gunzipped(body, maxBytes);
+    Result<void> claimed;
+    const Result<QByteArray> content = gunzipped(body, maxBytes, [&](qint64 bytes) {
+        claimed = exchange.memory().hold(body.size() + bytes);
+        return !claimed;
+    });
+    if (!claimed)
+        return HttpRefusal::forMemory(claimed.error());
     if (content)
         return *content;
     // OIE answers corrupt data with 500.
     return HttpRefusal(content.error().code == ErrorCode::Exhausted ? 413 : 500,
                        {ErrorCode::Invalid, content.error().message});
+}
+
+} // namespace
+
+HttpRefusal HttpRefusal::forMemory(const Error &error)
+{
+    if (error.code == ErrorCode::Exhausted)
+        return {413, {ErrorCode::Invalid, error.message}};
+    return {503, error};
+}
+
+Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 maxBytes)
+{
+    ASSIGN_OR_RETURN(const auto body, decodedBodyOf(exchange, maxBytes));
+    // The exchange keeps the encoded body too, which can be much larger than its content.
+    const qint64 bytes = std::max(body.size(), exchange.readBody(maxBytes)->size());
+    if (const Result<void> claimed = exchange.memory().admit(bytes); !claimed)
+        return HttpRefusal::forMemory(claimed.error());
+    return body;
 }
 
 bool hasFormBody(const HttpRequestHead &request)

@@ -8,6 +8,8 @@
 
 namespace millrace {
 
+class InFlightBudget;
+
 /// The settings and callbacks of an HttpServer. The callbacks run on its threads, several at once.
 struct HttpServerOptions
 {
@@ -17,6 +19,7 @@ struct HttpServerOptions
     qint64 maxHeadBytes = 8192;
     /// At this limit, a new connection replaces an idle one, or else waits.
     int maxConnections = 256;
+    InFlightBudget *inFlight = nullptr; ///< For HttpExchange::memory(). Null if there is no limit.
     QString name = {}; ///< Part of the names of the threads.
 
     /// Responds to a request. If it does not, the client gets status 500.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/tcp_server.h"
 
+#include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 
@@ -168,9 +169,12 @@ void TcpServer::work(Worker self)
     std::thread previous = std::exchange(m_retired, std::move(*self));
     m_workers.erase(self);
     m_hasRoom.notify_all();
+    const bool hasCalmedDown = m_idleWorkers == 0 && !m_isStopping;
     lock.unlock();
     if (previous.joinable())
         previous.join();
+    if (hasCalmedDown)
+        returnFreeMemory();
 }
 
 void TcpServer::serve(Connection connection)

@@ -273,6 +273,7 @@ Methods serviceMethods(const EngineServices &services)
     const Table monitor{methods, services.monitor, u"monitor."_s};
     monitor.add("undelivered", &MonitorService::undelivered);
     monitor.add("storageProblem", &MonitorService::storageProblem);
+    monitor.add("inFlight", &MonitorService::inFlight);
     monitor.add("queues", &MonitorService::queues);
     monitor.add("sharedMaps", &MonitorService::sharedMaps);
     monitor.add("threadNames", &MonitorService::threadNames);

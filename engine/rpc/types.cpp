@@ -401,9 +401,9 @@ STRUCT(AlertActionGroup, actions, subject, bodyTemplate);
 STRUCT(Alert, id, name, enabled, trigger, actionGroups, document);
 STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
        warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,
-       scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, newChannelColumns,
-       smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword,
-       environmentName, environmentColor, pathMappings);
+       scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, inFlightMegabytes,
+       newChannelColumns, smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth,
+       smtpUsername, smtpPassword, environmentName, environmentColor, pathMappings);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);
@@ -419,6 +419,7 @@ STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned);
 STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
        nextAttempt);
+STRUCT(InFlightState, limitBytes, usedBytes, waiting, refused);
 STRUCT(SharedMapState, channelId, values);
 STRUCT(TracedMessage, channelId, channelName, summary, sender);
 STRUCT(TraceGap, kind, message, metaDataId, otherChannel);

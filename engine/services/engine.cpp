@@ -3,6 +3,7 @@
 
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/base/machine_memory.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/channel/attempt_journal.h"
 #include "engine/channel/script_data_types.h"
@@ -13,6 +14,7 @@
 #include "engine/messages/message_files.h"
 #include "engine/messages/message_tracer.h"
 #include "engine/messages/prune_scheduler.h"
+#include "engine/net/in_flight_budget.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/channel_operations.h"
@@ -237,6 +239,11 @@ struct Engine::Components
     WorkspaceAs4 as4Handler{*store, certificates, router,
                             [this] { return embeddedBroker.connectLocally(); },
                             lateFailures.sink()};
+    InFlightBudget inFlight{
+        [this, automatic = InFlightBudget::automaticLimit(machineMemoryBytes())] {
+            const qint64 megabytes = workspace.settings().inFlightMegabytes;
+            return megabytes > 0 ? megabytes << 20 : automatic;
+        }};
     const ConnectorRegistry connectors = builtinConnectors(
         workspaceLimits(
             reservedFiles, certificates,
@@ -245,7 +252,8 @@ struct Engine::Components
                  QDir(options.dataDir).absoluteFilePath(u"known_hosts"_s)),
              .spool = &store->spool(),
              .recoveryFolder = QDir(options.dataDir).absoluteFilePath(u"millrace.writes"_s),
-             .pathMap = [this] { return workspace.pathMap(); }}),
+             .pathMap = [this] { return workspace.pathMap(); },
+             .inFlight = &inFlight}),
         [this] { return embeddedBroker.connectLocally(); },
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
@@ -319,8 +327,8 @@ struct Engine::Components
     LocalHistoryService historyService{
         runner, store->configuration(), repository, testRepository, workspace, globalScripts};
     LocalMonitorService monitorService{
-        runner, reader, status,        deployer,   globalMap, connections, store->eventStore(),
-        alerts, tracer, reservedFiles, undelivered};
+        runner, reader, status,        deployer,    globalMap, connections, store->eventStore(),
+        alerts, tracer, reservedFiles, undelivered, inFlight};
     LocalStorageService storageService{runner, *store, repository, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit, repository,

@@ -5,6 +5,7 @@
 #include "engine/messages/event_export.h"
 #include "engine/messages/message_tracer.h"
 #include "engine/model/error_text.h"
+#include "engine/net/in_flight_budget.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/monitoring/alert_manager.h"
@@ -100,15 +101,21 @@ LocalMonitorService::LocalMonitorService(
     RequestRunner &runner, ReaderThread &reader, const StatusReporter &status,
     const ChannelDeployer &deployer, const SharedMap &globalMap, const ConnectionLog &connections,
     EventStore &events, const AlertManager &alerts, const MessageTracer &tracer,
-    const ReservedFiles &reserved, UndeliveredAccount &undelivered)
+    const ReservedFiles &reserved, UndeliveredAccount &undelivered, const InFlightBudget &inFlight)
     : m_runner(runner), m_reader(reader), m_status(status), m_deployer(deployer),
       m_globalMap(globalMap), m_connections(connections), m_events(events), m_alerts(alerts),
-      m_tracer(tracer), m_reserved(reserved), m_undelivered(undelivered)
+      m_tracer(tracer), m_reserved(reserved), m_undelivered(undelivered), m_inFlight(inFlight)
 {}
 
 QFuture<Result<UndeliveredWork>> LocalMonitorService::undelivered()
 {
     return m_undelivered.read();
+}
+
+QFuture<Result<InFlightState>> LocalMonitorService::inFlight()
+{
+    const auto [limitBytes, usedBytes, waiting, refused] = m_inFlight.usage();
+    return readyFuture(Result(InFlightState{limitBytes, usedBytes, waiting, refused}));
 }
 
 QFuture<Result<QString>> LocalMonitorService::storageProblem()

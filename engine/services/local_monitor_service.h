@@ -9,6 +9,7 @@ class AlertManager;
 class ChannelDeployer;
 class ConnectionLog;
 class EventStore;
+class InFlightBudget;
 class MessageTracer;
 class ReaderThread;
 class RequestRunner;
@@ -28,10 +29,12 @@ public:
                         const ChannelDeployer &deployer, const SharedMap &globalMap,
                         const ConnectionLog &connections, EventStore &events,
                         const AlertManager &alerts, const MessageTracer &tracer,
-                        const ReservedFiles &reserved, UndeliveredAccount &undelivered);
+                        const ReservedFiles &reserved, UndeliveredAccount &undelivered,
+                        const InFlightBudget &inFlight);
 
     QFuture<Result<UndeliveredWork>> undelivered() override;
     QFuture<Result<QString>> storageProblem() override;
+    QFuture<Result<InFlightState>> inFlight() override;
     QFuture<Result<std::vector<QueueState>>> queues() override;
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
@@ -57,6 +60,7 @@ private:
     const MessageTracer &m_tracer;
     const ReservedFiles &m_reserved;
     UndeliveredAccount &m_undelivered;
+    const InFlightBudget &m_inFlight;
 };
 
 } // namespace millrace

@@ -62,7 +62,7 @@ QByteArray deflateBytes(QByteArrayView data, DeflateFormat format,
 }
 
 InflateResult inflateBytes(QByteArrayView data, DeflateFormat format, qsizetype maxSize,
-                           const std::function<bool()> &shouldStop)
+                           const std::function<bool(qsizetype)> &shouldStop)
 {
     using Status = InflateResult::Status;
     z_stream stream = {};
@@ -79,7 +79,7 @@ InflateResult inflateBytes(QByteArrayView data, DeflateFormat format, qsizetype 
         } else if (status != Z_OK && status != Z_STREAM_END) {
             result.status = Status::Corrupt;
             result.problem = QString::fromLatin1(stream.msg ? stream.msg : zError(status));
-        } else if (shouldStop && shouldStop()) {
+        } else if (shouldStop && shouldStop(result.data.size())) {
             result.status = Status::Stopped;
         }
     }

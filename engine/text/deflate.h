@@ -29,9 +29,9 @@ QByteArray deflateBytes(QByteArrayView data, DeflateFormat format,
                         const std::function<bool()> &shouldStop = {});
 
 /// Decompresses the stream at the start of `data`. Gives up when the output exceeds `maxSize`
-/// bytes or `shouldStop` returns true.
+/// bytes or `shouldStop`, which is polled with the size of the output, returns true.
 [[nodiscard]] InflateResult inflateBytes(QByteArrayView data, DeflateFormat format,
                                          qsizetype maxSize,
-                                         const std::function<bool()> &shouldStop = {});
+                                         const std::function<bool(qsizetype)> &shouldStop = {});
 
 } // namespace millrace

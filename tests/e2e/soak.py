@@ -1,11 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs MLLP, HTTP, database, broker and AS4 channels in one engine, with failing peers and attached windows.
+"""Runs an engine for --minutes. Choose one of the two checks with --only.
 
+failing_peers runs MLLP, HTTP, database, broker and AS4 channels, with attached windows.
 Every message must arrive unchanged and in order, and twice only if a peer failed after receiving it.
 The memory, descriptors and threads of the engine and of the first window must stay flat, and that
 window must keep its connection. The other --windows are killed and started again now and then.
 Threads and connections are created on first use, so a run of only a few --minutes may not be flat.
+
+hostile_peers loads a channel with a third of its peak rate, while it is pruned and redeployed and
+others are attacked as in bystander.py. Nothing acknowledged may be lost, repeated or reordered, and
+memory and the size of the database must level off.
 """
 import collections
 import concurrent.futures
@@ -33,6 +38,7 @@ from as4_partner import FRAGMENT, SPLIT, Partner
 from database_checks import MARK_EACH, UNREAD, Sqlite
 from driver import Mllp, Window, accepted, adt, reserve_port
 from harness import QUEUED, check, expect, main, until
+from hostile_peers import Bystander, Victims, in_parallel
 
 TIMEOUT = 10  # Seconds that the engine waits for a peer's answer.
 PATIENCE = 300  # Seconds that the test waits for the engine, on a machine that may be busy.
@@ -470,7 +476,7 @@ def growing_resources(samples):
 
 
 @check
-def soak(box):
+def failing_peers(box):
     routes = {
         "mllp": MllpRoute(box),
         "http": HttpRoute(box),
@@ -510,6 +516,91 @@ def soak(box):
             )
     assert not any(sample["reconnected"] for sample in samples), "the window lost its connection"
     assert not growing, f"not flat: {growing}"
+
+
+def measure_peak_rate(box, load):
+    """Returns how many messages per second the channel can accept and deliver."""
+    start = time.monotonic()
+    with load.sending(rate=float("inf")):
+        time.sleep(5)
+    box.wait_for(load.name, queued=0)
+    return load.count() / (time.monotonic() - start)
+
+
+def levels_off(samples, name, summarize, tolerance):
+    """Prints the quarters. The last may exceed each of the two before by a tenth and `tolerance`."""
+    count = len(samples)
+    quarters = [
+        summarize(each[name] for each in samples[count * n // 4 : count * (n + 1) // 4])
+        for n in range(4)
+    ]
+    is_level = quarters[3] <= 1.1 * min(quarters[1:3]) + tolerance
+    print(f"     {name}: {quarters} in the quarters,", "levels off" if is_level else "GROWS")
+    return is_level
+
+
+@check
+def hostile_peers(box):
+    load = Bystander(box, senders=8)
+    victims = Victims(box, load.file)
+    peak_rate = measure_peak_rate(box, load)
+    print(f"     peak rate {peak_rate:.0f}/s", flush=True)
+    seconds, stop, samples = 60 * box.options.minutes, threading.Event(), []
+    start, first, done = time.monotonic(), load.count(), collections.Counter()
+
+    def repeat(pause, *actions):
+        def run():
+            try:
+                for action in itertools.cycle(actions):
+                    if stop.wait(pause) or time.monotonic() > start + seconds:
+                        return
+                    action()
+                    done[action.__name__] += 1
+            except BaseException:
+                stop.set()
+                raise
+
+        return run
+
+    def prune():
+        box.run("prune", timeout=PATIENCE)
+
+    def redeploy():
+        box.run("deploy", "--channel", load.name)
+
+    def measure():
+        size = sum(file.stat().st_size for file in box.data.glob("millrace.db*")) >> 20
+        samples.append(victims.usage() | {"database": size})
+        if len(samples) % 15 == 0:
+            elapsed = time.monotonic() - start
+            print(
+                f"     {elapsed:4.0f} s: {load.count() - first} messages, {samples[-1]}", flush=True
+            )
+
+    with load.sending(peak_rate / 3, large_every=500):
+        in_parallel(
+            repeat(1, measure),
+            repeat(10, prune),
+            repeat(20, redeploy),
+            repeat(3, *victims.memory_attacks()),
+            repeat(5, *victims.other_attacks()),
+        )
+    rate = (load.count() - first) / (time.monotonic() - start)
+    victims.verify_all_work()
+    load.verify()
+    print(
+        f"     {load.count()} acknowledged at {rate:.0f}/s; none lost, repeated or reordered\n"
+        f"     peak {box.peak_megabytes():.0f} MB; {dict(done)}"
+    )
+    # The attacks come and go, so a leak shows in the lowest values. Sizes are in MB.
+    verdicts = [
+        levels_off(samples, "memory", min, 20),
+        levels_off(samples, "database", max, 20),
+        levels_off(samples, "threads", min, 3),
+        levels_off(samples, "descriptors", min, 3),
+    ]
+    assert all(verdicts), "not everything levels off"
+    assert rate > 0.9 * peak_rate / 3, "the channel did not keep up"
 
 
 if __name__ == "__main__":

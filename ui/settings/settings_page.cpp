@@ -362,6 +362,12 @@ void SettingsPage::makeScriptSection(QVBoxLayout *layout)
                                  tr(" MB"));
     m_messageMegabytes->setToolTip(
         tr("Memory for converting a message, in addition to 16 times its size."));
+    m_inFlightMegabytes = addSpin(form, u"inFlightMegabytes"_s, tr("Incoming memory limit"), 0,
+                                  1 << 20, tr(" MB"));
+    m_inFlightMegabytes->setSpecialValueText(tr("automatic"));
+    m_inFlightMegabytes->setToolTip(
+        tr("Memory for the large messages that all listeners are receiving and processing. Beyond "
+           "it, senders wait. A message counts four times its size. Changes apply at once."));
 }
 
 void SettingsPage::makeEmailSection(QVBoxLayout *layout)
@@ -493,6 +499,7 @@ SettingsPage::State SettingsPage::formState() const
     workspace.scriptMegabytes = m_megabytes->value();
     workspace.messageSeconds = m_messageSeconds->value();
     workspace.messageMegabytes = m_messageMegabytes->value();
+    workspace.inFlightMegabytes = m_inFlightMegabytes->value();
     for (const auto &[line, text] : m_lines)
         workspace.*text = line->text();
     workspace.smtpSecure = m_smtpSecure->currentData().toString();
@@ -525,6 +532,7 @@ void SettingsPage::showState(const State &state)
     m_megabytes->setValue(state.workspace.scriptMegabytes);
     m_messageSeconds->setValue(state.workspace.messageSeconds);
     m_messageMegabytes->setValue(state.workspace.messageMegabytes);
+    m_inFlightMegabytes->setValue(state.workspace.inFlightMegabytes);
     for (const auto &[line, text] : m_lines) {
         if (line->text() != state.workspace.*text)
             line->setText(state.workspace.*text);

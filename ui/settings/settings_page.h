@@ -125,6 +125,7 @@ private:
     QSpinBox *m_megabytes = nullptr;
     QSpinBox *m_messageSeconds = nullptr;
     QSpinBox *m_messageMegabytes = nullptr;
+    QSpinBox *m_inFlightMegabytes = nullptr;
     std::vector<std::pair<QLineEdit *, WorkspaceSetting::Text>> m_lines;
     QComboBox *m_smtpSecure = nullptr;
     QCheckBox *m_smtpAuth = nullptr;

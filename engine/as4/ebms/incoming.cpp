@@ -93,6 +93,12 @@ public:
         return contentsOf(m_related.attachments);
     }
 
+    bool hasSender(const Protection &protection) const override
+    {
+        const auto envelope = Envelope::read(m_related.envelope, m_related.charset);
+        return envelope && !checkSender(*envelope, protection);
+    }
+
     Result<Verified, Fault> verify(const Protection &protection) override
     {
         m_verified.reset();
@@ -179,6 +185,19 @@ Result<std::unique_ptr<Incoming>, Fault> Incoming::parse(const Package &package,
         return *refusal;
     return std::unique_ptr<Incoming>(
         std::make_unique<ParsedPackage>(std::move(related), std::move(envelope), resources));
+}
+
+std::unique_ptr<Incoming> Incoming::parseStart(const QByteArray &contentType,
+                                               const QByteArray &start, const Resources &resources)
+{
+    using namespace ebms;
+    auto related = readFirstPart(contentType, start, resources);
+    if (!related)
+        return nullptr;
+    auto envelope = Envelope::read(related->envelope, related->charset);
+    if (!envelope)
+        return nullptr;
+    return std::make_unique<ParsedPackage>(std::move(*related), std::move(*envelope), resources);
 }
 
 } // namespace millrace::as4

@@ -207,6 +207,17 @@ Result<Related, Fault> readRelated(const Package &package, const Resources &reso
     return related;
 }
 
+Result<Related, Fault> readFirstPart(const QByteArray &contentType, const QByteArray &start,
+                                     const Resources &resources)
+{
+    const QByteArray delimiter = "--" + ContentType(contentType).parameter("boundary");
+    const qsizetype end = start.indexOf("\r\n" + delimiter, start.indexOf(delimiter) + 1);
+    if (end < 0)
+        return badMime(u"the first MIME part is incomplete"_s);
+    return readRelated({contentType, Blob(start.first(end) + "\r\n" + delimiter + "--")},
+                       resources);
+}
+
 Result<Package> writeRelated(const Related &related)
 {
     const QString soapType = u"application/soap+xml; charset=UTF-8"_s;

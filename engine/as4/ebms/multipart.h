@@ -25,6 +25,9 @@ struct Related
 /// Also reads a bare envelope. Fails with MimeInconsistency, with InvalidHeader if the envelope is
 /// too large, or with a local error.
 Result<Related, Fault> readRelated(const Package &package, const Resources &resources);
+/// Like readRelated(), for the first part of a multipart entity of which there is only the `start`.
+Result<Related, Fault> readFirstPart(const QByteArray &contentType, const QByteArray &start,
+                                     const Resources &resources);
 /// Writes a bare envelope if there are no attachments. Fails with Invalid if an ID or a type does
 /// not fit into a header, or if two parts have the same ID.
 Result<Package> writeRelated(const Related &related);

@@ -74,6 +74,11 @@ public:
     /// Fails with MimeInconsistency, InvalidHeader, BadFragmentStructure or FeatureNotSupported.
     static Result<std::unique_ptr<Incoming>, Fault> parse(const Package &package,
                                                           const Resources &resources);
+    /// Reads only the envelope, from the start of a multipart body that is still arriving. Returns
+    /// null unless that is the first part and is valid. Only header() and hasSender() are useful.
+    static std::unique_ptr<Incoming> parseStart(const QByteArray &contentType,
+                                                const QByteArray &start,
+                                                const Resources &resources);
     virtual ~Incoming() = default;
 
     /// Returns the headers, which are not authenticated and have no content.
@@ -81,6 +86,10 @@ public:
     virtual const QByteArray &envelope() const = 0;
     /// Like Packed::parts.
     virtual std::vector<std::pair<QString, Blob>> parts() const = 0;
+
+    /// Returns whether the envelope has the signature and the password that `protection` demands.
+    /// That says nothing about the content.
+    virtual bool hasSender(const Protection &protection) const = 0;
 
     struct Verified
     {

@@ -23,6 +23,7 @@ constexpr int maxSessions = 256;
 constexpr size_t maxLinks = 1024;
 constexpr std::chrono::milliseconds idleTimeout = std::chrono::seconds(60);
 constexpr std::chrono::seconds openTimeout{30};
+constexpr std::chrono::seconds openTimeoutAtLimit{3};
 constexpr std::chrono::seconds closeTimeout{5};
 // Proton holds kilobytes for each session, link and delivery until the answer has been written.
 constexpr int maxUnansweredFrames = 4096;
@@ -90,6 +91,12 @@ void Connection::tick(Clock::time_point now)
         m_transport.abort("amqp:resource-limit-exceeded", u"the handshake took too long"_s);
     else
         m_transport.tick(now);
+}
+
+bool Connection::isReplaceable(Clock::time_point now) const
+{
+    return m_state.id == 0 && !m_isClosing && !m_sasl.isChecking()
+        && now >= *m_deadline - openTimeout + openTimeoutAtLimit;
 }
 
 void Connection::finishLogin(SaslServer::Verdict verdict)

@@ -43,6 +43,9 @@ public:
     void finishLogin(SaslServer::Verdict verdict);
     /// Leaves the broker at once, and gives the client a moment to read `condition`.
     void close(const Condition &condition, Broker::Departure departure);
+    /// Returns whether the client has had its time to open the connection, so that another one may
+    /// take its place at the limit.
+    bool isReplaceable(Clock::time_point now) const;
     /// Returns whether the connection can be destroyed.
     bool isFinished() { return m_transport.isFinished(); }
 

@@ -49,6 +49,7 @@ private:
     void tick();
     void serviceConnections();
     void waitForInput();
+    wire::Connection *findReplaceable() const;
     void accept(Socket &listener);
     void checkPassword(qint64 key, const QString &user, const QString &password);
     void closeAll();
@@ -232,7 +233,7 @@ void EventLoop::waitForInput()
 {
     // Further clients wait in the system's queue. poll() ignores negative descriptors.
     const bool accepts = m_listener && !m_isAcceptingPaused
-        && m_connections.size() < maxConnections;
+        && (m_connections.size() < maxConnections || findReplaceable());
     std::vector<pollfd> descriptors;
     descriptors.reserve(m_connections.size() + 2);
     qint64 timeout =
@@ -256,6 +257,16 @@ void EventLoop::waitForInput()
         accept(*m_listener);
 }
 
+wire::Connection *EventLoop::findReplaceable() const
+{
+    const Clock::time_point now = Clock::now();
+    for (const auto &[key, connection] : m_connections) {
+        if (connection->isReplaceable(now))
+            return connection.get();
+    }
+    return nullptr;
+}
+
 void EventLoop::accept(Socket &listener)
 {
     Result<Socket> socket = listener.acceptPending();
@@ -263,6 +274,10 @@ void EventLoop::accept(Socket &listener)
         // Without free descriptors, the listener would stay ready and the loop would spin.
         m_isAcceptingPaused = socket.error().code != ErrorCode::NotFound;
         return;
+    }
+    if (auto *replaced = m_connections.size() >= maxConnections ? findReplaceable() : nullptr) {
+        replaced->close({"amqp:resource-limit-exceeded", u"a new connection replaced this one"_s},
+                        Broker::Departure::Lost);
     }
     const qint64 key = ++m_lastKey;
     wire::Connection::Options options{socket->peerAddress().text(), m_listenOptions.tls};

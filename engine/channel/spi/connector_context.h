@@ -17,6 +17,7 @@
 
 namespace millrace {
 
+class InFlightBudget;
 class Spool;
 
 /// Engine-wide limits that protect connectors from misbehaving peers.
@@ -38,6 +39,8 @@ struct ConnectorLimits
     QString recoveryFolder = {};
     /// Returns the map that a configured path must pass before checkPath. Thread-safe.
     std::function<PathMap()> pathMap = &noPathMap;
+    /// The memory that all listeners share. Null if there is no limit.
+    InFlightBudget *inFlight = nullptr;
 
     /// The default of pathMap.
     static PathMap noPathMap() { return {}; }

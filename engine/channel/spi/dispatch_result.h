@@ -66,6 +66,9 @@ struct StreamOptions
     /// Called on the dispatching thread for each message whose response has the status ERROR.
     std::function<void()> onErrorResponse = {};
     EarlyReply earlyReply = {};
+    /// Called on the dispatching thread after each message is split off, with the size of those
+    /// that are in memory.
+    std::function<void(qint64 unprocessedBytes)> onSplit = {};
 };
 
 } // namespace millrace

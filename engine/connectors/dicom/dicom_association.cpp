@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_file.h"
+#include "engine/net/in_flight_budget.h"
 
 #include <QDeadlineTimer>
 
@@ -52,8 +53,8 @@ DicomAssociation::DicomAssociation(Socket socket, const DicomLimits &limits, con
 }
 
 DicomAssociation::DicomAssociation(Socket *socket, const DicomLimits &limits,
-                                   const StopSignal &stop)
-    : m_socket(*socket), m_limits(limits), m_stop(stop)
+                                   const StopSignal &stop, MemoryClaim *memory)
+    : m_socket(*socket), m_limits(limits), m_stop(stop), m_memory(memory)
 {
     setBufferSizes();
 }
@@ -251,7 +252,9 @@ Result<QByteArray> DicomAssociation::receivePart(quint8 &contextId, Part part, q
         m_fragmentOffset += end;
         if (bytes.size() > maxBytes)
             return peerSent(u"a message that exceeds the limit of %1 bytes"_s.arg(maxBytes));
-        if (rest[5] & lastFragmentFlag)
+        const bool isLast = rest[5] & lastFragmentFlag;
+        m_partBytes = isLast ? 0 : bytes.size();
+        if (isLast)
             return bytes;
     }
 }
@@ -261,6 +264,7 @@ Result<void> DicomAssociation::readFragments()
 {
     if (m_fragmentOffset < m_fragments.size())
         return {};
+    m_fragments.clear();
     ASSIGN_OR_RETURN(Pdu pdu, readPdu(m_limits.messageTimeout));
     if (pdu.type == PduType::ReleaseRequest) {
         (void)writePdu(PduType::ReleaseResponse, QByteArray(4, '\0'));
@@ -297,8 +301,12 @@ void DicomAssociation::release()
 Result<void> DicomAssociation::fill(qsizetype size, Socket::Timeout timeout)
 {
     while (m_input.size() < size) {
+        if (m_memory)
+            RETURN_IF_ERROR(m_memory->awaitMore(m_partBytes + m_input.size()));
         QByteArrayView received;
         const SocketOutcome outcome = m_socket.receive(m_buffer, received, timeout, m_stop);
+        if (m_memory)
+            RETURN_IF_ERROR(m_memory->check());
         if (outcome != SocketOutcome::Done)
             return errorOf(outcome, timeout);
         m_input.append(received);
@@ -322,6 +330,8 @@ Result<DicomAssociation::Pdu> DicomAssociation::readPdu(Socket::Timeout timeout)
     RETURN_IF_ERROR(fill(pduHeaderBytes + size, timeout));
     Pdu pdu{type, m_input.sliced(pduHeaderBytes, size)};
     m_input.remove(0, pduHeaderBytes + size);
+    if (size > MemoryClaim::freeBytes) // Spare capacity is not claimed.
+        m_input.squeeze();
     return pdu;
 }
 

@@ -8,6 +8,7 @@
 #include "engine/connectors/dicom/dicom_settings.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/net/in_flight_budget.h"
 
 #include <QRegularExpression>
 
@@ -212,9 +213,10 @@ void DicomListener::serve(TcpConnection &connection)
 
 Result<void> DicomListener::converse(TcpConnection &connection)
 {
+    MemoryClaim memory(context().limits().inFlight, this, connection.socket(), m_stop);
     DicomAssociation association(
         &connection.socket(),
-        readDicomLimits(properties(), context().limits(), ConnectorMode::Source), m_stop);
+        readDicomLimits(properties(), context().limits(), ConnectorMode::Source), m_stop, &memory);
     Result<void> outcome = association.accept(m_title, [this](const PresentationContext &proposed) {
         return chooseStorageSyntax(properties(), proposed);
     });
@@ -226,7 +228,7 @@ Result<void> DicomListener::converse(TcpConnection &connection)
         if (!request)
             break;
         if (request->is(DimseCommand::Store))
-            outcome = store(association, std::move(*request), sourceMap);
+            outcome = store(association, std::move(*request), sourceMap, memory);
         else if (request->is(DimseCommand::Echo))
             outcome = association.send(request->response(DimseStatus::Success));
         else
@@ -236,13 +238,16 @@ Result<void> DicomListener::converse(TcpConnection &connection)
 }
 
 Result<void> DicomListener::store(DicomAssociation &association, DimseMessage request,
-                                  const ValueMap &sourceMap)
+                                  const ValueMap &sourceMap, MemoryClaim &memory)
 {
-    const auto refuse = [&](const Error &error) {
+    const auto refuse = [&](const Error &error,
+                            DimseStatus status = DimseStatus::ProcessingFailure) {
         report(association.socket().peerAddress().text(), error);
-        return association.send(
-            request.response(DimseStatus::ProcessingFailure, u"The object was not stored"_s));
+        return association.send(request.response(status, u"The object was not stored"_s));
     };
+    if (const Result<void> claimed = memory.admit(request.data ? request.data->size() : 0);
+        !claimed)
+        return refuse(claimed.error(), DimseStatus::OutOfResources);
     Result<QByteArray> file = takeDicomFile(request, association.syntaxOf(request.contextId));
     if (!file)
         return refuse(file.error());

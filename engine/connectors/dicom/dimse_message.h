@@ -34,7 +34,8 @@ enum class DimseCommand : quint16 {
 enum class DimseStatus : quint16 {
     Success = 0x0000,
     ProcessingFailure = 0x0110,
-    UnrecognizedOperation = 0x0211
+    UnrecognizedOperation = 0x0211,
+    OutOfResources = 0xa700
 };
 
 /// A DICOM request or response. A plain value.

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/http_authenticator.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/net/in_flight_budget.h"
 
 namespace millrace {
 
@@ -248,10 +249,11 @@ void HttpListener::handle(HttpExchange &exchange)
     receive(exchange, *parameters, std::move(sourceMap));
 }
 
-Result<RawMessage, HttpRefusal> HttpListener::toMessage(const HttpRequestHead &request,
+Result<RawMessage, HttpRefusal> HttpListener::toMessage(HttpExchange &exchange,
                                                         const HttpHeaders &parameters,
                                                         const QByteArray &body) const
 {
+    const HttpRequestHead &request = exchange.request();
     RawMessage message;
     const HttpContentType type = HttpContentType::of(request.headers);
     if (!m_wrapsInXml && m_content.binaryTypes.contains(type.mimeType)) {
@@ -262,10 +264,12 @@ Result<RawMessage, HttpRefusal> HttpListener::toMessage(const HttpRequestHead &r
         message.form = ContentForm::Binary;
         return message;
     }
-    const Result<QByteArray> text = m_wrapsInXml ? requestXml(request, parameters, body, m_content)
-                                                 : requestTextToUtf8(body, type);
+    const Result<QByteArray> text = m_wrapsInXml
+        ? requestXml(request, parameters, body, m_content, exchange.memory())
+        : requestTextToUtf8(body, type);
     if (!text)
-        return HttpRefusal(400, text.error());
+        return text.error().code == ErrorCode::Invalid ? HttpRefusal(400, text.error())
+                                                       : HttpRefusal::forMemory(text.error());
     message.content = *text;
     return message;
 }
@@ -278,9 +282,13 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
     const auto body = readContent(exchange);
     if (!body)
         return exchange.refuse(body.error());
-    auto message = toMessage(request, parameters, hasFormBody(request) ? QByteArray("") : *body);
+    auto message = toMessage(exchange, parameters, hasFormBody(request) ? QByteArray("") : *body);
     if (!message)
         return exchange.refuse(message.error());
+    if (const Result<void> claimed = exchange.memory().admit(
+            std::max(body->size(), message->content.size()));
+        !claimed)
+        return exchange.refuse(HttpRefusal::forMemory(claimed.error()));
     message->sourceMap = std::move(sourceMap);
     const auto answer = [&](const DispatchResult &result) { deliver(exchange, result); };
     auto unanswered = context().dispatchOrReply(std::move(*message), {answer});

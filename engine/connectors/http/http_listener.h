@@ -26,8 +26,7 @@ private:
     static Result<std::unique_ptr<SourceConnector>> create(ConnectorContext &context);
 
     void handle(HttpExchange &exchange) override;
-    Result<RawMessage, HttpRefusal> toMessage(const HttpRequestHead &request,
-                                              const HttpHeaders &parameters,
+    Result<RawMessage, HttpRefusal> toMessage(HttpExchange &exchange, const HttpHeaders &parameters,
                                               const QByteArray &body) const;
     void receive(HttpExchange &exchange, const HttpHeaders &parameters, ValueMap sourceMap);
     void deliver(HttpExchange &exchange, const DispatchResult &result);

@@ -3,12 +3,14 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/nesting.h"
+#include "engine/net/in_flight_budget.h"
 #include "engine/net/mime.h"
 #include "engine/xml/xml_escaping.h"
 
 #include <QByteArrayList>
 #include <QRegularExpression>
 
+#include <array>
 #include <functional>
 
 namespace millrace {
@@ -27,14 +29,31 @@ QByteArray elementName(const QByteArray &name)
     return QString::fromUtf8(name).replace(forbidden, u"_"_s).toUtf8();
 }
 
+// Only ASCII is escaped, so each byte has its own size.
+qsizetype escapedContentSize(const QByteArray &text)
+{
+    static const auto sizes = [] {
+        std::array<qsizetype, 256> result;
+        for (size_t byte = 0; byte < result.size(); ++byte)
+            result[byte] = contentEscaper.escaped(QByteArray(1, char(byte))).size();
+        return result;
+    }();
+    qsizetype size = 0;
+    for (const char c : text)
+        size += sizes[uchar(c)];
+    return size;
+}
+
 // Writes a document with four spaces of indentation per level.
 class HttpXmlWriter
 {
 public:
     using Decoder = std::function<Result<QByteArray>(const QByteArray &, const HttpContentType &)>;
 
-    HttpXmlWriter(const HttpXmlOptions &options, Decoder decode)
-        : m_options(options), m_decode(std::move(decode))
+    // The claim in `memory`, which may be null, stays at least that for `bodyBytes`.
+    HttpXmlWriter(const HttpXmlOptions &options, Decoder decode, MemoryClaim *memory = nullptr,
+                  qsizetype bodyBytes = 0)
+        : m_options(options), m_decode(std::move(decode)), m_memory(memory), m_bodyBytes(bodyBytes)
     {}
 
     void open(const QByteArray &name, const QByteArray &attributes = {})
@@ -53,6 +72,11 @@ public:
     {
         indented() += '<' + name + attributes + (text.isEmpty() ? "/>\n" : ">");
         if (text.isEmpty())
+            return;
+        if (m_memory && m_claimed)
+            m_claimed = m_memory->admit(
+                std::max(m_bodyBytes, m_xml.size() + escapedContentSize(text)));
+        if (!m_claimed)
             return;
         m_xml += contentEscaper.escaped(text).replace("&#xd;", "&#13;"); // As OIE writes it.
         m_xml += "</" + name + ">\n";
@@ -84,6 +108,8 @@ public:
     }
 
     const QByteArray &xml() const { return m_xml; }
+    // After a failure, xml() is incomplete.
+    const Result<void> &claimed() const { return m_claimed; }
 
 private:
     QByteArray &indented() { return m_xml.append(4 * m_open.size(), ' '); }
@@ -110,6 +136,9 @@ private:
 
     const HttpXmlOptions &m_options;
     const Decoder m_decode;
+    MemoryClaim *const m_memory;
+    const qsizetype m_bodyBytes;
+    Result<void> m_claimed;
     QByteArray m_xml;
     QByteArrayList m_open;
     size_t m_partCount = 0;
@@ -118,9 +147,10 @@ private:
 } // namespace
 
 Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
-                              const QByteArray &body, const HttpXmlOptions &options)
+                              const QByteArray &body, const HttpXmlOptions &options,
+                              MemoryClaim &memory)
 {
-    HttpXmlWriter writer(options, requestTextToUtf8);
+    HttpXmlWriter writer(options, requestTextToUtf8, &memory, body.size());
     writer.open("HttpRequest");
     if (options.includesMetadata) {
         writer.leaf("RemoteAddress", request.peer.host.toUtf8());
@@ -133,6 +163,7 @@ Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders 
         writer.table("Header", request.headers);
     }
     RETURN_IF_ERROR(writer.content("Content", request.headers, body));
+    RETURN_IF_ERROR(writer.claimed());
     writer.close();
     return writer.xml();
 }

@@ -164,6 +164,9 @@ std::optional<QByteArray> FrameReader::takeFrame()
         if (end >= 0)
             end -= dropped;
         ++m_abandonedCount;
+        // Only pendingBytes() counts as memory in use.
+        if (dropped > 2 * m_buffer.size())
+            m_buffer.squeeze();
     }
     if ((end < 0 ? m_buffer.size() - m_format.end.size() : end) > m_maxContentBytes) {
         m_tooLong = true;

@@ -11,6 +11,7 @@
 #include "engine/connectors/tcp/tcp_settings.h"
 #include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/net/in_flight_budget.h"
 
 #include <limits>
 
@@ -270,11 +271,32 @@ Result<std::unique_ptr<SourceConnector>> TcpListener::create(ConnectorContext &c
 class TcpListener::Connection
 {
 public:
-    Connection(TcpConnection &tcp, const TcpListenerSettings &settings)
+    // Without end bytes, silence completes a message, and stopping must not drop it.
+    Connection(TcpConnection &tcp, const TcpListener &listener)
         : link(tcp), socket(tcp.socket()), local(socket.localAddress()), peer(tcp.peer()),
-          reader(settings.frame, settings.maxFrameBytes),
-          buffer(settings.bufferSize, Qt::Uninitialized)
+          reader(listener.m_settings.frame, listener.m_settings.maxFrameBytes),
+          memory(listener.context().limits().inFlight, &listener, socket,
+                 reader.endsWithConnection() ? listener.m_abort : listener.m_stop,
+                 reader.endsWithConnection() ? listener.m_settings.receiveTimeout
+                                             : Socket::Timeout::zero()),
+          buffer(listener.m_settings.bufferSize, Qt::Uninitialized)
     {}
+
+    // Waits for memory, and then for the peer.
+    SocketOutcome receive(Socket::Timeout timeout, const StopSignal &stop)
+    {
+        lastReceived = 0;
+        if (claimed)
+            claimed = memory.awaitMore(batchBytes + reader.pendingBytes());
+        if (!claimed)
+            return SocketOutcome::Failed;
+        QByteArrayView received;
+        const SocketOutcome outcome = socket.receive(buffer, received, timeout, stop);
+        lastReceived = received.size();
+        reader.feed(received);
+        claimed = memory.check();
+        return claimed ? outcome : SocketOutcome::Failed;
+    }
 
     // A sender may be idle for any time, so it is never replaced.
     void markAsSender()
@@ -288,6 +310,9 @@ public:
     const SocketAddress local;
     const SocketAddress peer;
     FrameReader reader;
+    MemoryClaim memory;
+    Result<void> claimed; // A failure ends the connection.
+    qint64 batchBytes = 0; // Taken from `reader`, but not yet processed.
     QByteArray buffer;
     bool warnedOfIgnoredBytes = false;
     bool reportedIgnoredBytes = false;
@@ -402,7 +427,7 @@ void TcpListener::keepConnected()
 // Serves one connection until it closes. Runs on a receiving thread.
 void TcpListener::serve(TcpConnection &link)
 {
-    Connection connection(link, m_settings);
+    Connection connection(link, *this);
     context().connectionChanged(ConnectionState::Connected, connection.peer.text());
     closed(connection,
            context().splitting() == Splitting::Connections ? readBatches(connection)
@@ -464,13 +489,9 @@ SocketOutcome TcpListener::readBatches(Connection &connection)
 
 SocketOutcome TcpListener::receive(Connection &connection)
 {
-    QByteArrayView received;
     const bool mayIdle = m_settings.keepConnectionOpen && !connection.reader.isInFrame();
-    const SocketOutcome outcome = connection.socket.receive(
-        connection.buffer, received, mayIdle ? Socket::Timeout::zero() : m_settings.receiveTimeout,
-        m_stop);
-    connection.lastReceived = received.size();
-    connection.reader.feed(received);
+    const SocketOutcome outcome = connection.receive(
+        mayIdle ? Socket::Timeout::zero() : m_settings.receiveTimeout, m_stop);
     // The peer may have begun to send just as it was replaced. That does not end its message.
     if (outcome == SocketOutcome::Closed && connection.link.wasReplaced()
         && connection.reader.isInFrame())
@@ -484,14 +505,11 @@ SocketOutcome TcpListener::receiveDespiteStop(Connection &connection)
     SocketOutcome outcome = receive(connection);
     if (outcome != SocketOutcome::Stopped)
         return outcome;
-    QByteArrayView received;
     // Without end bytes a timeout completes the message, so only the configured one may count.
     const bool isOpenEnded = connection.reader.endsWithConnection();
     const Socket::Timeout configured = m_settings.receiveTimeout;
     const bool usesConfigured = configured.count() > 0 && (isOpenEnded || configured < frameStall);
-    outcome = connection.socket.receive(connection.buffer, received,
-                                        usesConfigured ? configured : frameStall, m_abort);
-    connection.reader.feed(received);
+    outcome = connection.receive(usesConfigured ? configured : frameStall, m_abort);
     if (outcome == SocketOutcome::TimedOut && isOpenEnded && !usesConfigured)
         return SocketOutcome::Failed;
     return outcome;
@@ -540,8 +558,14 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
 {
     connection.markAsSender();
     RawMessage message = envelope(connection);
-    message.content = message.form == ContentForm::Binary ? std::move(content)
-                                                          : m_charset.toUtf8(content);
+    connection.claimed = connection.memory.admit(content.size());
+    if (connection.claimed && message.form != ContentForm::Binary) {
+        content = m_charset.toUtf8(content);
+        connection.claimed = connection.memory.admit(content.size());
+    }
+    if (!connection.claimed)
+        return Next::Close;
+    message.content = std::move(content);
     if (connection.reader.endsWithConnection() && connection.socket.wasCutOff())
         message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
     Next next = Next::Read;
@@ -570,6 +594,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     connection.markAsSender(); // Its first messages would be repeated if the frame were cut.
     FrameSource frame(connection.reader, [&] {
         const SocketOutcome outcome = receiveDespiteStop(connection);
+        connection.batchBytes += connection.lastReceived;
         return connection.socket.wasCutOff() ? SocketOutcome::Failed : outcome;
     });
     Utf8Source text(frame, m_charset);
@@ -578,11 +603,17 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     options.origin = BatchOrigin::Connection;
     options.maxMessageBytes = m_settings.maxFrameBytes;
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
+    options.onSplit = [&](qint64 unprocessedBytes) {
+        connection.batchBytes = unprocessedBytes;
+        if (connection.claimed)
+            connection.claimed = connection.memory.hold(unprocessedBytes);
+    };
     // A frame without end bytes may never end, so its messages cannot be held back.
     if (!connection.reader.endsWithConnection())
         options.earlyReply = {options.reply, batchPrecedence};
     const Result<DispatchResult> result = context().dispatchStream(envelope(connection), text,
                                                                    options);
+    connection.batchBytes = 0;
     if (!result) {
         failedInFrame(connection,
                       u"the batch was not fully accepted (%1); connection closed"_s.arg(
@@ -687,7 +718,10 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
     const QString unfinished = u"in the middle of a frame, after %1 bytes"_s.arg(
         reader.pendingBytes());
     reportIgnoredBytes(connection);
-    if (reader.isTooLong())
+    if (!connection.claimed)
+        failedInFrame(connection, connection.claimed.error().message + u"; connection closed"_s,
+                      connection.claimed.error().code);
+    else if (reader.isTooLong())
         failedInFrame(
             connection,
             u"a frame of more than %1 bytes, the limit; connection closed, nothing stored"_s.arg(

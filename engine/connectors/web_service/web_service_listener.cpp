@@ -5,6 +5,7 @@
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/web_service/default_service.h"
 #include "engine/net/http_content.h"
+#include "engine/net/in_flight_budget.h"
 
 namespace millrace {
 
@@ -131,6 +132,12 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
         report(request.peer, content.error());
         (void)exchange.respond(
             utf8Reply(500, mediaType, faultEnvelope(m_version, content.error())));
+        return;
+    }
+    if (const Result<void> claimed = exchange.memory().admit(
+            std::max(body->size(), content->size()));
+        !claimed) {
+        exchange.refuse(HttpRefusal::forMemory(claimed.error()));
         return;
     }
 

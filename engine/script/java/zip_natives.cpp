@@ -28,9 +28,9 @@ JSValue inflateNative(JSContext *context, JSValueConst, int argc, JSValueConst *
     Host &host = Host::of(context);
     const qsizetype from = std::clamp<qsizetype>(qsizetype(*start), 0, bytes->size());
     const auto maxSize = qsizetype(std::min<size_t>(host.environment().memoryLeft(), PTRDIFF_MAX));
-    const InflateResult result = inflateBytes(QByteArrayView(*bytes).sliced(from),
-                                              deflateFormatNamed(*format), maxSize,
-                                              host.environment().shouldStop);
+    const InflateResult result = inflateBytes(
+        QByteArrayView(*bytes).sliced(from), deflateFormatNamed(*format), maxSize,
+        [&stop = host.environment().shouldStop](qsizetype) { return stop && stop(); });
     switch (result.status) {
     case InflateResult::Status::Truncated:
         return throwJava(context, "java.io.EOFException", u"Unexpected end of ZLIB input stream"_s);

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <limits>
 #include <map>
 #include <mutex>
 #include <set>
@@ -122,6 +123,15 @@ public:
                 ErrorCode::Exhausted,
                 u"less than %1 MB is free on the disk of the spool"_s.arg(3 * disk->margin >> 20)};
         return {};
+    }
+
+    qint64 freeBytes()
+    {
+        const std::optional<DiskSpace> disk = m_gauge ? m_gauge() : std::nullopt;
+        const qint64 bytes = disk ? disk->usable() - 3 * disk->margin
+                                  : std::numeric_limits<qint64>::max();
+        const std::lock_guard lock(m_mutex);
+        return std::max<qint64>(0, m_quota > 0 ? std::min(bytes, m_quota - m_used) : bytes);
     }
 
     Result<void> append(const SpoolDescriptor &file, const QString &path, QByteArrayView bytes)
@@ -518,6 +528,11 @@ void Spool::removeLeftovers()
 void Spool::setQuota(qint64 bytes)
 {
     d->setQuota(bytes);
+}
+
+qint64 Spool::freeBytes() const
+{
+    return d->freeBytes();
 }
 
 std::unique_ptr<Spool::Writer> Spool::newWriter(Use use)

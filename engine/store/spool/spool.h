@@ -52,6 +52,8 @@ public:
     void removeLeftovers();
     /// Limits the total size of the files. 0 means no limit.
     void setQuota(qint64 bytes);
+    /// Returns how many more bytes the quota and the disk allow.
+    qint64 freeBytes() const;
 
     std::unique_ptr<Writer> newWriter(Use use);
     /// Writes all of `source` to a temporary blob. Also fails with the error of `source`, and with

@@ -359,6 +359,30 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
     }
 
+    void onlyAPartnerCanUseMostOfTheSpool()
+    {
+        Partners p;
+        p.agree([](Policy &policy) {
+            policy.fileSize.splits = false;
+            policy.security.encrypts = false;
+        });
+        p.receiver.spool().setQuota(4 << 20);
+        const QByteArray content = randomBytes(3 << 20);
+        QCOMPARE(p.receiver.handle({"application/soap+xml", Blob(content)})->status, 507);
+        QCOMPARE(p.receiver.handle({"application/soap+xml", Blob(content.first(600'000))})->status,
+                 200);
+
+        p.sender.policy().security.signs = false;
+        p.submit(content);
+        p.settle();
+        QCOMPARE(p.sender.transfer().error.left(9), u"EBMS:0054");
+        p.sender.policy().security.signs = true;
+        QVERIFY(p.sender.msh->cancel(1));
+        p.submit(content);
+        p.settle(60);
+        QVERIFY(p.receiver.delivered == QByteArrayList{content});
+    }
+
     void joinWaitsForSpaceIfTheSenderHasNoCopy()
     {
         Partners p;

@@ -30,6 +30,20 @@ public:
         });
     }
 
+    /// Makes each client send as fast as it can, until its connection is closed. Returns when they
+    /// have sent a megabyte each.
+    void flood()
+    {
+        const auto sendRound = [this, bytes = QByteArray(1 << 20, 'x')] {
+            m_clients.remove_if([&](MllpClient &client) { return !client.sendRaw(bytes); });
+        };
+        sendRound();
+        m_thread = std::jthread([this, sendRound](const std::stop_token &stop) {
+            while (!stop.stop_requested() && !m_clients.empty())
+                sendRound();
+        });
+    }
+
 private:
     std::list<MllpClient> m_clients;
     std::jthread m_thread;

@@ -404,6 +404,18 @@ private Q_SLOTS:
         verifyDelivers(1);
     }
 
+    void servesDespiteFloodingPeers()
+    {
+        if (!deployListener())
+            return;
+        const QByteArray &request = m_subject->participant().request;
+        HostileClients outsideAMessage(m_subject->port, 4);
+        HostileClients insideAMessage(m_subject->port, 4, request.first(4));
+        outsideAMessage.flood();
+        insideAMessage.flood();
+        verifyDelivers(1);
+    }
+
     // The channel has one processing thread, and the reply is larger than the system's buffers.
     void servesDespiteAPeerThatDoesNotRead()
     {

@@ -30,7 +30,7 @@ private Q_SLOTS:
                      Status::Truncated);
             QCOMPARE(inflateBytes(packed, format, data.size() - 1).status, Status::TooLarge);
             QCOMPARE(inflateBytes("\xff\xff\xff", format, 10).status, Status::Corrupt);
-            const auto stop = [] { return true; };
+            const auto stop = [](auto...) { return true; };
             QCOMPARE(inflateBytes(packed, format, data.size(), stop).status, Status::Stopped);
             QVERIFY(deflateBytes(data, format, stop).isEmpty());
         }

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/net/in_flight_budget.h"
+
+#include "engine/base/large_blocks.h"
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+// A small machine needs the larger part, so that the largest message that a listener reads fits.
+qint64 InFlightBudget::automaticLimit(qint64 memoryBytes)
+{
+    return std::max(memoryBytes / 4, std::min(memoryBytes / 2, qint64(1) << 30));
+}
+
+InFlightBudget::Usage InFlightBudget::usage() const
+{
+    Usage usage{.limitBytes = m_limit()};
+    const std::lock_guard lock(m_mutex);
+    usage.refused = m_refused;
+    for (const MemoryClaim *each : m_claims) {
+        usage.usedBytes += each->m_held;
+        usage.waiting += each->m_state == MemoryClaim::State::Waiting ? 1 : 0;
+    }
+    return usage;
+}
+
+// Returns whether `claim` could have what it wants if only the other claims that count remained.
+InFlightBudget::Fit InFlightBudget::fit(const MemoryClaim &claim, qint64 limit,
+                                        const Filter &counts) const
+{
+    qint64 total = claim.m_wanted;
+    qint64 own = claim.m_wanted;
+    qint64 largest = claim.m_wanted;
+    for (const MemoryClaim *other : m_claims) {
+        if (other == &claim || (counts && !counts(*other)))
+            continue;
+        total += other->m_held;
+        if (other->m_listener == claim.m_listener) {
+            own += other->m_held;
+            largest = std::max(largest, other->m_held);
+        }
+    }
+    if (own - largest > limit / 2)
+        return Fit::ExceedsShare;
+    return total > limit ? Fit::ExceedsLimit : Fit::Yes;
+}
+
+// Revokes as few claims as possible, and none in vain.
+void InFlightBudget::revokeStalledFor(const MemoryClaim &claim, qint64 limit)
+{
+    const auto stays = [](const MemoryClaim &each) { return !each.m_isRevoked; };
+    const auto hasStalled = [now = Clock::now()](const MemoryClaim &each) {
+        return each.m_state == MemoryClaim::State::Receiving
+            && now - each.m_since >= each.m_patience;
+    };
+    const Fit current = fit(claim, limit, stays);
+    if (current == Fit::Yes
+        || fit(claim, limit, [&](auto &each) { return stays(each) && !hasStalled(each); })
+            != Fit::Yes)
+        return;
+    MemoryClaim *largest = nullptr;
+    for (MemoryClaim *each : m_claims) {
+        const bool helps = current == Fit::ExceedsLimit || each->m_listener == claim.m_listener;
+        if (helps && stays(*each) && hasStalled(*each)
+            && (!largest || each->m_held > largest->m_held))
+            largest = each;
+    }
+    largest->m_isRevoked = true;
+    largest->m_socket.finishReceiving();
+    ++m_refused;
+}
+
+// That is so if no waiting claim could go on even after all the others have ended.
+bool InFlightBudget::mustGiveUp(const MemoryClaim &claim, qint64 limit) const
+{
+    const Filter waits = [](auto &each) { return each.m_state == MemoryClaim::State::Waiting; };
+    const auto newest = std::find_if(m_claims.rbegin(), m_claims.rend(),
+                                     [&](auto *each) { return waits(*each) && each->m_held > 0; });
+    return newest != m_claims.rend() && *newest == &claim
+        && std::ranges::none_of(m_claims, [&](const MemoryClaim *each) {
+               return waits(*each) && fit(*each, limit, waits) == Fit::Yes;
+           });
+}
+
+void MemoryClaim::release()
+{
+    if (!m_entry)
+        return;
+    constexpr qint64 bytesPerTrim = 64 << 20;
+    std::unique_lock lock(m_budget->m_mutex);
+    m_budget->m_claims.erase(*std::exchange(m_entry, std::nullopt));
+    m_budget->m_released += std::exchange(m_held, 0);
+    m_state = State::Working;
+    m_budget->m_changed.notify_all();
+    if (m_budget->m_released < bytesPerTrim)
+        return;
+    // The next message may arrive on a thread that cannot reuse this memory.
+    m_budget->m_released = 0;
+    lock.unlock();
+    returnFreeMemory();
+}
+
+Result<void> MemoryClaim::check() const
+{
+    if (m_isRevoked)
+        return Error{ErrorCode::Busy,
+                     u"the message stalled while others needed its memory (inFlightMegabytes)"_s};
+    return {};
+}
+
+Result<void> MemoryClaim::change(qint64 bytes, qint64 factor, State state)
+{
+    if (!m_budget || bytes <= freeBytes) {
+        release();
+        return check();
+    }
+    const qint64 limit = m_budget->m_limit();
+    std::unique_lock lock(m_budget->m_mutex);
+    RETURN_IF_ERROR(check());
+    if (!m_entry)
+        m_entry = m_budget->m_claims.insert(m_budget->m_claims.end(), this);
+    if (m_state == State::Receiving)
+        m_patience -= Clock::now() - m_since;
+    m_wanted = bytes * factor;
+    m_growth += std::max<qint64>(m_wanted - m_held, 0);
+    if (m_growth >= m_wanted / 100) {
+        m_growth = 0;
+        m_patience = m_budget->m_maxStall + m_allowedSilence;
+    }
+    if (m_wanted > m_held) {
+        m_state = State::Waiting;
+        const Result<void> found = waitForRoom(lock, limit);
+        m_state = State::Working;
+        if (!found) {
+            m_budget->m_refused += found.error().code == ErrorCode::Stopped ? 0 : 1;
+            return found;
+        }
+    }
+    m_held = m_wanted;
+    m_state = state;
+    m_since = Clock::now();
+    return {};
+}
+
+Result<void> MemoryClaim::waitForRoom(std::unique_lock<std::mutex> &lock, qint64 limit)
+{
+    while (m_budget->fit(*this, limit, {}) != InFlightBudget::Fit::Yes) {
+        if (m_wanted > limit)
+            return Error{ErrorCode::Exhausted,
+                         u"the message needs more than the %1 MB of the Incoming memory limit "
+                         "(inFlightMegabytes)"_s.arg(limit >> 20)};
+        if (m_stop.isRaised())
+            return Error{ErrorCode::Stopped, u"the listener was stopped"_s};
+        if (m_budget->mustGiveUp(*this, limit))
+            return Error{ErrorCode::Busy,
+                         u"too many large messages are arriving at once (inFlightMegabytes)"_s};
+        m_budget->revokeStalledFor(*this, limit);
+        const bool warns = Clock::now() >= m_budget->m_nextWarning;
+        if (warns)
+            m_budget->m_nextWarning = Clock::now() + std::chrono::minutes(1);
+        // Nothing announces a stop, a stall or a new limit.
+        m_budget->m_changed.wait_for(lock, std::chrono::milliseconds(50));
+        lock.unlock();
+        if (warns)
+            Log::warning("net", u"Large messages wait for memory (inFlightMegabytes)"_s);
+        limit = m_budget->m_limit();
+        lock.lock();
+    }
+    return {};
+}
+
+} // namespace millrace

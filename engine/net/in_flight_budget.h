@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/net/socket.h"
+
+#include <condition_variable>
+#include <functional>
+#include <list>
+#include <mutex>
+
+namespace millrace {
+
+class MemoryClaim;
+
+/// Bounds the memory of the messages that all listeners are receiving and processing. Connections
+/// use it through a MemoryClaim. See docs/reference/resource_limits.md.
+///
+/// A claim that does not fit waits. Claims whose peers have stalled are revoked if that makes room
+/// for it, and if waiting claims block each other, the newest gives up. Apart from its largest
+/// claim, one listener can take only half of the budget.
+///
+/// Thread-safe. It must outlive its claims.
+class InFlightBudget
+{
+public:
+    /// `limit` returns the current size in bytes, and must be thread-safe. A peer has stalled if
+    /// its message has not grown by a hundredth within `maxStall`.
+    explicit InFlightBudget(std::function<qint64()> limit,
+                            std::chrono::milliseconds maxStall = std::chrono::seconds(5))
+        : m_limit(std::move(limit)), m_maxStall(maxStall)
+    {}
+
+    /// Returns the default size in bytes for a process that may use `memoryBytes`.
+    static qint64 automaticLimit(qint64 memoryBytes);
+
+    struct Usage
+    {
+        qint64 limitBytes = 0;
+        qint64 usedBytes = 0;
+        qint64 waiting = 0; ///< Claims that wait now.
+        qint64 refused = 0; ///< Claims that have failed, other than by a stop.
+    };
+    Usage usage() const;
+
+private:
+    friend class MemoryClaim;
+    using Clock = std::chrono::steady_clock;
+    using Filter = std::function<bool(const MemoryClaim &)>;
+    enum class Fit { Yes, ExceedsShare, ExceedsLimit };
+
+    // These require m_mutex.
+    Fit fit(const MemoryClaim &claim, qint64 limit, const Filter &counts) const;
+    void revokeStalledFor(const MemoryClaim &claim, qint64 limit);
+    bool mustGiveUp(const MemoryClaim &claim, qint64 limit) const;
+
+    const std::function<qint64()> m_limit;
+    const std::chrono::milliseconds m_maxStall;
+    mutable std::mutex m_mutex; ///< Guards the members below, and the state of the claims.
+    std::condition_variable m_changed;
+    std::list<MemoryClaim *> m_claims; ///< Oldest first.
+    qint64 m_refused = 0;
+    qint64 m_released = 0; ///< Since free memory was last returned to the system.
+    Clock::time_point m_nextWarning;
+};
+
+/// The share of an InFlightBudget that the current message of one connection takes.
+///
+/// Each method replaces the earlier amount, and waits if there is no room. It fails with Exhausted
+/// if the amount can never fit, with Busy if the peer should try later, or with Stopped. Use a
+/// claim on the connection's thread.
+class MemoryClaim
+{
+public:
+    /// Messages up to this size are not counted and never wait. The limits of connections bound
+    /// them.
+    static constexpr qint64 freeBytes = 256 << 10;
+    /// How many copies of a message exist while it is converted, stored and sent.
+    static constexpr qint64 copies = 4;
+
+    /// Without a `budget`, everything fits. `listener` is any address that identifies it. Revoking
+    /// the claim ends the input of `socket`, and `stop` ends waiting; both must outlive the claim.
+    /// The peer may pause for `allowedSilence` longer than others.
+    MemoryClaim(InFlightBudget *budget, const void *listener, Socket &socket,
+                const StopSignal &stop, std::chrono::milliseconds allowedSilence = {})
+        : m_budget(budget), m_listener(listener), m_socket(socket), m_stop(stop),
+          m_allowedSilence(allowedSilence)
+    {}
+    ~MemoryClaim() { release(); }
+    Q_DISABLE_COPY_MOVE(MemoryClaim)
+
+    /// Claims the `bytes` that have arrived, before waiting for more. Only in this state can the
+    /// claim be revoked.
+    Result<void> awaitMore(qint64 bytes) { return change(bytes, 1, State::Receiving); }
+    /// Claims `bytes` while the engine works on them.
+    Result<void> hold(qint64 bytes) { return change(bytes, 1, State::Working); }
+    /// Claims what is needed to process a message of `bytes`.
+    Result<void> admit(qint64 bytes) { return change(bytes, copies, State::Working); }
+    void release();
+    /// Fails with Busy if the claim has been revoked. The end of the input is then not the peer's.
+    Result<void> check() const;
+
+private:
+    friend class InFlightBudget;
+    using Clock = InFlightBudget::Clock;
+    enum class State { Receiving, Working, Waiting };
+
+    Result<void> change(qint64 bytes, qint64 factor, State state);
+    Result<void> waitForRoom(std::unique_lock<std::mutex> &lock, qint64 limit);
+
+    InFlightBudget *const m_budget;
+    const void *const m_listener;
+    Socket &m_socket;
+    const StopSignal &m_stop;
+    const std::chrono::milliseconds m_allowedSilence;
+    std::optional<std::list<MemoryClaim *>::iterator> m_entry;
+    std::atomic<bool> m_isRevoked = false;
+
+    State m_state = State::Working;
+    qint64 m_held = 0;
+    qint64 m_wanted = 0;
+    qint64 m_growth = 0; ///< Since the peer last made progress.
+    Clock::duration m_patience{}; ///< What was left at `m_since`. It runs only while Receiving.
+    Clock::time_point m_since;
+};
+
+} // namespace millrace

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// tests/e2e/bystander.py covers the listeners that use the budget.
+#include "engine/net/in_flight_budget.h"
+#include "tests/support/test_main.h"
+#include "tests/support/wait.h"
+
+#include <future>
+
+namespace tst_in_flight_budget {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace std::chrono_literals;
+
+constexpr qint64 MB = 1 << 20;
+
+struct Peer
+{
+    // Without a `listener`, it has its own.
+    explicit Peer(InFlightBudget &budget, const void *listener = nullptr)
+        : claim(&budget, listener ? listener : this, sockets.first, stop)
+    {}
+    ~Peer() { stop.raise(); }
+
+    void startAdmitting(qint64 bytes)
+    {
+        pending = std::async(std::launch::async, [this, bytes] { return claim.admit(bytes); });
+    }
+
+    std::pair<Socket, Socket> sockets = Socket::connectedPair().value();
+    StopSignal stop;
+    MemoryClaim claim;
+    std::future<Result<void>> pending;
+};
+
+class tst_InFlightBudget : public QObject
+{
+    Q_OBJECT
+
+    static qint64 limit() { return 100 * MB; }
+
+private Q_SLOTS:
+    void waitsUntilThereIsRoom()
+    {
+        InFlightBudget budget(limit, 0ms);
+        Peer first(budget), second(budget), third(budget);
+        QVERIFY(first.claim.admit(25 * MB));
+        QVERIFY(second.claim.admit(MemoryClaim::freeBytes));
+        QCOMPARE(budget.usage().usedBytes, 100 * MB);
+        second.startAdmitting(MB);
+        third.startAdmitting(MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 2, pollTimeoutMs);
+        third.stop.raise();
+        QCOMPARE(third.pending.get().error().code, ErrorCode::Stopped);
+        QVERIFY(first.claim.check()); // An admitted message is never revoked.
+        first.claim.release();
+        QVERIFY(second.pending.get());
+        QCOMPARE(budget.usage().usedBytes, 4 * MB);
+        QCOMPARE(budget.usage().refused, 0);
+    }
+
+    void refusesWhatCanNeverFit()
+    {
+        InFlightBudget budget(limit);
+        QCOMPARE(Peer(budget).claim.admit(25 * MB + 1).error().code, ErrorCode::Exhausted);
+        QCOMPARE(budget.usage().usedBytes, 0);
+        QCOMPARE(budget.usage().refused, 1);
+    }
+
+    void aNewLimitAppliesToThoseWhoWait()
+    {
+        std::atomic<qint64> bytes = 100 * MB;
+        InFlightBudget budget([&] { return bytes.load(); });
+        Peer first(budget), second(budget);
+        QVERIFY(first.claim.admit(25 * MB));
+        second.startAdmitting(MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
+        bytes = 104 * MB;
+        QVERIFY(second.pending.get());
+    }
+
+    void theNewerOfTwoThatBlockEachOtherGivesUp()
+    {
+        InFlightBudget budget(limit, 1h);
+        Peer older(budget), newer(budget);
+        QVERIFY(older.claim.awaitMore(24 * MB));
+        QVERIFY(newer.claim.awaitMore(24 * MB));
+        newer.startAdmitting(24 * MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
+        older.startAdmitting(24 * MB);
+        QCOMPARE(newer.pending.get().error().code, ErrorCode::Busy);
+        newer.claim.release();
+        QVERIFY(older.pending.get());
+    }
+
+    void oneListenerLeavesRoomForOthers()
+    {
+        InFlightBudget budget(limit);
+        Peer first(budget, this), second(budget, this), third(budget, this), other(budget);
+        QVERIFY(first.claim.hold(30 * MB));
+        QVERIFY(second.claim.hold(30 * MB));
+        third.startAdmitting(6 * MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
+        QVERIFY(other.claim.admit(10 * MB));
+    }
+
+    void revokesOnlyTheStalledClaimsThatAreInTheWay()
+    {
+        InFlightBudget budget(limit, 0ms);
+        Peer small(budget), large(budget), busy(budget), waiting(budget);
+        QVERIFY(small.claim.awaitMore(5 * MB));
+        QVERIFY(large.claim.awaitMore(40 * MB));
+        QVERIFY(busy.claim.hold(50 * MB));
+        waiting.startAdmitting(20 * MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
+        QVERIFY(large.claim.check()); // That would not be enough.
+
+        busy.claim.release();
+        QByteArray buffer(1, '\0');
+        QByteArrayView received;
+        QVERIFY(large.sockets.first.receive(buffer, received, waitTimeout, large.stop)
+                == SocketOutcome::Closed);
+        QCOMPARE(large.claim.admit(1).error().code, ErrorCode::Busy);
+        QVERIFY(waiting.pending.get());
+        QVERIFY(small.claim.check());
+    }
+
+    void tricklingIsNoProgress()
+    {
+        InFlightBudget budget(limit, 100ms);
+        Peer trickling(budget), waiting(budget);
+        qint64 bytes = 90 * MB;
+        QVERIFY(trickling.claim.awaitMore(bytes));
+        waiting.startAdmitting(10 * MB);
+        QTRY_VERIFY_WITH_TIMEOUT(!trickling.claim.awaitMore(bytes += 100), pollTimeoutMs);
+        trickling.claim.release();
+        QVERIFY(waiting.pending.get());
+    }
+
+    void theAutomaticLimitFollowsTheMemory()
+    {
+        QCOMPARE(InFlightBudget::automaticLimit(1024 * MB), 512 * MB);
+        QCOMPARE(InFlightBudget::automaticLimit(3072 * MB), 1024 * MB);
+        QCOMPARE(InFlightBudget::automaticLimit(16384 * MB), 4096 * MB);
+    }
+};
+
+MILLRACE_TEST(tst_InFlightBudget)
+
+} // namespace tst_in_flight_budget
+
+#include "tst_in_flight_budget.moc"
