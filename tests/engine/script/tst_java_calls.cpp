@@ -18,6 +18,54 @@ class tst_JavaCalls : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    // The first call with some types of arguments chooses the overload, and later ones reuse that.
+    void repeatedCallsAgree()
+    {
+        const QByteArray calls = R"([
+            v => new java.lang.StringBuilder('ab').append(v),
+            v => new java.lang.String('a1b').indexOf(v),
+            v => new java.lang.String('abc').substring(v),
+            v => new java.lang.String('a1').replace(v, v),
+            v => new java.math.BigDecimal(v),
+            v => java.lang.Float.toString(v),
+            v => new java.util.Date(5).before(v),
+            v => java.lang.String.join('-', v),
+            v => java.time.LocalDate.ofEpochDay(v),
+            v => java.time.LocalDate.EPOCH.with(v),
+            v => new java.util.ArrayList().add(0, v, v)])";
+        const QByteArrayList values =
+            QByteArray("1|1.5|-0|16777217|3e9|'1'|'ab'|null|new "
+                       "java.lang.String('b')|<a>1</a>|[]|['a', 'b']|"
+                       "new Date(9)|new "
+                       "java.util.Date(1)|java.time.LocalDate.MAX|java.time.DayOfWeek.MONDAY")
+                .split('|');
+        // Returns the results of all calls for each value, in a new realm.
+        const auto outcomes = [&](const QByteArray &list) {
+            ScriptFixture f;
+            // An unsupported call fails the run, so the outcomes leave through a map.
+            std::ignore = f.returned(
+                "$gc('outcomes', [" + list + "].flatMap(v => " + calls
+                + ".map(call => { try { return String(call(v)); } catch (e) { return e.message; } "
+                  "})).join('\\n'))");
+            return f.globalChannelMap.get(u"outcomes"_s).toText().split(u'\n');
+        };
+        QStringList first;
+        for (const QByteArray &value : values)
+            first << outcomes(value);
+        QCOMPARE(first.mid(0, 3), (QStringList{u"ab1.0"_s, u"-1"_s, u"bc"_s}));
+        QCOMPARE(outcomes((values + values).join(',')), first + first);
+    }
+
+    void orderFollowsChanges()
+    {
+        ScriptFixture f;
+        QCOMPARE(
+            f.returned("var m = new java.util.HashMap(), r = []; m.put('q', 1); r.push(m + '');"
+                       "m.put('b', 2); r.push(m + ''); m.put('q', 3); r.push(m + '');"
+                       "m.remove('b'); m.put('p', 4); r.push(m + ''); return r.join('');"),
+            u"{q=1.0}{q=1.0, b=2.0}{q=3.0, b=2.0}{p=4.0, q=3.0}"_s);
+    }
+
     void recorded_data()
     {
         addRows({
