@@ -2,6 +2,8 @@
 package millrace;
 
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -124,7 +126,11 @@ final class ScriptBridge extends ContextFactory {
         switch (operation) {
         case "get":
             Object member = member(target, rest[0]);
-            return isMethod(member) ? Transfer.tagged("method") : transfer.encode(member);
+            if (isMethod(member))
+                return Transfer.tagged("method");
+            return member != null && isConstant(target, (String) rest[0])
+                ? Transfer.tagged("constant", transfer.encode(member))
+                : transfer.encode(member);
         case "set": ScriptRuntime.setObjectElem(target, rest[0], rest[1], context); return null;
         case "has": return ScriptRuntime.hasObjectElem(target, rest[0], context);
         case "keys": return transfer.encodeItems(Arrays.asList(target.getIds()));
@@ -165,6 +171,19 @@ final class ScriptBridge extends ContextFactory {
 
     private static boolean isMethod(Object member) {
         return member != null && member.getClass() == NativeJavaMethod.class;
+    }
+
+    private static boolean isConstant(Scriptable target, String name) {
+        if (!(target instanceof NativeJavaClass))
+            return false;
+        try {
+            Field field = ((NativeJavaClass) target).getClassObject().getField(name);
+            // System.out and its like are final, but have setters.
+            return Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers())
+                && field.getDeclaringClass() != System.class;
+        } catch (NoSuchFieldException e) {
+            return false;
+        }
     }
 
     private Object member(Scriptable target, Object key) {

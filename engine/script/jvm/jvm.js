@@ -124,10 +124,14 @@ const decode = (value) => {
 
 // Appends `operands` to a request for ScriptBridge.java, and performs it.
 const send = (request, operands, copiedBytes) => {
-    for (let i = 0; i < operands.length; ++i)
-        request.push(encode(operands[i], copiedBytes));
+    for (let i = 0; i < operands.length; ++i) {
+        const operand = operands[i];
+        request.push(typeof operand === 'string' ? operand : encode(operand, copiedBytes));
+    }
     const reply = native.jvmPerform(request);
-    if (copiedBytes.length === 0 || !Array.isArray(reply) || reply[0] !== 'copied')
+    if (!Array.isArray(reply))
+        return reply;
+    if (reply[0] !== 'copied')
         return decode(reply);
     copiedBytes.forEach((bytes, i) => reply[i + 2] && bytes.set(reply[i + 2]));
     return decode(reply[1]);
@@ -184,7 +188,7 @@ const invoke = (target, name, args) => {
     const type = typeof target === 'function' && classNames.get(target);
     const member = makesPath ? 'java.nio.file.Paths.get' : type && type + '.' + name;
     const copiedBytes = [];
-    return send(['invoke', encode(target, copiedBytes), name],
+    return send(['invoke', handleOf(target) ?? encode(target, copiedBytes), name],
                 member ? withLocalPath(member, args) : args, copiedBytes);
 };
 
@@ -228,7 +232,7 @@ class JavaObject {
     constructor(handle, shape, type) {
         this.handle = handle;
         this.shape = shape;
-        this.methods = methodsOf(type);
+        this.members = methodsOf(type); // A class has a table of its own, with constants too.
     }
     get self() { return this.handle.proxy.deref(); }
     #special(key) {
@@ -245,7 +249,7 @@ class JavaObject {
         }
     }
     get(target, key) {
-        const known = this.methods[key];
+        const known = this.members[key];
         if (known !== undefined)
             return known;
         if (typeof key === 'symbol')
@@ -254,10 +258,13 @@ class JavaObject {
             return toJSON;
         if (this.shape === arrayShape && Number.isNaN(Number(key)) && !objectMethods.includes(key))
             return Array.prototype[key];
-        const member = send(['get', this.handle, key], [], []);
+        const reply = native.jvmPerform(['get', this.handle, key]);
+        if (Array.isArray(reply) && reply[0] === 'constant')
+            return this.members[key] = decode(reply[1]);
+        const member = decode(reply);
         if (member !== method)
             return member;
-        return this.methods[key] =
+        return this.members[key] =
                    this.shape === classShape ? callerOf(key).bind(this.self) : callerOf(key);
     }
     set(target, key, value) { return perform('set', this.self, key, value) === null; }
@@ -317,7 +324,9 @@ const isJvmObject = (value) => typeof value === 'object' && hasHandle(value);
 // Returns the built-in equivalent of a JVM object, for OIE's API and for storing. The items of a
 // collection are not converted. Any other value is returned itself.
 const builtInCopy = (value) => {
-    const [kind, ...items] = isJvmObject(value) && perform('content', value) || [];
+    if (!isJvmObject(value))
+        return value;
+    const [kind, ...items] = perform('content', value) ?? [];
     if (kind === 'list')
         return kit.listOf(items);
     if (kind === 'map') {
