@@ -32,6 +32,7 @@ BASIC_AUTHENTICATION = """<pluginProperties>
     </com.mirth.connect.plugins.httpauth.basic.BasicHttpAuthProperties></pluginProperties>"""
 SCRIPTS = {
     "loop": "for (;;) {}",
+    "join": "var sparse = []; sparse[4e9] = 'a'; for (;;) sparse.join('');",
     "hog": "var kept = []; for (;;) kept.push(new Array(100000).fill(kept.length));",
 }
 

@@ -428,8 +428,9 @@ private Q_SLOTS:
     void refusedMessageIsSetAsideAndCanBeResubmitted()
     {
         Partners p;
-        p.receiver.channelError = Error{ErrorCode::Script, u"Attachment handler"_s};
         for (const QByteArray &content : {"small"_ba, large}) {
+            const ErrorCode code = content == large ? ErrorCode::Exhausted : ErrorCode::Script;
+            p.receiver.channelError = Error{code, u"Attachment handler"_s};
             const TransferId id = p.submit(content);
             for (const int seconds : {0, 60, 120, 239})
                 p.settle(seconds);
