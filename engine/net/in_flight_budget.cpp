@@ -77,12 +77,30 @@ void InFlightBudget::revokeStalledFor(const MemoryClaim &claim, qint64 limit)
 bool InFlightBudget::mustGiveUp(const MemoryClaim &claim, qint64 limit) const
 {
     const Filter waits = [](auto &each) { return each.m_state == MemoryClaim::State::Waiting; };
-    const auto newest = std::find_if(m_claims.rbegin(), m_claims.rend(),
-                                     [&](auto *each) { return waits(*each) && each->m_held > 0; });
+    const auto newest = std::find_if(m_claims.rbegin(), m_claims.rend(), [&](auto *each) {
+        return waits(*each) && each->m_held > 0
+            && each->m_refusal == MemoryClaim::Refusal::Possible;
+    });
     return newest != m_claims.rend() && *newest == &claim
         && std::ranges::none_of(m_claims, [&](const MemoryClaim *each) {
                return waits(*each) && fit(*each, limit, waits) == Fit::Yes;
            });
+}
+
+bool InFlightBudget::mayExceed(const MemoryClaim &claim, qint64 limit) const
+{
+    qint64 total = claim.m_wanted;
+    for (const MemoryClaim *other : m_claims) {
+        if (other == &claim)
+            continue;
+        const bool hasTurn = other->m_exceedsBudget
+            || (other->m_state == MemoryClaim::State::Working && !claim.m_exceedsBudget);
+        if (other->m_listener == claim.m_listener && hasTurn)
+            return false;
+        total += other->m_held;
+    }
+    return total <= 2 * limit
+        && (claim.m_exceedsBudget || fit(claim, limit, {}) == Fit::ExceedsLimit);
 }
 
 void MemoryClaim::release()
@@ -94,6 +112,7 @@ void MemoryClaim::release()
     m_budget->m_claims.erase(*std::exchange(m_entry, std::nullopt));
     m_budget->m_released += std::exchange(m_held, 0);
     m_state = State::Working;
+    m_exceedsBudget = false;
     m_budget->m_changed.notify_all();
     if (m_budget->m_released < bytesPerTrim)
         return;
@@ -147,6 +166,7 @@ Result<void> MemoryClaim::change(qint64 bytes, qint64 factor, State state)
 
 Result<void> MemoryClaim::waitForRoom(std::unique_lock<std::mutex> &lock, qint64 limit)
 {
+    const Clock::time_point overdue = Clock::now() + m_budget->m_maxWait;
     while (m_budget->fit(*this, limit, {}) != InFlightBudget::Fit::Yes) {
         if (m_wanted > limit)
             return Error{ErrorCode::Exhausted,
@@ -154,6 +174,10 @@ Result<void> MemoryClaim::waitForRoom(std::unique_lock<std::mutex> &lock, qint64
                          "(inFlightMegabytes)"_s.arg(limit >> 20)};
         if (m_stop.isRaised())
             return Error{ErrorCode::Stopped, u"the listener was stopped"_s};
+        if ((m_exceedsBudget || Clock::now() >= overdue) && m_budget->mayExceed(*this, limit)) {
+            m_exceedsBudget = true;
+            break;
+        }
         if (m_budget->mustGiveUp(*this, limit))
             return Error{ErrorCode::Busy,
                          u"too many large messages are arriving at once (inFlightMegabytes)"_s};

@@ -16,18 +16,24 @@ class MemoryClaim;
 /// use it through a MemoryClaim. See docs/reference/resource_limits.md.
 ///
 /// A claim that does not fit waits. Claims whose peers have stalled are revoked if that makes room
-/// for it, and if waiting claims block each other, the newest gives up. Apart from its largest
-/// claim, one listener can take only half of the budget.
+/// for it, and if waiting claims block each other, the newest that can be refused gives up. Apart
+/// from its largest claim, one listener can take only half of the budget.
+///
+/// The claims in the way may depend on the waiting one, as when a channel sends to another's port.
+/// So after a while, a listener that is processing nothing may exceed the budget with one claim,
+/// until twice the budget is in use.
 ///
 /// Thread-safe. It must outlive its claims.
 class InFlightBudget
 {
 public:
     /// `limit` returns the current size in bytes, and must be thread-safe. A peer has stalled if
-    /// its message has not grown by a hundredth within `maxStall`.
+    /// its message has not grown by a hundredth within `maxStall`. A claim may exceed the budget
+    /// after `maxWait`.
     explicit InFlightBudget(std::function<qint64()> limit,
-                            std::chrono::milliseconds maxStall = std::chrono::seconds(5))
-        : m_limit(std::move(limit)), m_maxStall(maxStall)
+                            std::chrono::milliseconds maxStall = std::chrono::seconds(5),
+                            std::chrono::milliseconds maxWait = std::chrono::seconds(2))
+        : m_limit(std::move(limit)), m_maxStall(maxStall), m_maxWait(maxWait)
     {}
 
     /// Returns the default size in bytes for a process that may use `memoryBytes`.
@@ -52,9 +58,11 @@ private:
     Fit fit(const MemoryClaim &claim, qint64 limit, const Filter &counts) const;
     void revokeStalledFor(const MemoryClaim &claim, qint64 limit);
     bool mustGiveUp(const MemoryClaim &claim, qint64 limit) const;
+    bool mayExceed(const MemoryClaim &claim, qint64 limit) const;
 
     const std::function<qint64()> m_limit;
     const std::chrono::milliseconds m_maxStall;
+    const std::chrono::milliseconds m_maxWait;
     mutable std::mutex m_mutex; ///< Guards the members below, and the state of the claims.
     std::condition_variable m_changed;
     std::list<MemoryClaim *> m_claims; ///< Oldest first.
@@ -77,13 +85,17 @@ public:
     /// How many copies of a message exist while it is converted, stored and sent.
     static constexpr qint64 copies = 4;
 
+    /// Whether the protocol can tell its peer to try later.
+    enum class Refusal { Possible, LosesMessage };
+
     /// Without a `budget`, everything fits. `listener` is any address that identifies it. Revoking
     /// the claim ends the input of `socket`, and `stop` ends waiting; both must outlive the claim.
     /// The peer may pause for `allowedSilence` longer than others.
     MemoryClaim(InFlightBudget *budget, const void *listener, Socket &socket,
-                const StopSignal &stop, std::chrono::milliseconds allowedSilence = {})
+                const StopSignal &stop, std::chrono::milliseconds allowedSilence = {},
+                Refusal refusal = Refusal::Possible)
         : m_budget(budget), m_listener(listener), m_socket(socket), m_stop(stop),
-          m_allowedSilence(allowedSilence)
+          m_allowedSilence(allowedSilence), m_refusal(refusal)
     {}
     ~MemoryClaim() { release(); }
     Q_DISABLE_COPY_MOVE(MemoryClaim)
@@ -112,10 +124,12 @@ private:
     Socket &m_socket;
     const StopSignal &m_stop;
     const std::chrono::milliseconds m_allowedSilence;
+    const Refusal m_refusal;
     std::optional<std::list<MemoryClaim *>::iterator> m_entry;
     std::atomic<bool> m_isRevoked = false;
 
     State m_state = State::Working;
+    bool m_exceedsBudget = false; ///< Until it is released.
     qint64 m_held = 0;
     qint64 m_wanted = 0;
     qint64 m_growth = 0; ///< Since the peer last made progress.

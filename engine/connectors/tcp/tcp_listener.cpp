@@ -271,14 +271,15 @@ Result<std::unique_ptr<SourceConnector>> TcpListener::create(ConnectorContext &c
 class TcpListener::Connection
 {
 public:
-    // Without end bytes, silence completes a message, and stopping must not drop it.
+    // Without end bytes, silence completes a message. A sender may expect no reply, so neither
+    // stopping nor a lack of memory must drop what it has sent.
     Connection(TcpConnection &tcp, const TcpListener &listener)
         : link(tcp), socket(tcp.socket()), local(socket.localAddress()), peer(tcp.peer()),
           reader(listener.m_settings.frame, listener.m_settings.maxFrameBytes),
-          memory(listener.context().limits().inFlight, &listener, socket,
-                 reader.endsWithConnection() ? listener.m_abort : listener.m_stop,
+          memory(listener.context().limits().inFlight, &listener, socket, listener.m_abort,
                  reader.endsWithConnection() ? listener.m_settings.receiveTimeout
-                                             : Socket::Timeout::zero()),
+                                             : Socket::Timeout::zero(),
+                 MemoryClaim::Refusal::LosesMessage),
           buffer(listener.m_settings.bufferSize, Qt::Uninitialized)
     {}
 

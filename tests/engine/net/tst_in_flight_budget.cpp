@@ -17,8 +17,9 @@ constexpr qint64 MB = 1 << 20;
 struct Peer
 {
     // Without a `listener`, it has its own.
-    explicit Peer(InFlightBudget &budget, const void *listener = nullptr)
-        : claim(&budget, listener ? listener : this, sockets.first, stop)
+    explicit Peer(InFlightBudget &budget, const void *listener = nullptr,
+                  MemoryClaim::Refusal refusal = MemoryClaim::Refusal::Possible)
+        : claim(&budget, listener ? listener : this, sockets.first, stop, {}, refusal)
     {}
     ~Peer() { stop.raise(); }
 
@@ -42,7 +43,7 @@ class tst_InFlightBudget : public QObject
 private Q_SLOTS:
     void waitsUntilThereIsRoom()
     {
-        InFlightBudget budget(limit, 0ms);
+        InFlightBudget budget(limit, 0ms, 1h);
         Peer first(budget), second(budget), third(budget);
         QVERIFY(first.claim.admit(25 * MB));
         QVERIFY(second.claim.admit(MemoryClaim::freeBytes));
@@ -70,7 +71,7 @@ private Q_SLOTS:
     void aNewLimitAppliesToThoseWhoWait()
     {
         std::atomic<qint64> bytes = 100 * MB;
-        InFlightBudget budget([&] { return bytes.load(); });
+        InFlightBudget budget([&] { return bytes.load(); }, 5s, 1h);
         Peer first(budget), second(budget);
         QVERIFY(first.claim.admit(25 * MB));
         second.startAdmitting(MB);
@@ -81,7 +82,7 @@ private Q_SLOTS:
 
     void theNewerOfTwoThatBlockEachOtherGivesUp()
     {
-        InFlightBudget budget(limit, 1h);
+        InFlightBudget budget(limit, 1h, 1h);
         Peer older(budget), newer(budget);
         QVERIFY(older.claim.awaitMore(24 * MB));
         QVERIFY(newer.claim.awaitMore(24 * MB));
@@ -91,6 +92,37 @@ private Q_SLOTS:
         QCOMPARE(newer.pending.get().error().code, ErrorCode::Busy);
         newer.claim.release();
         QVERIFY(older.pending.get());
+    }
+
+    // Regression: a channel that sent to another one's port waited for it forever.
+    void anIdleListenerMayExceedTheLimitOnce()
+    {
+        InFlightBudget budget(limit, 1h, 0ms);
+        Peer sending(budget), receiving(budget, this), next(budget, this), third(budget);
+        QVERIFY(sending.claim.admit(25 * MB));
+        QVERIFY(receiving.claim.awaitMore(10 * MB));
+        QVERIFY(receiving.claim.admit(20 * MB));
+        next.startAdmitting(MB);
+        third.startAdmitting(6 * MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 2, pollTimeoutMs);
+        QCOMPARE(budget.usage().usedBytes, 180 * MB);
+        receiving.claim.release();
+        QVERIFY(next.pending.get() && third.pending.get());
+    }
+
+    void peersThatCannotBeRefusedTakeTurns()
+    {
+        InFlightBudget budget(limit, 1h, 0ms);
+        constexpr auto loses = MemoryClaim::Refusal::LosesMessage;
+        Peer older(budget, this, loses), newer(budget, this, loses);
+        QVERIFY(older.claim.awaitMore(24 * MB));
+        QVERIFY(newer.claim.awaitMore(24 * MB));
+        QVERIFY(older.claim.admit(24 * MB));
+        newer.startAdmitting(24 * MB);
+        QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
+        older.claim.release();
+        QVERIFY(newer.pending.get());
+        QCOMPARE(budget.usage().refused, 0);
     }
 
     void oneListenerLeavesRoomForOthers()
@@ -106,7 +138,7 @@ private Q_SLOTS:
 
     void revokesOnlyTheStalledClaimsThatAreInTheWay()
     {
-        InFlightBudget budget(limit, 0ms);
+        InFlightBudget budget(limit, 0ms, 1h);
         Peer small(budget), large(budget), busy(budget), waiting(budget);
         QVERIFY(small.claim.awaitMore(5 * MB));
         QVERIFY(large.claim.awaitMore(40 * MB));
@@ -127,7 +159,7 @@ private Q_SLOTS:
 
     void tricklingIsNoProgress()
     {
-        InFlightBudget budget(limit, 100ms);
+        InFlightBudget budget(limit, 100ms, 1h);
         Peer trickling(budget), waiting(budget);
         qint64 bytes = 90 * MB;
         QVERIFY(trickling.claim.awaitMore(bytes));
