@@ -112,7 +112,7 @@ void MemoryClaim::release()
     m_budget->m_claims.erase(*std::exchange(m_entry, std::nullopt));
     m_budget->m_released += std::exchange(m_held, 0);
     m_state = State::Working;
-    m_exceedsBudget = false;
+    m_exceedsBudget = m_hasWaited = false;
     m_budget->m_changed.notify_all();
     if (m_budget->m_released < bytesPerTrim)
         return;
@@ -182,6 +182,7 @@ Result<void> MemoryClaim::waitForRoom(std::unique_lock<std::mutex> &lock, qint64
             return Error{ErrorCode::Busy,
                          u"too many large messages are arriving at once (inFlightMegabytes)"_s};
         m_budget->revokeStalledFor(*this, limit);
+        m_hasWaited = true;
         const bool warns = Clock::now() >= m_budget->m_nextWarning;
         if (warns)
             m_budget->m_nextWarning = Clock::now() + std::chrono::minutes(1);

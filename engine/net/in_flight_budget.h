@@ -110,6 +110,8 @@ public:
     void release();
     /// Fails with Busy if the claim has been revoked. The end of the input is then not the peer's.
     Result<void> check() const;
+    /// Returns whether the current message has had to wait.
+    bool hasWaited() const { return m_hasWaited; }
 
 private:
     friend class InFlightBudget;
@@ -127,6 +129,7 @@ private:
     const Refusal m_refusal;
     std::optional<std::list<MemoryClaim *>::iterator> m_entry;
     std::atomic<bool> m_isRevoked = false;
+    bool m_hasWaited = false;
 
     State m_state = State::Working;
     bool m_exceedsBudget = false; ///< Until it is released.

@@ -457,8 +457,10 @@ SocketOutcome TcpListener::readFrames(Connection &connection)
         // A message that only waits for its timeout is complete, so stopping must not drop it.
         const bool endsWithTimeout = reader.isInFrame() && reader.endsWithConnection()
             && m_settings.receiveTimeout.count() > 0;
-        const SocketOutcome outcome = endsWithTimeout ? receiveDespiteStop(connection)
-                                                      : receive(connection);
+        // The same may be true of one that the peer has sent while it waited for memory.
+        const bool wasHeldUp = reader.isInFrame() && connection.memory.hasWaited();
+        const SocketOutcome outcome = endsWithTimeout || wasHeldUp ? receiveDespiteStop(connection)
+                                                                   : receive(connection);
         if (outcome == SocketOutcome::Done)
             continue;
         if (outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut) {
