@@ -22,7 +22,7 @@ namespace {
 // The data of a checked function.
 struct Checked
 {
-    enum Index { Name, Method, General, Plans, HandOver, AnyProxy, Count };
+    enum Index { Name, Method, Choose, Plans, HandOver, AnyProxy, Count };
 };
 
 // The types that a plan is made for. Each fits in four bits, and none is 0.
@@ -115,20 +115,30 @@ bool planApplies(JSContext *context, JSValueConst plan, std::span<const JSValue>
     return true;
 }
 
+// Calls `method` with `count` arguments, which `argumentAt` returns as owned values.
+template<typename ArgumentAt>
 JSValue callConverting(JSContext *context, JSValueConst method, JSValueConst self,
-                       JSValueConst plan, CallInProgress &call)
+                       JSValueConst plan, CallInProgress &call, uint32_t count,
+                       ArgumentAt argumentAt)
 {
-    std::array<JSValue, maxPlannedArguments> storage;
-    const std::span values(storage.data(), call.arguments.size());
-    for (size_t i = 0; i < values.size(); ++i)
-        values[i] = JS_DupValue(context, call.arguments[i]);
+    std::array<JSValue, maxPlannedArguments> few;
+    JSValue *const storage = count <= few.size()
+        ? few.data()
+        : static_cast<JSValue *>(js_malloc(context, count * sizeof(JSValue)));
+    if (!storage)
+        return JS_EXCEPTION;
+    const std::span values(storage, count);
+    for (uint32_t i = 0; i < count; ++i)
+        values[i] = argumentAt(i);
     const auto freeValues = qScopeGuard([&] {
         call.arguments = {};
         for (const JSValue value : values)
             JS_FreeValue(context, value);
+        if (storage != few.data())
+            js_free(context, storage);
     });
     call.arguments = values;
-    for (uint32_t i = 0; i < values.size(); ++i) {
+    for (uint32_t i = 0; i < count && JS_IsObject(plan); ++i) {
         const js::Owned convert(context, JS_GetPropertyUint32(context, plan, 2 * i + 1));
         if (!JS_IsObject(convert))
             continue;
@@ -137,7 +147,7 @@ JSValue callConverting(JSContext *context, JSValueConst method, JSValueConst sel
             return converted;
         JS_FreeValue(context, std::exchange(values[i], converted));
     }
-    return JS_Call(context, method, self, int(values.size()), values.data());
+    return JS_Call(context, method, self, int(count), values.data());
 }
 
 JSValue listOfArguments(JSContext *context, std::span<const JSValue> arguments)
@@ -157,6 +167,32 @@ JSValue boxedResult(JSContext *context, JSValueConst text)
     return newJavaBox(context, JavaKind::String, JS_DupValue(context, text));
 }
 
+// Sets `isFinal` if the result does not come from the method. The method is called from here too,
+// so that the stack of an error does not depend on whether there was a plan.
+JSValue callUnplanned(JSContext *context, JSValueConst self, std::optional<uint32_t> key,
+                      CallInProgress &call, JSValue *data, bool &isFinal)
+{
+    const js::Owned list(context, listOfArguments(context, call.arguments));
+    if (list.isException())
+        return JS_EXCEPTION;
+    const QScopedValueRollback<JSValueConst> listed(call.list, list);
+    JSValueConst parameters[] = {list, key ? JS_NewUint32(context, *key) : JS_UNDEFINED};
+    const js::Owned choice(context, JS_Call(context, data[Checked::Choose], self, 2, parameters));
+    if (choice.isException())
+        return JS_EXCEPTION;
+    const js::Owned plan(context, JS_GetPropertyUint32(context, choice, 0));
+    js::Owned values(context, JS_GetPropertyUint32(context, choice, 1));
+    isFinal = JS_IsNull(plan);
+    if (isFinal)
+        return values.release();
+    if (JS_SameValue(context, values, list))
+        call.list = JS_UNDEFINED;
+    const js::Owned count(context, JS_GetPropertyStr(context, values, "length"));
+    return callConverting(context, data[Checked::Method], self, plan, call,
+                          uint32_t(JS_VALUE_GET_INT(count.get())),
+                          [&](uint32_t i) { return JS_GetPropertyUint32(context, values, i); });
+}
+
 JSValue callChecked(JSContext *context, JSValueConst self, int argc, JSValueConst *argv,
                     int boxesText, JSValue *data)
 {
@@ -166,19 +202,18 @@ JSValue callChecked(JSContext *context, JSValueConst self, int argc, JSValueCons
                                                 JS_GetClassID(data[Checked::AnyProxy]));
     const js::Owned plan(
         context, key ? JS_GetPropertyUint32(context, data[Checked::Plans], *key) : JS_UNDEFINED);
-    if (!planApplies(context, plan, call.arguments)) {
-        const js::Owned list(context, listOfArguments(context, call.arguments));
-        if (list.isException())
-            return JS_EXCEPTION;
-        call.list = list;
-        JSValueConst parameters[] = {list, key ? JS_NewUint32(context, *key) : JS_UNDEFINED};
-        return JS_Call(context, data[Checked::General], self, 2, parameters);
-    }
-
-    js::Owned result(context,
-                     JS_IsObject(plan)
-                         ? callConverting(context, data[Checked::Method], self, plan, call)
-                         : JS_Call(context, data[Checked::Method], self, argc, argv));
+    bool isFinal = false;
+    const auto perform = [&] {
+        if (!planApplies(context, plan, call.arguments))
+            return callUnplanned(context, self, key, call, data, isFinal);
+        if (!JS_IsObject(plan))
+            return JS_Call(context, data[Checked::Method], self, argc, argv);
+        return callConverting(context, data[Checked::Method], self, plan, call, uint32_t(argc),
+                              [&](uint32_t i) { return JS_DupValue(context, argv[i]); });
+    };
+    js::Owned result(context, perform());
+    if (isFinal)
+        return result.release();
     JSValueConst value = result;
     if (boxesText && JS_IsString(value))
         return js::guarded<boxedResult>(context, value);
@@ -188,9 +223,10 @@ JSValue callChecked(JSContext *context, JSValueConst self, int argc, JSValueCons
     return JS_Call(context, data[Checked::HandOver], JS_UNDEFINED, 1, &value);
 }
 
-// checkedFunction(name, method, general, plans, handOver, anyProxy, boxesText) returns a function
+// checkedFunction(name, method, choose, plans, handOver, anyProxy, boxesText) returns a function
 // that calls `method` as plans[key] says, and passes a resulting object through handOver(). Without
-// a plan it returns general(arguments, key), where the key is undefined if no plan is possible.
+// a plan it asks choose(arguments, key) for [plan, arguments] or [null, result]. The key is
+// undefined if the plan cannot be kept.
 JSValue checkedFunction(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     return JS_NewCFunctionData(context, callChecked, 0, JS_ToBool(context, argv[Checked::Count]),

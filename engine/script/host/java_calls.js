@@ -5,7 +5,7 @@
 'use strict';
 
 const {isJava, isXml, kindOfJava, isCalledByUser} = kit.native;
-const {checkedFunction, currentCall, javaString, withoutNegativeZero} = kit.native;
+const {checkedFunction, currentCall, withoutNegativeZero} = kit.native;
 const {isDescribedClass, membersInJava, memberWatch, noteUnsupported} = kit.native;
 const {InternalError} = kit.base;
 const {Array, ArrayBuffer, Date, Math, Number, Object, Proxy, RegExp, String, TypeError} =
@@ -214,13 +214,14 @@ const classType = (name) => (
         convert: (value) => (value instanceof Date ? new kit.JavaDate(value.getTime()) : value),
     }
                     : {accepts: (value) => (subtypes[name] ?? [name]).includes(simpleName(value))});
+const ambiguousNull = () => ambiguous(...currentCall());
+const nullPointer = () => { throw kit.javaException('java.lang.NullPointerException', null); };
 const isInt = (value) => typeof value === 'number' && Object.is(value | 0, value);
 const parameterOf = (word) => {
     const [, name, mark] = /^(.*?)([?!]?)(?:\.\.\.)?$/.exec(word);
     const {costs = {null: 1}, other = Infinity, accepts, rejects, keepsInts, convert = unchanged} =
         types[name] ?? classType(name);
     return {
-        refusesNull: mark === '!',
         // Rhino passes a lone null as the array of variable arguments, which is then empty to
         // Commons Lang.
         isText: name === 'CharSequence',
@@ -231,17 +232,16 @@ const parameterOf = (word) => {
             const sort = sortOf(value);
             return sort === 'object' && rejects?.(value) ? Infinity : costs[sort] ?? other;
         },
-        convert: (value) => {
-            if (value === null && !mark && name !== 'any')
-                throw kit.javaException('java.lang.NullPointerException', null);
-            return value === null ? null : convert(value);
-        },
         // Returns the function for all arguments of the same type as `value`, if they need one.
-        converterFor: (value) =>
-            (convert === unchanged || value === null
-                     || (typeof value === 'string' ? convert === String : keepsInts && isInt(value))
-                 ? undefined
-                 : convert),
+        converterFor(value) {
+            if (value === null)
+                return mark === '!'          ? ambiguousNull
+                    : mark || name === 'any' ? undefined
+                                             : nullPointer;
+            const isKept =
+                typeof value === 'string' ? convert === String : keepsInts && isInt(value);
+            return isKept || convert === unchanged ? undefined : convert;
+        },
     };
 };
 // Parses overloads such as 'String int | String? Object?...'. A parameter throws
@@ -292,32 +292,22 @@ const chosen = (name, overloads, args) => {
         ambiguous(name, args);
     return best;
 };
-const converted = (name, overload, args) => {
-    const values = spread(overload, args);
-    for (let i = 0; i < values.length; ++i) {
-        const parameter = overload.parameters[i] || overload.rest;
-        if (values[i] === null && parameter.refusesNull)
-            ambiguous(name, args);
-        values[i] = parameter.convert(values[i]);
-    }
-    return values;
+const prototypeOf = (value) =>
+    (typeof value === 'object' && value !== null && !isJava(value) && !isXml(value)
+         ? Object.getPrototypeOf(value)
+         : undefined);
+// Whether the choice of an overload depends only on the type and prototype of `value`.
+const isTypical = (value) => {
+    const prototype = prototypeOf(value);
+    return prototype === undefined || classOf(prototype) !== '' || ArrayBuffer.isView(value)
+        || prototype === Date.prototype || prototype === RegExp.prototype;
 };
-// Returns the plan by which checked_calls.cpp passes arguments of the same types as `args` to
-// `overload`. Returns undefined if the choice depends on more than their types and prototypes.
-const planFor = (overload, args) => {
-    if (spread(overload, args) !== args)
-        return undefined;
+// Returns the plan by which checked_calls.cpp passes `values` to `overload`.
+const planFor = (overload, values, isKept) => {
     const plan = [];
-    for (let i = 0; i < args.length; ++i) {
-        const value = args[i];
-        const prototype =
-            typeof value === 'object' && value !== null && !isJava(value) && !isXml(value)
-            ? Object.getPrototypeOf(value)
-            : undefined;
-        if (prototype !== undefined && classOf(prototype) === '' && !ArrayBuffer.isView(value)
-            && prototype !== Date.prototype && prototype !== RegExp.prototype)
-            return undefined;
-        plan.push(prototype, (overload.parameters[i] || overload.rest).converterFor(value));
+    for (let i = 0; i < values.length; ++i) {
+        plan.push(isKept ? prototypeOf(values[i]) : undefined,
+                  (overload.parameters[i] || overload.rest).converterFor(values[i]));
     }
     return plan.some((step) => step !== undefined) ? plan : true;
 };
@@ -351,9 +341,9 @@ const mostArguments = (method) => {
 const isGiven = (value) =>
     value !== undefined && !(sortOf(value) === 'array' && value.length === 0);
 // A mutable object may be part of another, so it must keep its identity.
-const isForJvm = (result) => kit.isOnJvm && kit.jvm().isImmutable(result);
 const handOver = (result) =>
-    (kit.isOnJvm && isForJvm(result) && isCalledByUser() ? kit.jvm().realValue(result) : result);
+    (kit.isOnJvm && kit.jvm().isImmutable(result) && isCalledByUser() ? kit.jvm().realValue(result)
+                                                                      : result);
 const anyProxy = new Proxy({}, {});
 const maxPlans = 32;
 // Returns a function that checks its arguments and calls `method`. With `boxesText`, it returns a
@@ -363,41 +353,36 @@ const maxPlans = 32;
 const guarded = (name, method, signatures, {boxesText = false, parameters = method} = {}) => {
     const plans = {__proto__: null};
     let overloads = null, most = null, planCount = 0;
-    const remember = (key, plan) => {
-        if (key !== undefined && plan !== undefined && (key in plans || ++planCount <= maxPlans))
+    const keep = (key, plan) => {
+        if (key !== undefined && (key in plans || ++planCount <= maxPlans))
             plans[key] = plan;
     };
-    // Returns null if the method does not take `args`.
+    // Returns the plan and the values to pass, or null if the method does not take `args`.
     const fitted = (args, key) => {
         if (signatures === undefined) {
             if (args.length > parameters.length
                 && args.length > (most ??= mostArguments(parameters)))
-                return args.slice(most).some(isGiven) ? null : args;
-            remember(key, true);
-            return args;
+                return args.slice(most).some(isGiven) ? null : [true, args];
+            keep(key, true);
+            return [true, args];
         }
         const overload = chosen(name, overloads ??= overloadsOf(signatures), args);
         if (overload === null)
             return null;
-        const plan = key === undefined ? undefined : planFor(overload, args);
-        const accepted = converted(name, overload, args);
-        remember(key, plan);
-        return accepted;
+        const values = spread(overload, args);
+        const isKept = key !== undefined && values === args && args.every(isTypical);
+        const plan = planFor(overload, values, isKept);
+        if (isKept)
+            keep(key, plan);
+        return [plan, values];
     };
-    // refuse() lists `args`, so they are converted in place.
-    const general = function(args, key) {
+    // refuse() lists `args`, so they are replaced in place.
+    const choose = function(args, key) {
         const values = kit.builtInValues(args);
         const given = values === args ? args : args.splice(0, args.length, ...values);
-        const accepted = fitted(args, key);
-        if (accepted === null)
-            return callMissing(name, this, given);
-        const result = method.apply(this, accepted);
-        if (boxesText && typeof result === 'string')
-            return javaString(result);
-        // Not handOver(), which would take this function for the caller.
-        return isForJvm(result) && isCalledByUser() ? kit.jvm().realValue(result) : result;
+        return fitted(args, key) ?? [null, callMissing(name, this, given)];
     };
-    const made = checkedFunction(name, method, general, plans, handOver, anyProxy, boxesText);
+    const made = checkedFunction(name, method, choose, plans, handOver, anyProxy, boxesText);
     const takes = (count) =>
         (signatures === undefined
              ? count <= (most ??= mostArguments(parameters))

@@ -45,7 +45,8 @@ private Q_SLOTS:
             // An unsupported call fails the run, so the outcomes leave through a map.
             std::ignore = f.returned(
                 "$gc('outcomes', [" + list + "].flatMap(v => " + calls
-                + ".map(call => { try { return String(call(v)); } catch (e) { return e.message; } "
+                + ".map(call => { try { return String(call(v)); } catch (e) { return "
+                  "uneval(e.message + e.stack.replace(/script:.*/g, '')); } "
                   "})).join('\\n'))");
             return f.globalChannelMap.get(u"outcomes"_s).toText().split(u'\n');
         };
