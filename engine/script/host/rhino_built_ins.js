@@ -57,6 +57,32 @@ define(RegExp.prototype, {
         native.literalReplacer(RegExp.prototype[Symbol.replace], exec, RegExp.prototype)
 });
 
+// QuickJS splits by starting a new match at each character. Searching gives the same parts sooner.
+const split = kit.standardSplit = RegExp.prototype[Symbol.split];
+define(RegExp.prototype, {
+    [Symbol.split](text, limit) {
+        if (typeof text !== 'string' || text.length < 20 || limit !== undefined
+            || Object.getPrototypeOf(this) !== RegExp.prototype || this.exec !== exec
+            || this.unicode)
+            return split.call(this, text, limit);
+        const search = new RegExp(this, this.flags.replace('y', '').replace('g', '') + 'g');
+        const parts = [];
+        let start = 0;
+        for (let match; (match = search.exec(text)) !== null && match.index < text.length;) {
+            if (search.lastIndex === start) { // An empty match does not end an empty part.
+                ++search.lastIndex;
+                continue;
+            }
+            parts.push(text.slice(start, match.index));
+            for (let group = 1; group < match.length; ++group)
+                parts.push(match[group]);
+            start = search.lastIndex;
+        }
+        parts.push(text.slice(start));
+        return parts;
+    }
+});
+
 // Like Rhino's sort of up to 17 items, this only asks whether an item is greater than a later one,
 // so comparators such as `a > b` work. Unlike Rhino's, it is also stable for longer arrays.
 const sortRange = (items, start, end, compare) => {

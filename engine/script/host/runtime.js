@@ -136,6 +136,7 @@ const legacyRegExp = () => {
     const exec = RegExp.prototype.exec;
     let last = null;
     kit.userPatterns = new WeakMap();
+    RegExp.prototype[Symbol.split] = kit.standardSplit; // Ours would hide who has called it.
     RegExp.prototype.exec = function(input) {
         const match = exec.call(this, input);
         if (match && (kit.userPatterns.has(this) || native.isCalledByUser()))

@@ -112,6 +112,19 @@ private Q_SLOTS:
     }
     void literalReplace() { runRow(); }
 
+    // With a limit, the standard function does the work.
+    void splitsAsTheStandard()
+    {
+        ScriptFixture f;
+        QCOMPARE(f.returned(R"(var text = '\r\nMSH|a||b\rPID|1\n\nOBX|\ud83d\ude00 x\r\n';
+            return [/\r\n|\n|\r/, /\|/g, /\|/y, /(\|)|(\n)/, /(?:)/, /(?:)/u, /\|*/, /\|*?/, /^/m, /$/,
+                    /(?=[A-Z]{3})/, /(?<=\|)/, /pid/i, /\b/, /none/, /[^]*/].filter(pattern =>
+                uneval(text.split(pattern)) !== uneval(text.split(pattern, 1000))).join())"),
+                 QString());
+        QCOMPARE(f.returned("'a long text, with a comma'.split(/(,)/); return RegExp.$1"),
+                 QStringLiteral(","));
+    }
+
     void declarations_data()
     {
         columns();
