@@ -19,9 +19,11 @@ from harness import check, expect, main
 def generated_messages(count):
     choose = random.Random(1).choice
 
-    def field():
+    def components():
         words = ["", "", "A", "Ab", "Łucja", "x\\T\\y", "p&q", "😀", "12"]
-        components = lambda: "^".join(choose(words) for _ in range(choose([1, 1, 2, 4])))
+        return "^".join(choose(words) for _ in range(choose([1, 1, 2, 4])))
+
+    def field():
         return "~".join(components() for _ in range(choose([1, 1, 1, 3])))
 
     for number in range(count):
