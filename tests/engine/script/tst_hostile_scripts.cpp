@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests scripts that exceed resource limits. Each must fail with a reason, without affecting the
 // next script or exhausting the process.
+#include "engine/base/abandoned_thread.h"
 #include "engine/base/literals.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
@@ -100,9 +101,11 @@ private Q_SLOTS:
         row("a long text evaluated", "eval('x = <a>{b}</a>;'.repeat(1e6));",
             {Kind::SyntaxError, Kind::Threw});
         row("deep recursion", "function f() { return f() + 1; } f();", {Kind::Threw});
+        // Each overflow builds a stack trace, so QuickJS polls for an interruption only after
+        // seconds.
         row("deep recursion in try",
             "function f() { try { return f() + 1; } finally { f(); } } f();",
-            {Kind::Threw, Kind::TimedOut});
+            {Kind::Threw, Kind::TimedOut, Kind::Abandoned});
         row("deep recursion by getters", "var o = {get a() { return this.a; }}; o.a;",
             {Kind::Threw});
         row("deep XML", "new XML('<a>'.repeat(300000) + '</a>'.repeat(300000));",
@@ -132,6 +135,7 @@ private Q_SLOTS:
         QVERIFY(!outcome.failure->message.isEmpty());
         QCOMPARE(f.transformed({"msg = 'the next ' + [1, 2].map(String).join();"}, "x"),
                  u"the next 1,2"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(AbandonedThread::all().empty(), 120'000);
         QVERIFY2(peakMegabytes() < mostMegabytes, qPrintable(QString::number(peakMegabytes())));
     }
 
