@@ -41,14 +41,12 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from bench_oie import Oie
+from bench_site import build_no_sync
 from driver import TESTS, Millrace, load_channel, reserve_port
 from harness import DESTINATION, SOURCE, use_connector
 
 WARM_UP = 1  # seconds before each measurement
 GROWTH = 1  # bytes that the channel's script adds to a message
-NO_SYNC = (
-    "int fsync() { return 0; } int fdatasync() { return 0; } int sync_file_range() { return 0; }"
-)
 COLUMNS = {
     "msg/s": 0,
     "p50_ms": 2,
@@ -337,13 +335,7 @@ def main():
 
         contestants = {"millrace": lambda *key: measure(args.millrace, cell(*key), args.secs)}
         if args.sync_share:
-            shim = tools / "no_sync.so"
-            subprocess.run(
-                ["cc", "-shared", "-fPIC", "-w", "-o", shim, "-xc", "-"],
-                input=NO_SYNC,
-                text=True,
-                check=True,
-            )
+            shim = build_no_sync(tools)
             contestants["no_sync"] = lambda *key: measure(
                 args.millrace, cell(*key), args.secs, shim
             )

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Draws the results of `bench.py --json` as an SVG bar chart: messages/s of Millrace and, if measured, OIE.
+"""Draws the results of `bench.py --json` or `bench_site.py --json` as an SVG bar chart of messages/s.
 
-bench_chart.py RESULTS.json CHART.svg [--title TEXT]
+bench_chart.py RESULTS.json CHART.svg [--title TEXT] [--baseline-name TEXT]
 """
 import argparse
 import html
@@ -10,6 +10,7 @@ import json
 import pathlib
 
 WIDTH, LEFT, LONGEST, TOP, BAR = 640, 200, 380, 62, 14
+COLORS = "#1f6feb", "#a8b1bb", "#57606a"
 TITLES = {"adt": "ADT of 1 KB", "oru": "ORU of 100 KB", "queued": "ADT of 1 KB through a queue"}
 
 
@@ -21,27 +22,44 @@ def box(x, y, width, height, color):
     return f'<rect x="{x}" y="{y}" width="{width:.1f}" height="{height}" fill="{color}"/>'
 
 
-def chart(results, title=None):
-    cells, bold = results["cells"], ' font-weight="600"'
-    series = [("millrace", "Millrace", "#1f6feb")]
+def modes_chart(results, title):
+    series = {"millrace": "Millrace"}
     if results["oie_version"]:
-        series.append(("oie", "OIE " + results["oie_version"], "#a8b1bb"))
-    title = title or "Messages per second, " + TITLES[results["workload"]]
-    scale = LONGEST / max(cell[key]["msg/s"] for cell in cells for key, _, _ in series)
+        series["oie"] = "OIE " + results["oie_version"]
+    rows = [
+        (
+            cell["mode"].capitalize(),
+            f"{cell['connections']} connection" + "s" * (cell["connections"] != 1),
+            [cell[key]["msg/s"] for key in series],
+        )
+        for cell in results["cells"]
+    ]
+    return chart(title or "Messages per second, " + TITLES[results["workload"]], series, rows)
+
+
+def site_chart(table, title, baseline):
+    names = {"msg/s": "Millrace", "baseline": baseline, "oie": "OIE"}
+    series = {key: name for key, name in names.items() if all(key in row for row in table.values())}
+    rows = [(workload, "", [row[key] for key in series]) for workload, row in table.items()]
+    return chart(title or "Messages per second", series, rows)
+
+
+def chart(title, series, rows):
+    """Each row has a group, a label and one rate for each of the series."""
+    bold = ' font-weight="600"'
+    scale = LONGEST / max(rate for _, _, rates in rows for rate in rates)
     parts = [f"<title>{html.escape(title)}</title>", text(16, 26, title, bold + ' font-size="15"')]
-    for i, (_, name, color) in enumerate(series):
+    for i, (name, color) in enumerate(zip(series.values(), COLORS)):
         parts += [box(LEFT + 90 * i, 38, 10, 10, color), text(LEFT + 90 * i + 15, 47, name)]
-    y, mode = TOP, None
-    for cell in cells:
-        y += 10 if mode not in (None, cell["mode"]) else 0
+    y, previous = TOP, None
+    for group, label, rates in rows:
+        y += 10 if previous not in (None, group) else 0
         middle = y + BAR * len(series) // 2 + 4
-        if cell["mode"] != mode:
-            mode = cell["mode"]
-            parts.append(text(16, middle, mode.capitalize(), bold))
-        connections = f"{cell['connections']} connection" + "s" * (cell["connections"] != 1)
-        parts.append(text(LEFT - 8, middle, connections, ' text-anchor="end" fill="#57606a"'))
-        for key, _, color in series:
-            rate = cell[key]["msg/s"]
+        if group != previous:
+            previous = group
+            parts.append(text(16, middle, group, bold))
+        parts.append(text(LEFT - 8, middle, label, ' text-anchor="end" fill="#57606a"'))
+        for rate, color in zip(rates, COLORS):
             parts += [
                 box(LEFT, y, max(1, rate * scale), BAR - 1, color),
                 text(LEFT + rate * scale + 5, y + BAR - 3, f"{rate:,.{int(rate < 10)}f}"),
@@ -67,8 +85,14 @@ def main():
     parser.add_argument("results", type=pathlib.Path)
     parser.add_argument("chart", type=pathlib.Path)
     parser.add_argument("--title")
+    parser.add_argument("--baseline-name", default="Baseline")
     args = parser.parse_args()
-    args.chart.write_text(chart(json.loads(args.results.read_text()), args.title), encoding="utf-8")
+    results = json.loads(args.results.read_text())
+    if "site" in results:
+        svg = site_chart(results["site"], args.title, args.baseline_name)
+    else:
+        svg = modes_chart(results, args.title)
+    args.chart.write_text(svg, encoding="utf-8")
 
 
 if __name__ == "__main__":
