@@ -12332,6 +12332,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Restart Millrace to open the workspace normally.</source>
         <translation>Starten Sie Millrace neu, um den Arbeitsbereich normal zu öffnen.</translation>
     </message>
+    <message>
+        <source>Timings</source>
+        <translation>Zeiten</translation>
+    </message>
+    <message>
+        <source>Where channels spend their time</source>
+        <translation>Wofür Kanäle ihre Zeit brauchen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MappedPathLine</name>
@@ -18345,6 +18353,85 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Count</source>
         <translation>Anzahl</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TimingsPanel</name>
+    <message>
+        <source>Timings</source>
+        <translation>Zeiten</translation>
+    </message>
+    <message>
+        <source>No channel has processed a message since it was deployed.</source>
+        <translation>Kein Kanal hat seit seiner Bereitstellung eine Nachricht verarbeitet.</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Konnektor</translation>
+    </message>
+    <message>
+        <source>Stage or step</source>
+        <translation>Phase oder Schritt</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>Anteil</translation>
+    </message>
+    <message>
+        <source>Average (ms)</source>
+        <translation>Mittel (ms)</translation>
+    </message>
+    <message>
+        <source>Longest (ms)</source>
+        <translation>Maximum (ms)</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Rule %1</source>
+        <translation>Regel %1</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>Attachment handler</source>
+        <translation>Attachment-Handler</translation>
+    </message>
+    <message>
+        <source>Preprocessor</source>
+        <translation>Preprocessor</translation>
+    </message>
+    <message>
+        <source>Filter and transformer</source>
+        <translation>Filter und Transformer</translation>
+    </message>
+    <message>
+        <source>Sending</source>
+        <translation>Sendet</translation>
+    </message>
+    <message>
+        <source>Response transformer</source>
+        <translation>Antwort-Transformer</translation>
+    </message>
+    <message>
+        <source>Postprocessor</source>
+        <translation>Postprocessor</translation>
+    </message>
+    <message>
+        <source>Waiting for storage</source>
+        <translation>Warten auf Speicherung</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1 %</translation>
     </message>
 </context>
 <context>

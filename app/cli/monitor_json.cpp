@@ -96,6 +96,29 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
     return {{u"queues"_s, rows}};
 }
 
+QJsonObject timingsJson(const std::vector<ChannelTiming> &timings,
+                        const std::vector<ChannelSnapshot> &channels)
+{
+    QJsonArray rows;
+    for (const ChannelTiming &timing : timings) {
+        const auto channel = std::ranges::find(channels, timing.channelId, &ChannelSnapshot::id);
+        if (channel == channels.end())
+            continue;
+        rows.append(
+            QJsonObject{{u"channel"_s, channel->name},
+                        {u"channelId"_s, channel->id},
+                        {u"metaDataId"_s, timing.metaDataId},
+                        {u"connectorName"_s, connectorIn(*channel, timing.metaDataId).name},
+                        {u"stage"_s, timing.stageName()},
+                        {u"step"_s, timing.element.label()},
+                        {u"runs"_s, timing.count},
+                        {u"averageMicroseconds"_s, timing.totalNanoseconds / timing.count / 1000},
+                        {u"longestMicroseconds"_s, timing.longestNanoseconds / 1000},
+                        {u"totalMilliseconds"_s, timing.totalNanoseconds / 1'000'000}});
+    }
+    return {{u"timings"_s, rows}};
+}
+
 QJsonObject attentionJson(const UndeliveredWork &work, const std::vector<ChannelSnapshot> &channels)
 {
     QJsonArray rows;

@@ -20,6 +20,9 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels);
 /// Returns the output of `millrace queues`. `channels` supplies names and states.
 QJsonObject queuesJson(const std::vector<QueueState> &queues,
                        const std::vector<ChannelSnapshot> &channels);
+/// Returns the output of `millrace timings`. `channels` supplies names.
+QJsonObject timingsJson(const std::vector<ChannelTiming> &timings,
+                        const std::vector<ChannelSnapshot> &channels);
 /// Returns the member `undelivered` of `millrace status`.
 QJsonObject undeliveredJson(const UndeliveredWork &work);
 /// Returns the unresolved failures and the messages with warnings, in all and by channel.

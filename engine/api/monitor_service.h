@@ -34,6 +34,9 @@ public:
     virtual QFuture<Result<InFlightState>> inFlight() = 0;
     /// Returns the non-empty queues, sorted by channel name.
     virtual QFuture<Result<std::vector<QueueState>>> queues() = 0;
+    /// Returns where the deployed channels have spent their time, by channel, connector and stage.
+    /// Each stage precedes its rules and steps. Does not wait for the database.
+    virtual QFuture<Result<std::vector<ChannelTiming>>> timings() = 0;
     /// Returns the global map, followed by the non-empty global channel maps of deployed channels.
     /// Each script object is replaced by a ScriptObjectSnapshot.
     virtual QFuture<Result<std::vector<SharedMapState>>> sharedMaps() = 0;

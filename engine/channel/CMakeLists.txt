@@ -68,6 +68,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         spi/template_text.cpp
         spi/template_values.cpp
         store_outage.cpp
+        timings.cpp
         unfinished_message.cpp
         username_token.cpp
         validation/channel_access.cpp

@@ -74,7 +74,7 @@ using DeliveryCommits = std::vector<std::pair<MessageId, PendingCommits>>;
 void awaitDeliveries(const CompiledChannel &compiled, DeliveryCommits deliveries)
 {
     for (auto &[messageId, commits] : deliveries) {
-        if (auto settled = commits.waitForAll(); !settled) {
+        if (auto settled = commits.waitUntilWritten(); !settled) {
             Log::error("channel", u"A delivered response could not be stored"_s,
                        {{"channel", compiled.config.name},
                         {"message", QString::number(messageId)},
@@ -658,6 +658,10 @@ Result<std::shared_ptr<Channel::ActiveDispatch>> Channel::enterBatch(Admission a
 
 Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admission)
 {
+    // The other storage modes do not sync before their effects.
+    if (raw.trail && raw.trail->defersSync && !m_compiled.storage.durable)
+        RETURN_IF_ERROR(m_compiled.storeOutage->outlast(
+            haltToken(), [this] { return m_compiled.store->sync(); }));
     if (!m_compiled.batching)
         return dispatch(std::move(raw), admission);
     MemorySource payload(std::exchange(raw.content, {}));

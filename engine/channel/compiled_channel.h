@@ -9,6 +9,7 @@
 #include "engine/channel/filter_transformer.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/connector_registry.h"
+#include "engine/channel/timings.h"
 #include "engine/channel/wait_graph.h"
 #include "engine/channel/work_list.h"
 #include "engine/datatype/data_type.h"
@@ -109,6 +110,7 @@ struct CompiledChannel
     MessageStore *store = nullptr;
     StoreOutage *storeOutage = nullptr; ///< Set by the Channel, which owns it.
     std::unique_ptr<WorkList> work = std::make_unique<WorkList>();
+    std::unique_ptr<Timings> timings = std::make_unique<Timings>();
     std::unique_ptr<LoggedWarnings> loggedWarnings = std::make_unique<LoggedWarnings>();
     EventBus *events = nullptr;
     ScriptServices scriptServices;

@@ -77,11 +77,20 @@ qint64 inputBytesOf(const ConnectorMessage &message)
     return bytes;
 }
 
-WorkList::Scope trackWork(const CompiledChannel &compiled, ChannelWork::Kind kind,
-                          const ConnectorMessage &message)
+// Lists and times a stage of a destination while it exists.
+class TrackedStage
 {
-    return {*compiled.work, {kind, message.messageId, message.metaDataId}};
-}
+public:
+    TrackedStage(const CompiledChannel &compiled, const ConnectorMessage &message,
+                 ChannelWork::Kind kind, Timings::Stage stage)
+        : m_listed(*compiled.work, {kind, message.messageId, message.metaDataId}),
+          m_timed(*compiled.timings, stage, message.metaDataId)
+    {}
+
+private:
+    const WorkList::Scope m_listed;
+    const Timings::Scope m_timed;
+};
 
 QString missingContentError(const QString &content)
 {
@@ -181,7 +190,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
         return endRefused(allowed.error().message);
     if (!m_destination.sendsDirectly())
         return queueUnsent();
-    if (!m_destination.connector().discards(**properties) && !m_pending.waitForAll())
+    if (!waitBeforeSending(**properties))
         return {Outcome::Lost, std::nullopt};
     Response response;
     {
@@ -243,16 +252,31 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
             return endRefused(allowed.error().message);
     }
 
+    if (!waitBeforeSending(**properties))
+        return {Outcome::Lost, std::nullopt};
     const ThreadName name(m_destination.threadName());
     Response response;
     {
-        const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Sending,
-                                                  m_message);
+        const TrackedStage running(m_compiled, m_message, ChannelWork::Kind::Sending,
+                                   Timings::Stage::Sending);
         response = attempt(**properties);
     }
     if (mayRepeat(response) && halted())
         return {Outcome::Lost, std::nullopt};
     return endSent(std::move(response));
+}
+
+Result<void> DestinationProcessor::waitBeforeSending(const PropertyTree &properties)
+{
+    const DestinationConnector &connector = m_destination.connector();
+    if (connector.discards(properties))
+        return {};
+    if (!connector.onlyRoutes())
+        return m_pending.waitForAll();
+    RETURN_IF_ERROR(m_pending.waitUntilWritten());
+    if (m_processing.trail->defersSync) // The target will not sync what it stores.
+        m_pending.followOthers();
+    return {};
 }
 
 ScriptContext DestinationProcessor::newScriptContext()
@@ -264,11 +288,11 @@ ScriptContext DestinationProcessor::newScriptContext()
 
 FilterTransformer::Verdict DestinationProcessor::transform()
 {
-    const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Transformer,
-                                              m_message);
+    const TrackedStage running(m_compiled, m_message, ChannelWork::Kind::Transformer,
+                               Timings::Stage::Transformer);
     ScriptContext context = newScriptContext();
-    const auto verdict = m_destination.filterTransformer().run(m_message, context,
-                                                               m_compiled.storage);
+    const auto verdict = m_destination.filterTransformer().run(
+        m_message, context, m_compiled.storage, *m_compiled.timings);
     fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     m_isTransformed = true;
     return verdict;
@@ -321,7 +345,8 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 // Sends from a chain, retrying up to the destination's Retry Count.
 Response DestinationProcessor::send(Properties properties)
 {
-    const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::Sending, m_message);
+    const TrackedStage running(m_compiled, m_message, ChannelWork::Kind::Sending,
+                               Timings::Stage::Sending);
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(*properties);
@@ -655,11 +680,12 @@ void DestinationProcessor::logOutcome(const Response &response) const
 
 FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &response)
 {
-    const WorkList::Scope running = trackWork(m_compiled, ChannelWork::Kind::ResponseTransformer,
-                                              m_message);
+    const TrackedStage running(m_compiled, m_message, ChannelWork::Kind::ResponseTransformer,
+                               Timings::Stage::ResponseTransformer);
     const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
     ScriptContext context = newScriptContext();
-    if (m_destination.responseTransformer().runOnResponse(m_message, response, context)
+    if (m_destination.responseTransformer().runOnResponse(m_message, response, context,
+                                                          *m_compiled.timings)
         == FilterTransformer::Verdict::Failed) {
         m_message.connectorMap = before.connectorMap;
         m_message.channelMap = before.channelMap;
@@ -717,18 +743,24 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
 {
     ProcessingContext processing;
     processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{compiled.config.id, 0, halted, std::move(attempt)});
+        MessageTrail{.channelId = compiled.config.id,
+                     .halted = halted,
+                     .attempt = std::move(attempt),
+                     .defersSync = compiled.storage.durable});
     processing.messageId = message.messageId;
     processing.stop = std::move(halted);
     processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
     PendingCommits pending(compiled, processing.stop);
+    // One sync before the send covers both this message and the result of the previous one.
+    if (compiled.storage.durable)
+        pending.followOthers();
     auto processed =
         DestinationProcessor(compiled, destination, message, processing, pending).retry();
     if (processed.last)
         pending.submit(std::move(*processed.last), processing.durability);
     if (isCompleted(message.status))
         submitRemoval(compiled, processing, pending);
-    const auto settled = pending.waitForAll();
+    const auto settled = pending.waitUntilWritten();
     if (processed.outcome == DestinationProcessor::Outcome::Lost
         || (!settled && processing.stop.stop_requested()))
         return DestinationQueue::Outcome::Halted;

@@ -50,6 +50,7 @@ private:
     using Properties = std::shared_ptr<const PropertyTree>;
     Result<Properties> build();
     Result<Properties> restore(const QByteArray &sent); ///< Inserts the current credentials.
+    Result<void> waitBeforeSending(const PropertyTree &properties);
     OutgoingMessage outgoing(const PropertyTree &properties);
     Response send(Properties properties);
     Response sendWithAttachments(const PropertyTree &properties);

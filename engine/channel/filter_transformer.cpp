@@ -127,6 +127,11 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
             self->m_rules.push_back(
                 {origin.context, SourceLocation::Kind::Rule, int(i), filter.rules[i].name, 1});
     }
+    for (size_t i = 0; i < transformer.steps.size(); ++i) {
+        if (transformer.steps[i].enabled)
+            self->m_steps.push_back(
+                {origin.context, SourceLocation::Kind::Step, int(i), transformer.steps[i].name, 1});
+    }
 
     if (hasTemplate) {
         auto serialized = self->m_outbound->serializeTemplate(transformer.outboundTemplate);
@@ -149,7 +154,8 @@ FilterTransformerInput FilterTransformer::newInput() const
 }
 
 FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, ScriptContext &context,
-                                                  const StorageSettings &storage) const
+                                                  const StorageSettings &storage,
+                                                  Timings &timings) const
 {
     const QByteArray content = message.processedRaw ? message.processedRaw->data
         : message.raw                               ? message.raw->data
@@ -171,7 +177,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
         return Verdict::Accepted;
     }
 
-    const Verdict verdict = transform(content, message, context);
+    const Verdict verdict = transform(content, message, context, timings);
     if (storage.storeTransformed)
         setTransformed(message, message.transformedContent());
     return verdict;
@@ -179,7 +185,8 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
 
 FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &content,
                                                         ConnectorMessage &message,
-                                                        ScriptContext &context) const
+                                                        ScriptContext &context,
+                                                        Timings &timings) const
 {
     FilterTransformerInput input = newInput();
     input.messageView = m_inbound->view(content);
@@ -211,6 +218,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
                                 message.processingError);
         return Verdict::Failed;
     }
+    addTimes(timings, message.metaDataId, Timings::Stage::Transformer, *outcome.value);
     // Store the transformed content even if the message was filtered.
     std::shared_ptr<const LazyXml> lazy;
     if (outcome.value->lazyMessage) {
@@ -238,6 +246,15 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
     return Verdict::Accepted;
 }
 
+void FilterTransformer::addTimes(Timings &timings, MetaDataId connector, Timings::Stage stage,
+                                 const FilterTransformerOutput &output) const
+{
+    for (const auto &[rule, time] : output.ruleTimes)
+        timings.add(connector, stage, m_rules[rule], time);
+    for (size_t i = 0; i < std::min(output.stepTimes.size(), m_steps.size()); ++i)
+        timings.add(connector, stage, m_steps[i], output.stepTimes[i]);
+}
+
 bool FilterTransformer::isActiveFor(const Response &response) const
 {
     return m_active
@@ -247,7 +264,8 @@ bool FilterTransformer::isActiveFor(const Response &response) const
 
 FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &message,
                                                             Response &response,
-                                                            ScriptContext &context) const
+                                                            ScriptContext &context,
+                                                            Timings &timings) const
 {
     const auto fail = [&](const QString &text, const SourceLocation &location = {}) {
         message.setError(ErrorKind::Response, text, location);
@@ -275,6 +293,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return fail(text, outcome.failure->location);
     }
 
+    addTimes(timings, message.metaDataId, Timings::Stage::ResponseTransformer, *outcome.value);
     message.responseTransformed = serializedContent(outcome.value->message, *m_outbound);
     allowForGrowth(input.message.size(), outcome.value->message.size());
     auto encoded = m_outbound->deserialize(outcome.value->message);

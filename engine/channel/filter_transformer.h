@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/timings.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
@@ -36,17 +37,19 @@ public:
     /// Runs on the Processed Raw content, or Raw if there is none. Updates the connector map and
     /// sets `transformed` and `encoded`, or `filteredBy` or `processingError` if it is not
     /// accepted. The caller sets the status. Unless `storage` keeps it, `transformed` may be
-    /// deferred.
-    Verdict run(ConnectorMessage &message, ScriptContext &context,
-                const StorageSettings &storage) const;
+    /// deferred. The time of each rule and step is added to `timings`, unless the script fails.
+    Verdict run(ConnectorMessage &message, ScriptContext &context, const StorageSettings &storage,
+                Timings &timings) const;
 
+    /// Returns whether there is a script to run.
+    bool isActive() const { return m_active; }
     /// Returns whether a response transformer must run: it has a script, and the response has text
     /// or a Raw data type.
     bool isActiveFor(const Response &response) const;
     /// Transforms `response` and sets `responseTransformed` and `processedResponse`. On failure,
     /// sets `responseError` and the response status ERROR. Requires isActiveFor().
-    Verdict runOnResponse(ConnectorMessage &message, Response &response,
-                          ScriptContext &context) const;
+    Verdict runOnResponse(ConnectorMessage &message, Response &response, ScriptContext &context,
+                          Timings &timings) const;
     /// Returns the response text as normalized by the data type when no script runs, or nothing if
     /// it is unchanged.
     std::optional<QByteArray> adjustResponse(const Response &response) const;
@@ -57,12 +60,15 @@ public:
 private:
     FilterTransformer() = default;
     FilterTransformerInput newInput() const;
-    Verdict transform(const QByteArray &content, ConnectorMessage &message,
-                      ScriptContext &context) const;
+    Verdict transform(const QByteArray &content, ConnectorMessage &message, ScriptContext &context,
+                      Timings &timings) const;
+    void addTimes(Timings &timings, MetaDataId connector, ChannelTiming::Stage stage,
+                  const FilterTransformerOutput &output) const;
 
     bool m_active = false; ///< Whether there is a script to run.
     ScriptId m_script;
     std::vector<SourceLocation> m_rules; ///< The enabled ones.
+    std::vector<SourceLocation> m_steps; ///< The enabled ones.
     ScriptPool *m_scripts = nullptr;
     std::shared_ptr<const DataType> m_inbound;
     std::unique_ptr<DataType> m_outbound;

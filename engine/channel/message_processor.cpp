@@ -84,20 +84,24 @@ MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &
 {
     m_processing.stop = std::move(stop);
     m_processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{compiled.config.id, 0, m_processing.stop, std::move(attempt)});
+        MessageTrail{.channelId = compiled.config.id,
+                     .halted = m_processing.stop,
+                     .attempt = std::move(attempt),
+                     .defersSync = compiled.storage.durable});
     m_processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
 
 Result<void> MessageProcessor::run(RawMessage raw)
 {
-    const Result<void> received = receive(std::move(raw));
-    return received ? runReceived() : received;
+    RETURN_IF_ERROR(create(std::move(raw)));
+    storeReceived(PendingCommits::Sync::Deferred);
+    return runReceived();
 }
 
 Result<void> MessageProcessor::receive(RawMessage raw)
 {
     RETURN_IF_ERROR(create(std::move(raw)));
-    storeReceived();
+    storeReceived(PendingCommits::Sync::WithCommit);
     return {};
 }
 
@@ -106,34 +110,38 @@ Result<void> MessageProcessor::runReceived()
     RETURN_IF_ERROR(processToTheEnd());
     if (m_finished)
         reply();
-    else
-        Log::warning(
-            "channel", u"A message was not finished and remains in its last committed state"_s,
-            {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
+    // Everything must be stored before replying.
+    RETURN_IF_ERROR(isSyncLeftToSender() ? m_pending.waitUntilWritten() : m_pending.waitForAll());
+    if (m_finished)
+        return {};
+    Log::warning(
+        "channel", u"A message was not finished and remains in its last committed state"_s,
+        {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
     // Nothing would finish the message later, so its sender must not discard it.
     if (!m_compiled.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
-        return waitForFinalCommits();
-    return m_pending.waitForAll(); // Everything must be stored before replying.
+        return checkFinished();
+    return {};
 }
 
 Result<void> MessageProcessor::enqueue(RawMessage raw, WhenStored whenStored)
 {
     RETURN_IF_ERROR(create(std::move(raw)));
     reply(); // First, so that a failed acknowledgment is stored with the message.
-    storeReceived(whenStored);
-    return m_pending.waitForAll();
+    using enum PendingCommits::Sync;
+    storeReceived(isSyncLeftToSender() ? Deferred : WithCommit, whenStored);
+    return m_pending.waitUntilWritten();
 }
 
 Result<void> MessageProcessor::process(ConnectorMessage received)
 {
     m_processing.messageId = received.messageId;
     m_source = std::move(received);
-    if (auto processed = unlessOutOfMemory([this] { return processToTheEnd(); }); !processed) {
-        // The caller decides from the stored status whether to try again.
-        const Result<void> settled = m_pending.waitForAll();
-        return settled ? processed : settled;
-    }
-    return waitForFinalCommits();
+    if (m_compiled.storage.durable) // The message may have been routed here, and not be synced.
+        m_pending.followOthers();
+    const Result<void> processed = unlessOutOfMemory([this] { return processToTheEnd(); });
+    // After a failure, the caller decides from the stored status whether to try again.
+    RETURN_IF_ERROR(m_pending.waitUntilWritten());
+    return processed ? checkFinished() : processed;
 }
 
 Result<void> MessageProcessor::resume(const Message &unfinished)
@@ -147,7 +155,8 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     finish();
     if (m_finished && !m_source.response && m_source.damage.isEmpty())
         reply();
-    return waitForFinalCommits();
+    RETURN_IF_ERROR(m_pending.waitForAll());
+    return checkFinished();
 }
 
 Result<void> MessageProcessor::finishPending(const Message &processed)
@@ -158,7 +167,8 @@ Result<void> MessageProcessor::finishPending(const Message &processed)
     m_finished = std::all_of(m_runs.begin(), m_runs.end(),
                              [](const ChainRun &run) { return run.complete; });
     submitRemoval(m_compiled, m_processing, m_pending); // This may have completed the message.
-    return waitForFinalCommits();
+    RETURN_IF_ERROR(m_pending.waitForAll());
+    return checkFinished();
 }
 
 Result<void> MessageProcessor::create(RawMessage raw)
@@ -182,8 +192,14 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (!m_compiled.storage.durable && !removesStoredCopy)
         m_processing.outputDurability = raw.outputDurability;
     m_processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{m_compiled.config.id, m_compiled.sourceSettings.processingThreads,
-                     m_processing.stop, raw.trail ? raw.trail->attempt : nullptr, raw.trail});
+        MessageTrail{.channelId = m_compiled.config.id,
+                     .permitLimit = m_compiled.sourceSettings.processingThreads,
+                     .halted = m_processing.stop,
+                     .attempt = raw.trail ? raw.trail->attempt : nullptr,
+                     .previous = raw.trail,
+                     .defersSync = m_compiled.storage.durable});
+    if (isSyncLeftToSender())
+        m_pending.followOthers();
 
     m_source.messageId = *id;
     m_source.channelId = m_compiled.config.id;
@@ -239,7 +255,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
 }
 
 // T1: message row, source connector message, source map, raw.
-void MessageProcessor::storeReceived(const WhenStored &whenStored)
+void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
 {
     WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Receive);
     if (m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite)
@@ -268,7 +284,7 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
         batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
     m_pending.submit(std::move(batch),
                      m_compiled.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
-                     m_duringOutage);
+                     m_duringOutage, sync);
 }
 
 // This is part of T1, so that after any crash exactly one message is responsible for a delivery.
@@ -297,8 +313,9 @@ Result<void> MessageProcessor::processToTheEnd()
     else if (m_inputError.isEmpty())
         runSourceStage();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
-        // T1 and T2 must be committed before anything is sent.
-        RETURN_IF_ERROR(m_pending.waitForAll());
+        // A script must not count a message that is then refused, or end the process unrecorded.
+        if (hasScriptsAfterSource())
+            RETURN_IF_ERROR(m_pending.waitUntilWritten());
         runChains();
     }
     finish();
@@ -309,6 +326,9 @@ Result<void> MessageProcessor::processToTheEnd()
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::AttachmentHandler});
+    std::optional<Timings::Scope> timed;
+    if (m_compiled.config.attachmentHandler.type != u"None")
+        timed.emplace(*m_compiled.timings, Timings::Stage::AttachmentHandler);
     ScriptContext context = scriptContext(m_compiled, m_processing.trail);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
@@ -377,6 +397,7 @@ bool MessageProcessor::runPreprocessor()
         return true;
     const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Preprocessor, m_processing.messageId});
+    const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Preprocessor);
     const ConnectorMessage before = m_source;
     ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
@@ -425,10 +446,12 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
 {
     const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
+    const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Transformer);
     ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
     context.abandonment = &m_abandonment;
-    switch (m_compiled.sourceFilterTransformer->run(m_source, context, m_compiled.storage)) {
+    switch (m_compiled.sourceFilterTransformer->run(m_source, context, m_compiled.storage,
+                                                    *m_compiled.timings)) {
     case FilterTransformer::Verdict::Accepted: m_source.status = MessageStatus::Transformed; break;
     case FilterTransformer::Verdict::Rejected: m_source.status = MessageStatus::Filtered; break;
     case FilterTransformer::Verdict::Failed: m_source.status = MessageStatus::Error; break;
@@ -577,7 +600,7 @@ void MessageProcessor::runChains()
 {
     if (m_runs.empty())
         return;
-    std::vector<PendingCommits> pending(m_runs.size(), m_pending.forChain());
+    std::vector<PendingCommits> pending(m_runs.size(), m_pending);
     std::vector<std::future<void>> running;
     for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
         if (m_compiled.execution == Execution::Preview) {
@@ -614,6 +637,7 @@ void MessageProcessor::finish()
     if (isIntact && (m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid())) {
         const WorkList::Scope running(*m_compiled.work,
                                       {ChannelWork::Kind::Postprocessor, m_processing.messageId});
+        const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Postprocessor);
         const Message whole = wholeMessage();
         ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending);
         context.maps.connector = nullptr;
@@ -731,9 +755,23 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
     return m_pending;
 }
 
-Result<void> MessageProcessor::waitForFinalCommits()
+bool MessageProcessor::hasScriptsAfterSource() const
 {
-    RETURN_IF_ERROR(m_pending.waitForAll());
+    return m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid()
+        || std::ranges::any_of(m_compiled.destinations, [](const auto &destination) {
+               return destination->filterTransformer().isActive()
+                   || destination->responseTransformer().isActive();
+           });
+}
+
+bool MessageProcessor::isSyncLeftToSender() const
+{
+    const MessageTrail *sender = m_processing.trail->previous.get();
+    return sender && sender->defersSync && m_compiled.storage.durable;
+}
+
+Result<void> MessageProcessor::checkFinished() const
+{
     if (m_finished)
         return {};
     if (halted())

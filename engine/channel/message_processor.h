@@ -41,7 +41,7 @@ public:
     /// The first half of run(): submits the new message to the store without waiting.
     Result<void> receive(RawMessage raw);
     /// Blocks until the message passed to receive() is stored.
-    Result<void> waitUntilStored() { return m_pending.waitForAll(); }
+    Result<void> waitUntilStored() { return m_pending.waitUntilWritten(); }
     /// The second half of run().
     Result<void> runReceived();
     /// Called by the store's writer, in commit order, once a message is stored.
@@ -50,7 +50,8 @@ public:
     /// with process().
     Result<void> enqueue(RawMessage raw, WhenStored whenStored);
 
-    /// Processes a stored RECEIVED message from the preprocessor on. No response is selected.
+    /// Processes a stored RECEIVED message from the preprocessor on. No response is selected,
+    /// and the results may not be on disk yet.
     Result<void> process(ConnectorMessage received);
     /// Resumes the chains of a message whose source has finished. Selects a response unless one is
     /// stored.
@@ -70,7 +71,7 @@ public:
 private:
     Result<void> create(RawMessage raw);
     Result<void> extractAttachments(const RawMessage &raw);
-    void storeReceived(const WhenStored &whenStored = {});
+    void storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored = {});
     void takeOverFailures(WriteBatch &batch) const;
     Result<void> processToTheEnd();
     void runSourceStage();
@@ -85,7 +86,9 @@ private:
     void runChains();
     void finish();
     void reply();
-    Result<void> waitForFinalCommits();
+    bool hasScriptsAfterSource() const;
+    bool isSyncLeftToSender() const;
+    Result<void> checkFinished() const;
     std::vector<const ConnectorMessage *> destinationMessages() const; ///< In chain order.
     Message wholeMessage() const;
     std::vector<MetaDataId> destinationSet() const;

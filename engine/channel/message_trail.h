@@ -23,6 +23,9 @@ struct MessageTrail
     /// Set for a deploy or undeploy script, which any start or stop may be waiting for. A global
     /// script has no channel ID.
     bool isLifecycleScript = false;
+    /// Set if the message will sync the store before its next outside effect. A channel that it
+    /// routes to can then respond without a sync, but must sync before effects of its own.
+    bool defersSync = false;
 
     /// Returns whether such a script is waiting for the message.
     bool holdsUpLifecycleScript() const

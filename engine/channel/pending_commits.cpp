@@ -20,6 +20,7 @@ struct PendingCommits::Commit
     WriteBatch batch;
     Durability durability;
     DuringOutage duringOutage;
+    bool isSyncDeferred = batch.isSyncDeferred(); // Can be read without the lock.
     CommitTicket ticket = {};
 };
 
@@ -27,13 +28,13 @@ struct PendingCommits::Commit
 class PendingCommits::Journal
 {
 public:
-    Journal(MessageStore &store, StoreOutage &outage, std::stop_token halted)
-        : m_store(store), m_outage(outage), m_halted(std::move(halted))
+    Journal(const CompiledChannel &compiled, std::stop_token halted)
+        : m_compiled(compiled), m_store(*compiled.store), m_halted(std::move(halted))
     {}
 
     std::shared_ptr<Journal> emptyCopy() const
     {
-        return std::make_shared<Journal>(m_store, m_outage, m_halted);
+        return std::make_shared<Journal>(m_compiled, m_halted);
     }
 
     // Returns null if there is nothing to wait for.
@@ -55,7 +56,14 @@ public:
         std::unique_lock lock(m_mutex);
         const CommitTicket ticket = commit.ticket;
         lock.unlock();
+        const Timings::Scope waiting(*m_compiled.timings, ChannelTiming::Stage::Storage);
         return m_store.wait(ticket) ? Result<void>() : repair();
+    }
+
+    Result<void> sync()
+    {
+        const Timings::Scope waiting(*m_compiled.timings, ChannelTiming::Stage::Storage);
+        return m_compiled.storeOutage->outlast(m_halted, [this] { return m_store.sync(); });
     }
 
 private:
@@ -88,7 +96,7 @@ private:
     // The lock keeps other chains from submitting ahead of the repeated batches.
     Result<void> repair()
     {
-        StoreOutage::Waiter waiter(m_outage);
+        StoreOutage::Waiter waiter(*m_compiled.storeOutage);
         std::unique_lock lock(m_mutex);
         for (auto failed = failures(); !failed.empty(); failed = failures()) {
             const Failure &cause = failed.front();
@@ -111,8 +119,8 @@ private:
         return {};
     }
 
+    const CompiledChannel &m_compiled;
     MessageStore &m_store;
-    StoreOutage &m_outage;
     const std::stop_token m_halted;
 
     std::mutex m_mutex; // Guards the members below and the commits.
@@ -121,27 +129,41 @@ private:
 };
 
 PendingCommits::PendingCommits(const CompiledChannel &compiled, std::stop_token halted)
-    : m_journal(
-          std::make_shared<Journal>(*compiled.store, *compiled.storeOutage, std::move(halted)))
+    : m_journal(std::make_shared<Journal>(compiled, std::move(halted)))
 {}
 
-PendingCommits PendingCommits::forChain() const
+void PendingCommits::submit(WriteBatch batch, Durability durability, DuringOutage duringOutage,
+                            Sync sync)
 {
-    return PendingCommits(m_journal);
-}
-
-void PendingCommits::submit(WriteBatch batch, Durability durability, DuringOutage duringOutage)
-{
+    // Only the modes that sync all commits ever call sync().
+    if (sync == Sync::Deferred && durability == Durability::Durable && batch.settings().durable)
+        batch.deferSync();
     if (auto commit = m_journal->append({std::move(batch), durability, duringOutage}))
         m_commits.push_back(std::move(commit));
 }
 
-Result<void> PendingCommits::waitForAll()
+Result<void> PendingCommits::waitUntilWritten()
 {
-    for (const std::shared_ptr<Commit> &commit : m_commits)
+    for (const std::shared_ptr<Commit> &commit : m_commits) {
         RETURN_IF_ERROR(m_journal->wait(*commit));
+        m_needsSync |= commit->isSyncDeferred;
+    }
     m_commits.clear();
     return {};
+}
+
+Result<void> PendingCommits::sync()
+{
+    if (m_needsSync)
+        RETURN_IF_ERROR(m_journal->sync());
+    m_needsSync = false;
+    return {};
+}
+
+Result<void> PendingCommits::waitForAll()
+{
+    RETURN_IF_ERROR(waitUntilWritten());
+    return sync();
 }
 
 Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durability)
@@ -155,6 +177,7 @@ Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durab
 void PendingCommits::add(const PendingCommits &other)
 {
     m_commits.insert(m_commits.end(), other.m_commits.begin(), other.m_commits.end());
+    m_needsSync |= other.m_needsSync;
 }
 
 } // namespace millrace

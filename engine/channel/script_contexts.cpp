@@ -64,6 +64,14 @@ Result<QByteArray> replaceValuesAndWarn(ConnectorMessage &current, const QByteAr
     return std::move(replaced.text);
 }
 
+bool syncForScript(const CompiledChannel &compiled, PendingCommits &pending)
+{
+    const bool isSynced = pending.sync().ok();
+    if (!isSynced) // The channel is halted, which reaches scripts a moment later.
+        compiled.scripts->requestStop();
+    return isSynced;
+}
+
 ScriptContext channelScriptContext(const CompiledChannel &compiled)
 {
     ScriptContext context;
@@ -122,6 +130,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);
     };
+    context.beforeEffect = [&compiled, &pending] { return syncForScript(compiled, pending); };
     // The message is being worked on for as long as this context exists, except while routing.
     std::shared_ptr<Attempt::Scope> work;
     if (processing.trail->attempt)
@@ -130,8 +139,10 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
-        if (const auto settled = pending.waitForAll(); !settled)
+        if (const auto settled = pending.waitUntilWritten(); !settled)
             return routingFailed(*compiled.scripts, processing.stop, settled.error());
+        if (processing.trail->defersSync)
+            pending.followOthers();
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
         raw.origin = MessageOrigin{compiled.config.id,
@@ -146,7 +157,18 @@ ScriptContext scriptContext(const CompiledChannel &compiled,
                             std::shared_ptr<const MessageTrail> sender)
 {
     ScriptContext context = channelScriptContext(compiled);
-    context.router = scriptRouter(compiled.host, *compiled.scripts, std::move(sender));
+    context.router = scriptRouter(compiled.host, *compiled.scripts, sender);
+    // Only attachment and batch scripts have such a trail.
+    if (sender->defersSync || (sender->previous && sender->previous->defersSync)) {
+        const auto pending = std::make_shared<PendingCommits>(compiled, sender->halted);
+        pending->followOthers();
+        context.beforeEffect = [&compiled, pending] { return syncForScript(compiled, *pending); };
+        context.router = [pending, router = context.router](const QString &target, bool byId,
+                                                            RawMessage message) {
+            pending->followOthers();
+            return router(target, byId, std::move(message));
+        };
+    }
     return context;
 }
 

@@ -353,6 +353,7 @@ GroupWriter::Outcome GroupWriter::tryGroup(const Group &group, Isolation isolati
         state = transaction.begin();
 
     const bool hasBegun = state.ok();
+    m_handler->begin(isolation);
     std::vector<SqlWrite *> applied;
     applied.reserve(group.size());
     for (const Job &job : group) {

@@ -79,7 +79,7 @@ private:
     using Job = std::shared_ptr<Work>;
     using Group = std::vector<Job>;
     using Lock = std::unique_lock<std::mutex>;
-    enum class Isolation { None, Savepoints };
+    using Isolation = WriteHandler::Isolation;
     enum class Retry { Allowed, Exhausted };
     enum class Outcome { Finished, RetryWithSavepoints, Retry };
     enum class On { AnyThread, OwnThread };

@@ -48,15 +48,20 @@ struct SqlWrite
 
 /// Applies the writes of one connection of a WriterPool.
 ///
-/// For each transaction the writer calls apply() per write, then beforeCommit(), afterCommit() and
-/// completed() per write. A transaction can be rolled back and retried, so the first two must have
-/// no lasting effect outside the database. Calls come from different threads but never overlap.
-/// They must not throw or wait for the pool.
+/// For each transaction the writer calls begin(), apply() per write, then beforeCommit(),
+/// afterCommit() and completed() per write. A transaction can be rolled back and retried, so the
+/// first three must have no lasting effect outside the database. Calls come from different threads
+/// but never overlap. They must not throw or wait for the pool.
 class WriteHandler
 {
 public:
     virtual ~WriteHandler() = default;
 
+    /// Whether an error undoes only its write, or the transaction, which is then tried again.
+    enum class Isolation { None, Savepoints };
+    /// Reports the beginning of a transaction. Without isolation, apply() may leave work for
+    /// beforeCommit().
+    virtual void begin(Isolation) {}
     /// Executes one write. An error rolls back and fails only that write.
     virtual Result<void> apply(SqlConnection &connection, SqlWrite &write) = 0;
     /// Updates the rows that all writers share, once per transaction. To avoid deadlocks, do so in

@@ -51,6 +51,7 @@ public:
     explicit StatementWriteHandler(std::unique_ptr<WriteHandler> other) : m_other(std::move(other))
     {}
 
+    void begin(Isolation isolation) override { m_other->begin(isolation); }
     Result<void> apply(SqlConnection &connection, SqlWrite &write) override;
     Result<void> beforeCommit(SqlConnection &connection,
                               std::span<SqlWrite *const> applied) override;

@@ -105,6 +105,31 @@ void addQueueAges(MetricsText &text, const std::vector<ChannelSnapshot> &channel
     }
 }
 
+void addTimings(MetricsText &text, const std::vector<ChannelSnapshot> &channels,
+                const std::vector<ChannelTiming> &timings)
+{
+    for (const ChannelTiming &timing : timings) {
+        const auto channel = std::ranges::find(channels, timing.channelId, &ChannelSnapshot::id);
+        if (channel == channels.end())
+            continue;
+        const auto connector = std::ranges::find(channel->connectors, timing.metaDataId,
+                                                 &ConnectorSnapshot::metaDataId);
+        if (connector == channel->connectors.end())
+            continue;
+        MetricLabels labels = withLabel(connectorLabels(*channel, *connector), "stage",
+                                        timing.stageName());
+        const double seconds = double(timing.totalNanoseconds) / 1e9;
+        if (timing.element.kind == SourceLocation::Kind::Script) {
+            text.add("millrace_stage_seconds_total", "Time spent in the stage.", labels, seconds);
+            text.add("millrace_stage_runs_total", "Runs of the stage.", labels, timing.count);
+            continue;
+        }
+        labels.emplace_back("step", timing.element.label());
+        text.add("millrace_step_seconds_total", "Time spent in the rule or step.", labels, seconds);
+        text.add("millrace_step_runs_total", "Runs of the rule or step.", labels, timing.count);
+    }
+}
+
 void addBrokerMetrics(MetricsText &text, const broker::Status &status)
 {
     text.add("millrace_broker_online", "Whether the embedded broker accepts clients.", {},
@@ -216,6 +241,8 @@ void MetricsCollector::collect(MetricsText &text)
     if (const auto memory = collected(text, u"in_flight"_s, m_services.monitor.inFlight(),
                                       deadline))
         addInFlightMetrics(text, *memory);
+    if (const auto timings = collected(text, u"timings"_s, m_services.monitor.timings(), deadline))
+        addTimings(text, channels, *timings);
     if (const auto states = collected(text, u"queue_age"_s, queues, deadline))
         addQueueAges(text, channels, *states);
     if (const auto work = collected(text, u"undelivered"_s, undelivered, deadline))

@@ -2,10 +2,13 @@
 #pragma once
 
 /// \file
-/// Snapshots of the engine's queues, memory and shared maps, as plain values.
+/// Snapshots of the engine's queues, memory, timings and shared maps, as plain values.
 
 #include "engine/base/ids.h"
+#include "engine/model/source_location.h"
 #include "engine/model/value.h"
+
+#include <array>
 
 namespace millrace {
 
@@ -29,6 +32,39 @@ struct InFlightState
     qint64 usedBytes = 0;
     qint64 waiting = 0; ///< Connections that wait for memory.
     qint64 refused = 0; ///< Messages that were refused for lack of it since the engine started.
+};
+
+/// The time that a channel has spent in one stage, rule or step since it was deployed. It is
+/// elapsed time, added up over all threads.
+struct ChannelTiming
+{
+    enum class Stage {
+        AttachmentHandler,
+        Preprocessor,
+        Transformer, ///< Includes the filter, and parsing and writing the message.
+        Sending, ///< Includes waiting for the response, and the retries of a direct send.
+        ResponseTransformer,
+        Postprocessor,
+        Storage, ///< Waiting for commits and syncs. Counted for the source.
+    };
+
+    ChannelId channelId;
+    MetaDataId metaDataId = 0;
+    Stage stage = Stage::Transformer;
+    /// A rule or step, whose time is also part of its stage's. Kind::Script for the stage itself.
+    SourceLocation element = {};
+    qint64 count = 0;
+    qint64 totalNanoseconds = 0;
+    qint64 longestNanoseconds = 0;
+
+    /// Returns the name in commands and metrics, such as "response_transformer".
+    QString stageName() const
+    {
+        static constexpr std::array names{
+            "attachment_handler",   "preprocessor",  "transformer", "sending",
+            "response_transformer", "postprocessor", "storage"};
+        return QString::fromLatin1(names[size_t(stage)]);
+    }
 };
 
 /// The contents of the global map or of a global channel map.

@@ -194,6 +194,8 @@ ENUM(ChannelAccess::Kind, RunsPrograms, HiddenCode, DeletesFiles, MovesFiles, Wr
 ENUM(ChannelAction, Deploy, Undeploy, Start, Stop, Pause, Halt);
 ENUM(ChannelState, Undeployed, Deploying, Undeploying, Starting, Started, Pausing, Paused, Stopping,
      Stopped);
+ENUM(ChannelTiming::Stage, AttachmentHandler, Preprocessor, Transformer, Sending,
+     ResponseTransformer, Postprocessor, Storage);
 ENUM(ChannelWork::Kind, DeployScript, UndeployScript, SourceConnector, AttachmentHandler,
      Preprocessor, Transformer, Sending, ResponseTransformer, Postprocessor);
 ENUM(CodeContext, None, GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor,
@@ -420,6 +422,8 @@ STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
        nextAttempt);
 STRUCT(InFlightState, limitBytes, usedBytes, waiting, refused);
+STRUCT(ChannelTiming, channelId, metaDataId, stage, element, count, totalNanoseconds,
+       longestNanoseconds);
 STRUCT(SharedMapState, channelId, values);
 STRUCT(TracedMessage, channelId, channelName, summary, sender);
 STRUCT(TraceGap, kind, message, metaDataId, otherChannel);

@@ -560,4 +560,14 @@ std::vector<SharedMapState> ChannelDeployer::globalChannelMaps() const
     return maps;
 }
 
+std::vector<ChannelTiming> ChannelDeployer::timings() const
+{
+    std::vector<ChannelTiming> rows;
+    for (const ChannelId &id : m_repository.ids()) {
+        if (const auto deployed = m_deployments.channel(id))
+            std::ranges::move(deployed->compiled().timings->totals(id), std::back_inserter(rows));
+    }
+    return rows;
+}
+
 } // namespace millrace

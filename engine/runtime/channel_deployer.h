@@ -103,6 +103,8 @@ public:
     std::vector<ChannelId> activeIds() const;
     /// Returns the non-empty global channel maps of deployed channels.
     std::vector<SharedMapState> globalChannelMaps() const;
+    /// Returns Timings::totals() for all deployed channels.
+    std::vector<ChannelTiming> timings() const;
     /// Returns the map of a deployed channel, which lives as long as this object, or else null.
     SharedMap *globalChannelMap(const ChannelId &id) const;
     /// Returns whether the deployment at startup is in progress.

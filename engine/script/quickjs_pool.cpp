@@ -206,7 +206,7 @@ void startNamespace(ScriptRealm &realm)
 // is known.
 std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
                              const std::vector<RuleOperator> &operators,
-                             std::vector<size_t> &failed)
+                             FilterTransformerOutput &output)
 {
     bool group = true; // The value of the current AND group.
     for (size_t i = 0; i < operators.size(); ++i) {
@@ -218,7 +218,9 @@ std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
         if (!group)
             continue;
         startNamespace(realm);
+        const auto began = std::chrono::steady_clock::now();
         const js::Owned result(realm.context(), callFunction(realm, functions, int(i)));
+        output.ruleTimes.emplace_back(i, std::chrono::steady_clock::now() - began);
         const std::optional<bool> passed = result.isException() ? std::nullopt
                                                                 : passes(realm, result);
         if (!passed)
@@ -226,9 +228,24 @@ std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
         traceVerdict(realm.host(), *passed);
         group = *passed;
         if (!group)
-            failed.push_back(i);
+            output.failedRules.push_back(i);
     }
     return group;
+}
+
+bool runSteps(ScriptRealm &realm, JSValueConst functions, const CompiledScript &script,
+              FilterTransformerOutput &output)
+{
+    startNamespace(realm);
+    auto &starts = realm.host().run()->stepStarts;
+    starts.reserve(script.stepCount);
+    starts.push_back(std::chrono::steady_clock::now());
+    const js::Owned result(realm.context(),
+                           callFunction(realm, functions, int(script.ruleOperators.size())));
+    starts.push_back(std::chrono::steady_clock::now());
+    for (size_t i = 1; i < starts.size(); ++i)
+        output.stepTimes.push_back(starts[i] - starts[i - 1]);
+    return !result.isException();
 }
 
 bool isAbsent(JSValueConst value)
@@ -474,19 +491,15 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     if (script && !script->ruleOperators.empty()) {
         host.setPhase("filter");
         const std::optional<bool> accepted = runRules(realm, functions, script->ruleOperators,
-                                                      output.failedRules);
+                                                      output);
         if (!accepted)
             return std::nullopt;
         output.accepted = *accepted;
     }
     host.setPhase("transformer");
-    if (output.accepted && script && script->hasSteps) {
-        startNamespace(realm);
-        const js::Owned result(context,
-                               callFunction(realm, functions, int(script->ruleOperators.size())));
-        if (result.isException())
-            return std::nullopt;
-    }
+    if (output.accepted && script && script->stepCount > 0
+        && !runSteps(realm, functions, *script, output))
+        return std::nullopt;
     const js::Owned outgoing(context, host.global(input.outboundTemplate ? "tmp" : "msg"));
     if (outgoing.isException())
         return std::nullopt;

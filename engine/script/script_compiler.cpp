@@ -61,13 +61,13 @@ Result<CompiledScript, CompileError> ScriptCompiler::compile(const FilterTransfo
 
     CompiledScript script;
     script.name = source.name;
-    script.hasSteps = !steps.empty();
+    script.stepCount = steps.size();
     std::vector<Fragments> parts{templatesFor(source.context)};
     for (const ScriptFragment &rule : rules) {
         parts.push_back({rule});
         script.ruleOperators.push_back(source.rules[size_t(rule.origin.index)].ruleOperator);
     }
-    if (script.hasSteps)
+    if (!steps.empty())
         parts.push_back(steps);
     return link(std::move(script), std::move(parts));
 }

@@ -152,6 +152,9 @@ struct ScriptContext
     bool mayEditDestinationSet = false; ///< True before the destinations are chosen.
     ScriptServices services;
     ScriptRouter router;
+    /// Called before anything that may have an effect outside the engine. Blocks until the work
+    /// that has led to this run is on disk. Returns false if the script must stop. May be null.
+    std::function<bool()> beforeEffect;
     ScriptReplacer replacer;
     std::shared_ptr<ScriptAttachments> attachments;
     /// In an attachment script, receives what is in `mirth_attachments` when the script ends.

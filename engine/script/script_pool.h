@@ -108,6 +108,10 @@ struct FilterTransformerOutput
     std::vector<size_t> failedRules = {};
     /// May replace `message` if that variable came from a view.
     std::optional<LazyXml> lazyMessage = {};
+    /// The elapsed time of each rule that ran, with its position among the enabled rules.
+    std::vector<std::pair<size_t, std::chrono::nanoseconds>> ruleTimes = {};
+    /// The elapsed time of each enabled step, up to the one that returned.
+    std::vector<std::chrono::nanoseconds> stepTimes = {};
 };
 
 /// The result of a JavaScript Writer's script.

@@ -19,7 +19,10 @@ void ScriptProgram::append(const std::vector<ScriptFragment> &fragments)
         m_sections.push_back({m_line, int(fragment.source.count('\n')) + 1, m_source.size(),
                               fragment.origin, fragment.map});
         append(fragment.source);
-        append("\n;\n"); // ends a comment and a statement that the script left open
+        append("\n;"); // ends a comment and a statement that the script left open
+        const bool isBetweenSteps = fragment.origin.kind == SourceLocation::Kind::Step
+            && &fragment != &fragments.back();
+        append(isBetweenSteps ? "__steps.next();\n" : "\n");
     }
 }
 

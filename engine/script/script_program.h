@@ -33,7 +33,7 @@ class ScriptProgram
 public:
     /// Adds code whose declarations all functions can see. Call it at most once, and first.
     void addShared(const std::vector<ScriptFragment> &fragments);
-    /// Adds a function whose body is the fragments in order.
+    /// Adds a function whose body is the fragments in order. It notes the time between steps.
     void addFunction(const std::vector<ScriptFragment> &fragments);
 
     /// Returns the program. It evaluates to an array of the functions or, if there is shared code,

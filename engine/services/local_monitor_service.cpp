@@ -131,6 +131,11 @@ QFuture<Result<std::vector<QueueState>>> LocalMonitorService::queues()
         });
 }
 
+QFuture<Result<std::vector<ChannelTiming>>> LocalMonitorService::timings()
+{
+    return readyFuture(Result(m_deployer.timings()));
+}
+
 QFuture<Result<std::vector<SharedMapState>>> LocalMonitorService::sharedMaps()
 {
     return m_runner.run([this]() -> Result<std::vector<SharedMapState>> {

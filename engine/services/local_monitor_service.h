@@ -36,6 +36,7 @@ public:
     QFuture<Result<QString>> storageProblem() override;
     QFuture<Result<InFlightState>> inFlight() override;
     QFuture<Result<std::vector<QueueState>>> queues() override;
+    QFuture<Result<std::vector<ChannelTiming>>> timings() override;
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
     QFuture<Result<std::map<QString, qint64>>> alertCounts() override;

@@ -18,6 +18,7 @@ millrace_add_module(millrace_store UNITY_PER_FOLDER
         batch_handler.cpp
         channel_rows.cpp
         content_codec.cpp
+        content_sharing.cpp
         data_pruner.cpp
         database_claim.cpp
         disk_reserve.cpp

@@ -89,14 +89,15 @@ Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec)
 {
     const Protection protection = batch.settings().encryption.content ? Protection::Encryption
                                                                       : Protection::Checksum;
+    // A batch that turns out to be stored already may have its rows in another form.
+    const bool shares = batch.series() && !batch.isPossiblyStored();
     for (WriteBatch::Operation &operation : batch.operations()) {
         auto *row = std::get_if<WriteBatch::StoreContent>(&operation);
         if (!row || row->isEncoded)
             continue;
-        const bool recurs = batch.series()
-            && (row->type == ContentType::Raw || row->type == ContentType::Encoded);
         Result<QByteArray> stored = codec.encode(
-            recurs ? batch.series()->compress(row->content) : CompressedValue(row->content),
+            shares ? batch.series()->contents.prepare(row->metaDataId, row->type, row->content)
+                   : CompressedValue(row->content),
             RowIdentity::content(batch.channelId(), row->messageId, row->metaDataId, row->type,
                                  row->dataType),
             protection);
@@ -185,11 +186,49 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
     return sql->post();
 }
 
+// Damaged rows stay as they are. The checksum of their base keeps them from being misread.
+Result<void> BatchApplier::expandDeltas(MessageId messageId)
+{
+    const ChannelRows channel{m_connection, m_tables->codec, m_tables->channelId, m_local, {}};
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     m_connection.query(
+                         u"SELECT %1 FROM d_mc%2 x WHERE message_id = ? AND metadata_id <> 0"_s.arg(
+                             contentColumns, QString::number(m_local)),
+                         {messageId}));
+    std::vector<WriteBatch::StoreContent> expanded;
+    while (rows.next()) {
+        const QByteArray stored = rows.value(4).toByteArray();
+        if (ContentCodec::formOf(stored) == ValueForm::Whole)
+            continue;
+        const Result<QByteArray> content = contentOf(channel, rows);
+        if (!content && content.error().code == ErrorCode::Corrupt)
+            continue;
+        RETURN_IF_ERROR(content);
+        WriteBatch::StoreContent whole{
+            messageId, rows.value(1).toInt(),    ContentType(rows.value(2).toInt()),
+            {},        rows.value(3).toString(), true};
+        ASSIGN_OR_RETURN(
+            whole.content,
+            channel.codec.encode(*content,
+                                 RowIdentity::content(channel.id, messageId, whole.metaDataId,
+                                                      whole.type, whole.dataType),
+                                 ContentCodec::isEncrypted(stored) ? Protection::Encryption
+                                                                   : Protection::Checksum));
+        expanded.push_back(std::move(whole));
+    }
+    rows.clear(); // PostgreSQL cannot free a query while statements are posted.
+    for (const WriteBatch::StoreContent &whole : expanded)
+        RETURN_IF_ERROR(run(whole));
+    return {};
+}
+
 // This operation is rare, so its statements are not cached.
 Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 {
     QString connectors;
     if (operation.destinations) {
+        // The other destinations keep their content, but lose the source's.
+        RETURN_IF_ERROR(expandDeltas(operation.messageId));
         connectors = u" IN (0"_s;
         for (const MetaDataId id : *operation.destinations)
             connectors += u",%1"_s.arg(id);

@@ -103,6 +103,7 @@ private:
 
     Result<void> addStatistics(std::optional<MetaDataId> connector,
                                const ConnectorStatistics &difference);
+    Result<void> expandDeltas(MessageId messageId);
     Result<void> storeNextId(MessageId next);
     Result<void> markPending(const WriteBatch &batch);
     Result<void> lockBefore(WriteBatch::RemovalCondition when, MessageId messageId);

@@ -6,6 +6,7 @@
 #include "engine/store/statistics.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace millrace {
 
@@ -69,11 +70,46 @@ QString BatchWrite::description() const
     return u"channel %1"_s.arg(channel->id);
 }
 
+void BatchHandler::begin(Isolation isolation)
+{
+    m_isolation = isolation;
+    m_merged.clear();
+}
+
+// Returns false if the batch must be applied by itself. It is copied, for another attempt.
+bool BatchHandler::merge(const BatchWrite &item)
+{
+    const WriteBatch &batch = item.batch;
+    if (m_isolation != Isolation::None || !batch.series() || !batch.isProgress() || !item.lease
+        || *item.lease)
+        return false;
+    if (batch.beginsMessage()) {
+        m_merged.push_back({batch.series(), item.channel, batch});
+        return true;
+    }
+    const auto earlier = std::ranges::find(m_merged | std::views::reverse, batch.series(),
+                                           &NewMessage::series);
+    if (earlier.base() == m_merged.begin())
+        return false;
+    earlier->batch.absorb(WriteBatch(batch));
+    return true;
+}
+
+Result<void> BatchHandler::applyMerged(SqlConnection &connection)
+{
+    for (NewMessage &message : std::exchange(m_merged, {}))
+        RETURN_IF_ERROR(applierFor(connection, message.channel).apply(message.batch));
+    return {};
+}
+
 Result<void> BatchHandler::apply(SqlConnection &connection, SqlWrite &write)
 {
     auto &item = static_cast<BatchWrite &>(write);
     if (!item.channel->tables)
         return Error{ErrorCode::NotFound, u"the channel was removed"_s};
+    if (merge(item))
+        return {};
+    RETURN_IF_ERROR(applyMerged(connection));
     BatchApplier &applier = applierFor(connection, item.channel);
     if (item.batch.isPossiblyStored()) {
         ASSIGN_OR_RETURN(const bool isApplied, applier.isApplied(item.batch));
@@ -87,6 +123,7 @@ Result<void> BatchHandler::apply(SqlConnection &connection, SqlWrite &write)
 Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
                                         std::span<SqlWrite *const> applied)
 {
+    RETURN_IF_ERROR(applyMerged(connection));
     m_uncommitted.clear();
     for (const SqlWrite *write : applied) {
         const auto &item = static_cast<const BatchWrite &>(*write);

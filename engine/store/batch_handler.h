@@ -49,13 +49,15 @@ struct BatchWrite final : SqlWrite
 
 /// Applies BatchWrite objects, and updates each channel's statistics and next message ID in the
 /// same transaction. Counters are written as increments, so parallel writers do not overwrite each
-/// other. In Disabled mode they change in memory and are written by flush().
+/// other. In Disabled mode they change in memory and are written by flush(). The batches of a new
+/// message that share a transaction are merged, so that each row is written once.
 ///
 /// A batch for a removed channel fails with NotFound; other errors are those of BatchApplier. Used
 /// by one thread at a time.
 class BatchHandler final : public WriteHandler
 {
 public:
+    void begin(Isolation isolation) override;
     Result<void> apply(SqlConnection &connection, SqlWrite &write) override;
     Result<void> beforeCommit(SqlConnection &connection,
                               std::span<SqlWrite *const> applied) override;
@@ -76,11 +78,22 @@ private:
     // Sorted, so that all writers lock the channels' rows in the same order.
     using ChannelUpdates = std::map<LocalChannelId, ChannelUpdate>;
 
+    struct NewMessage
+    {
+        const BatchSeries *series = nullptr;
+        std::shared_ptr<OpenChannel> channel;
+        WriteBatch batch;
+    };
+
+    bool merge(const BatchWrite &item);
+    Result<void> applyMerged(SqlConnection &connection);
     BatchApplier &applierFor(SqlConnection &connection,
                              const std::shared_ptr<OpenChannel> &channel);
     Result<void> store(SqlConnection &connection, const ChannelUpdates &updates);
 
     std::map<std::shared_ptr<OpenChannel>, std::unique_ptr<BatchApplier>> m_appliers;
+    Isolation m_isolation = Isolation::None;
+    std::vector<NewMessage> m_merged; // Not yet applied.
     ChannelUpdates m_uncommitted;
     std::set<std::shared_ptr<OpenChannel>> m_unflushed;
 };

@@ -21,6 +21,7 @@ constexpr qint64 maxValueBytes = std::numeric_limits<qint32>::max();
 constexpr qint64 maxExpansion = 32 << 10; // A zstd block of four bytes yields at most 128 KiB.
 constexpr char compressedFlag = 1;
 constexpr char encryptedFlag = 2;
+constexpr char deltaFlag = 4;
 
 template<auto free>
 struct FreeWith
@@ -71,8 +72,8 @@ std::optional<QByteArray> compressContent(const QByteArray &content)
 
 } // namespace
 
-CompressedValue::CompressedValue(const QByteArray &value)
-    : original(value), compressed(compressContent(value))
+CompressedValue::CompressedValue(const QByteArray &value, ValueForm valueForm)
+    : original(value), compressed(compressContent(value)), form(valueForm)
 {}
 
 RowIdentity::RowIdentity(char kind, std::initializer_list<QString> texts,
@@ -137,14 +138,15 @@ Result<QByteArray> ContentCodec::encode(const QByteArray &value, const RowIdenti
 Result<QByteArray> ContentCodec::encode(const CompressedValue &prepared, const RowIdentity &row,
                                         Protection protection) const
 {
-    const auto &[value, compressed] = prepared;
+    const auto &[value, compressed, form] = prepared;
     if (value.size() > maxValueBytes)
         return Error{ErrorCode::Invalid, u"%1 bytes are too many to store"_s.arg(value.size())};
     const bool encrypts = protection == Protection::Encryption;
     Result<QByteArray> payload = compressed.value_or(value);
     QByteArray stored;
     stored.reserve(headerBytes + (encrypts ? 0 : payload->size()) + checksumBytes);
-    stored.append(char((compressed ? compressedFlag : 0) | (encrypts ? encryptedFlag : 0)));
+    stored.append(char((compressed ? compressedFlag : 0) | (encrypts ? encryptedFlag : 0)
+                       | (form == ValueForm::Delta ? deltaFlag : 0)));
     appendLittleEndian(stored, quint32(value.size()));
     if (encrypts)
         payload = m_key.encrypt(*payload, QByteArray(row.bytes() + stored));
@@ -180,6 +182,11 @@ qint64 ContentCodec::originalSize(const QByteArray &header)
 bool ContentCodec::isEncrypted(const QByteArray &header)
 {
     return !header.isEmpty() && (header.front() & encryptedFlag);
+}
+
+ValueForm ContentCodec::formOf(const QByteArray &header)
+{
+    return !header.isEmpty() && (header.front() & deltaFlag) ? ValueForm::Delta : ValueForm::Whole;
 }
 
 Result<QByteArray> decompressContent(const QByteArray &stored)

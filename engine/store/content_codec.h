@@ -42,14 +42,18 @@ private:
     QByteArray m_bytes;
 };
 
+/// Whether a value is its row's content, or a delta that ContentSharing has made of that.
+enum class ValueForm { Whole, Delta };
+
 /// A value that is ready to be stored in any number of rows. Compressing it cannot fail.
 struct CompressedValue
 {
     CompressedValue() = default;
-    explicit CompressedValue(const QByteArray &value);
+    explicit CompressedValue(const QByteArray &value, ValueForm valueForm = ValueForm::Whole);
 
     QByteArray original;
     std::optional<QByteArray> compressed; ///< Unset if the value is small or would not shrink.
+    ValueForm form = ValueForm::Whole;
 };
 
 /// How ContentCodec protects a value. An encrypted value has a checksum too.
@@ -80,6 +84,8 @@ public:
     static qint64 originalSize(const QByteArray &header);
     /// Returns whether the header, unverified, is that of an encrypted value.
     static bool isEncrypted(const QByteArray &header);
+    /// Returns the unverified form of the value. decode() and originalSize() do not expand a delta.
+    static ValueForm formOf(const QByteArray &header);
 
 private:
     SecretKey m_key;

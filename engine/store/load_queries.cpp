@@ -228,7 +228,7 @@ Result<void> loadContents(const ChannelRows &channel, const QString &ids,
         const auto owner = std::ranges::find(connectors, rows.value(1).toInt(),
                                              &ConnectorMessage::metaDataId);
         if (owner != connectors.end())
-            readContent(channel, rows, *owner);
+            RETURN_IF_ERROR(readContent(channel, rows, *owner));
     }
     for (auto &[id, message] : messages)
         shareSourceContent(message);

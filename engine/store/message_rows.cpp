@@ -1,11 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/message_rows.h"
 
-#include "engine/store/content_codec.h"
+#include "engine/store/content_sharing.h"
 
 #include <QVariant>
 
 namespace millrace {
+
+namespace {
+
+Result<QByteArray> storedValueOf(const ChannelRows &channel, const QSqlQuery &row)
+{
+    return channel.codec.decode(
+        row.value(4).toByteArray(),
+        RowIdentity::content(channel.id, row.value(0).toLongLong(), row.value(1).toInt(),
+                             ContentType(row.value(2).toInt()), row.value(3).toString()));
+}
+
+Result<QByteArray> readBaseContent(const ChannelRows &channel, MessageId message, ContentType type)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        channel.connection.query(
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id = ? AND metadata_id = 0 AND content_type = ?"_s
+                .arg(contentColumns, QString::number(channel.local)),
+            {message, int(type)}));
+    if (!row.next())
+        return Error{ErrorCode::Corrupt, u"the content that it is based on is missing"_s};
+    return storedValueOf(channel, row);
+}
+
+} // namespace
 
 ConnectorMessage connectorMessageOf(const QSqlQuery &row)
 {
@@ -56,10 +81,12 @@ Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row)
 {
     const MetaDataId connector = row.value(1).toInt();
     const int type = row.value(2).toInt();
-    const Result<QByteArray> content = channel.codec.decode(
-        row.value(4).toByteArray(),
-        RowIdentity::content(channel.id, row.value(0).toLongLong(), connector, ContentType(type),
-                             row.value(3).toString()));
+    Result<QByteArray> content = storedValueOf(channel, row);
+    if (content && ContentCodec::formOf(row.value(4).toByteArray()) == ValueForm::Delta) {
+        content = ContentSharing::expand(
+            *content,
+            std::bind_front(readBaseContent, std::cref(channel), row.value(0).toLongLong()));
+    }
     if (!content)
         return Error{content.error().code,
                      u"connector %1, content type %2: %3"_s.arg(connector).arg(type).arg(
@@ -138,18 +165,22 @@ void shareSourceContent(Message &message)
     }
 }
 
-qint64 readContent(const ChannelRows &channel, const QSqlQuery &row, ConnectorMessage &owner)
+Result<qint64> readContent(const ChannelRows &channel, const QSqlQuery &row,
+                           ConnectorMessage &owner)
 {
     auto type = ContentType(row.value(2).toInt());
     if (type == ContentType::Encoded && row.value(1).toInt() != owner.metaDataId)
         type = ContentType::Raw;
     const Result<QByteArray> content = contentOf(channel, row);
+    if (!content
+        && (content.error().code == ErrorCode::Io || content.error().code == ErrorCode::Busy))
+        return content.error();
     const Result<void> assigned = content
         ? assignContent(owner, type, *content, row.value(3).toString())
         : Result<void>(content.error());
     if (!assigned)
         owner.damage = damageText(assigned.error());
-    return content ? content->size() : 0;
+    return qint64(content ? content->size() : 0);
 }
 
 void readMetaData(const MetaDataRows &rows, ConnectorMessage &owner)

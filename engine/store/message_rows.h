@@ -51,7 +51,8 @@ std::vector<SourceLocation> rulesFromStored(const QByteArray &stored);
 /// The select list for contentOf() and readContent(). The d_mc table must have the alias `x`.
 inline const QString contentColumns =
     u"x.message_id, x.metadata_id, x.content_type, x.data_type, x.content"_s;
-/// Verifies and decodes a row of contentColumns. Fails with Corrupt.
+/// Verifies and decodes a row of contentColumns. Fails with Corrupt, or with Io or Busy while
+/// reading the base of a delta.
 Result<QByteArray> contentOf(const ChannelRows &channel, const QSqlQuery &row);
 /// Puts the decoded content of a row into `owner`. Fails with Corrupt.
 Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
@@ -59,8 +60,10 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
 /// Gives the destinations their Raw content and source map, which only the source stores.
 void shareSourceContent(Message &message);
 /// Decodes a row of contentColumns into `owner`, or marks `owner` as damaged. The source's Encoded
-/// content becomes a destination's Raw content. Returns the decoded size in bytes.
-qint64 readContent(const ChannelRows &channel, const QSqlQuery &row, ConnectorMessage &owner);
+/// content becomes a destination's Raw content. Returns the decoded size in bytes. Fails with Io or
+/// Busy.
+Result<qint64> readContent(const ChannelRows &channel, const QSqlQuery &row,
+                           ConnectorMessage &owner);
 /// Gives `owner` its entry of `rows`, if there is one, or marks it as damaged.
 void readMetaData(const MetaDataRows &rows, ConnectorMessage &owner);
 

@@ -197,6 +197,12 @@ public:
     /// channel or a row to update is missing), Invalid, Corrupt, Io or Stopped. Timeout means that
     /// the batch may have been stored.
     virtual Result<void> wait(const CommitTicket &ticket) = 0;
+    /// Blocks until all completed batches whose sync was deferred are on disk, whoever has
+    /// submitted them. Fails with Io, and can then be called again.
+    ///
+    /// Such batches also reach the disk within milliseconds by themselves, and always before a
+    /// Durable one that is submitted after them.
+    virtual Result<void> sync() { return {}; }
     /// Submits the batch and waits for it.
     Result<void> commit(WriteBatch batch, Durability durability)
     {

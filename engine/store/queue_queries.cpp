@@ -131,7 +131,8 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
         row = std::ranges::find(row, rows.end(), id, &ConnectorMessage::messageId);
         if (row == rows.end())
             return Error{ErrorCode::Corrupt, u"the content rows are out of order"_s};
-        bytes += readContent(channel, contents, *row);
+        ASSIGN_OR_RETURN(const qint64 size, readContent(channel, contents, *row));
+        bytes += size;
     }
     if (bytes > query.maxBytes)
         rows.erase(row + 1, rows.end());

@@ -32,7 +32,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 7;
+inline constexpr int currentVersion = 8;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 

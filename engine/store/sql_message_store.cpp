@@ -702,15 +702,18 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
         return CommitTicket(Result<void>());
     // The submitting threads share this work. After a failure, the applier reports the error.
     (void)encodeContents(batch, m_codec);
-    Result<std::optional<CommitTicket>> journaled = std::optional<CommitTicket>();
-    if (m_journal && batch.settings().enabled)
-        journaled = m_journal->submit(channel, batch, durability);
-    if (journaled && *journaled)
-        return **journaled;
-
-    auto lease = journaled ? m_attachments->keep(batch) : journaled.error();
+    auto lease = m_attachments->keep(batch);
     if (lease && *lease) // A power failure must not bring back a row whose files are gone.
         durability = Durability::Durable;
+    if (m_journal && batch.settings().enabled) {
+        const auto journaled = m_journal->submit(
+            channel, batch, durability,
+            lease && !*lease ? Journal::Spooling::None : Journal::Spooling::ChangesFiles);
+        if (!journaled)
+            lease = journaled.error();
+        else if (*journaled)
+            return **journaled;
+    }
     auto write = std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability);
     write->lease = std::move(lease);
     return m_writers->submit(std::move(write));
@@ -719,6 +722,11 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
 Result<void> SqlMessageStore::wait(const CommitTicket &ticket)
 {
     return m_writers->wait(ticket);
+}
+
+Result<void> SqlMessageStore::sync()
+{
+    return m_journal ? m_journal->sync() : Result<void>();
 }
 
 ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)

@@ -90,6 +90,7 @@ public:
     Result<MessageId> nextMessageId(const ChannelId &channelId) override;
     CommitTicket submit(WriteBatch batch, Durability durability) override;
     Result<void> wait(const CommitTicket &ticket) override;
+    Result<void> sync() override;
     ChannelStatistics statistics(const ChannelId &channelId) override;
     Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override;
     bool mayNeedRecovery(const ChannelId &channelId) override;

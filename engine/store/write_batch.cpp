@@ -7,14 +7,6 @@
 
 namespace millrace {
 
-CompressedValue BatchSeries::compress(const QByteArray &content)
-{
-    const std::lock_guard lock(m_mutex);
-    if (content != m_last.original)
-        m_last = CompressedValue(content);
-    return m_last;
-}
-
 // A visitor that folds an operation into an earlier one, and returns whether it has.
 class WriteBatch::Absorber
 {
@@ -55,15 +47,54 @@ public:
     }
     bool operator()(const StoreContent &operation) { return dropEarlier(operation); }
     bool operator()(const DeleteContent &operation) { return dropEarlier(operation); }
+    bool operator()(const RemoveContent &operation)
+    {
+        const std::optional<bool> happens = takesEffect(operation);
+        if (happens == true && operation.scope == RemovalScope::All)
+            dropAll<StoreContent>(operation.messageId);
+        return happens == false;
+    }
+    bool operator()(const RemoveAttachments &operation)
+    {
+        const std::optional<bool> happens = takesEffect(operation);
+        if (happens == true)
+            dropAll<StoreAttachment>(operation.messageId);
+        return happens == false;
+    }
     bool operator()(const auto &) { return false; }
 
 private:
+    // Returns nothing if only the database can tell.
+    std::optional<bool> takesEffect(const auto &removal)
+    {
+        if (removal.when == RemovalCondition::Always)
+            return true;
+        const auto *message = last<InsertMessage>(
+            [&](const InsertMessage &each) { return each.messageId == removal.messageId; });
+        if (!message)
+            return std::nullopt;
+        return message->processed
+            && !last<InsertConnectorMessage>(
+                   [](const InsertConnectorMessage &each) { return !isCompleted(each.status); });
+    }
+    template<typename Kind>
+    void dropAll(MessageId messageId)
+    {
+        std::erase_if(m_earlier, [messageId](const Operation &each) {
+            const Kind *found = std::get_if<Kind>(&each);
+            return found && found->messageId == messageId;
+        });
+    }
+    // A removal depends on the statuses at its time, so nothing may be folded into a row before it.
     template<typename Kind, typename Test>
     Kind *last(const Test &test)
     {
         for (auto each = m_earlier.rbegin(); each != m_earlier.rend(); ++each) {
             if (Kind *found = std::get_if<Kind>(&*each); found && test(*found))
                 return found;
+            if (std::holds_alternative<RemoveContent>(*each)
+                || std::holds_alternative<RemoveAttachments>(*each))
+                break;
         }
         return nullptr;
     }
@@ -347,12 +378,28 @@ bool WriteBatch::isProgress() const
         }
         if (const auto *insert = std::get_if<InsertConnectorMessage>(&operation))
             return insert->isCounted && insert->status == MessageStatus::Received;
-        return !std::holds_alternative<RemoveContent>(operation)
-            && !std::holds_alternative<RemoveAttachments>(operation)
-            && !std::holds_alternative<StoreAttachment>(operation)
-            && !std::holds_alternative<RemoveBatchPosition>(operation);
+        return !std::holds_alternative<RemoveBatchPosition>(operation);
     };
     return !m_reads && std::ranges::all_of(m_operations, isOrdinary);
+}
+
+bool WriteBatch::beginsMessage() const
+{
+    return !m_operations.empty() && std::holds_alternative<InsertMessage>(m_operations.front());
+}
+
+MessageId WriteBatch::messageId() const
+{
+    MessageId id = 0;
+    for (const Operation &operation : m_operations) {
+        std::visit(
+            [&id](const auto &each) {
+                if constexpr (requires { each.messageId; })
+                    id = each.messageId;
+            },
+            operation);
+    }
+    return id;
 }
 
 void WriteBatch::storeMap(const ConnectorMessage &owner, ContentType type, const ValueMap &map)

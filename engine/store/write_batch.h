@@ -6,12 +6,11 @@
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
 #include "engine/model/storage_settings.h"
-#include "engine/store/content_codec.h"
+#include "engine/store/content_sharing.h"
 #include "engine/store/stored_rows.h"
 
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <variant>
 #include <vector>
 
@@ -23,18 +22,13 @@ struct BatchSeries : WriteSeries
 {
     StoredRows rows;
 
-    /// Compresses Raw or Encoded content, which is often the same at each connector. Thread-safe.
-    CompressedValue compress(const QByteArray &content);
+    ContentSharing contents;
 
     /// Which way the batches take; see Journal, whose lock guards these.
     enum class Route { Undecided, Journal, Database, Failed };
     Route route = Route::Undecided;
     qint64 journalEpoch = 0;
     qint64 durableEnd = 0;
-
-private:
-    std::mutex m_mutex;
-    CompressedValue m_last;
 };
 
 /// The processing step that a batch commits; see docs/reference/message_processing.md. Used in
@@ -144,12 +138,20 @@ public:
     void setPossiblyStored() { m_isPossiblyStored = m_reads = true; }
     bool isPossiblyStored() const { return m_isPossiblyStored; }
 
+    /// Lets a Durable batch complete before it is on disk, as long as it would survive the end of
+    /// the process. Its submitter must call MessageStore::sync() before any outside effect.
+    void deferSync() { m_isSyncDeferred = true; }
+    bool isSyncDeferred() const { return m_isSyncDeferred; }
+
     /// Appends the operations of a later batch, such that each new row is written only once, in its
     /// final state. Both batches must satisfy isProgress(). Callbacks are not taken over.
     void absorb(WriteBatch &&later);
-    /// Returns true if the batch only records the progress of a message, without attachments or
-    /// removals.
+    /// Returns true if the batch only records the progress of a message that is being processed.
     bool isProgress() const;
+    /// Returns true if the first operation inserts a message.
+    bool beginsMessage() const;
+    /// Returns the message of the last operation that has one, or 0.
+    MessageId messageId() const;
 
     /// Returns true if applying the batch runs a query.
     bool reads() const { return m_reads; }
@@ -298,6 +300,7 @@ private:
     std::shared_ptr<BatchSeries> m_series; ///< May be null.
     bool m_reads = false;
     bool m_isPossiblyStored = false;
+    bool m_isSyncDeferred = false;
 };
 
 } // namespace millrace

@@ -88,5 +88,19 @@ def kills_lose_and_reorder_nothing(box):
     box.run("check")
 
 
+@check
+def timings_show_each_step_and_destination(box):
+    port = reserve_port()
+    files, _ = write_channels(box, port)
+    box.serve(*files)
+    assert accepted(Mllp(port).send(adt(b"1")), b"1")
+    box.wait_for("feed1", sent=1)
+    rows = box.json("timings", "--channel", "feed1")["timings"]
+    expect({row["channel"] for row in rows}, {"feed1"})
+    runs = {(row["metaDataId"], row["stage"], row["step"]): row["runs"] for row in rows}
+    expect(runs[0, "transformer", "step 1 'mrn'"], 1)
+    expect(runs[1, "sending", ""], 1)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

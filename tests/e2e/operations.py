@@ -193,6 +193,8 @@ def serves_metrics(binary, folder):
             assert value("millrace_channel_messages_total", status="received") == 2
             assert value("millrace_connector_messages_total", connector_id="2", status="sent") == 2
             assert value("millrace_connector_connections", connector_id="0") == 1
+            assert value("millrace_stage_runs_total", connector_id="2", stage="sending") == 2
+            assert value("millrace_stage_seconds_total", connector_id="2", stage="sending") > 0
             assert value("millrace_queue_messages", connector=odd_name) == 2
             assert value("millrace_queue_oldest_message_age_seconds", connector_id="1") > 0
             assert value("millrace_queue_oldest_message_age_seconds", connector_id="2") == 0

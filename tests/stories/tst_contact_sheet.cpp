@@ -414,7 +414,8 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
 void tst_ContactSheet::showPanels(const ChannelId &channel)
 {
     m_window->navigateTo({u"dashboard"_s, {}, {channel}});
-    for (const char *panel : {"problems", "log", "connections", "queues", "maps", "threads"}) {
+    for (const char *panel :
+         {"problems", "log", "connections", "queues", "maps", "threads", "timings"}) {
         m_window->registry()->run(u"view.panel."_s + QLatin1String(panel));
         look(u"panel-"_s + QLatin1String(panel));
     }

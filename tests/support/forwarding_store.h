@@ -30,6 +30,7 @@ public:
         return m_real.submit(std::move(batch), durability);
     }
     Result<void> wait(const CommitTicket &ticket) override { return m_real.wait(ticket); }
+    Result<void> sync() override { return m_real.sync(); }
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
     Result<void> removeAllMessages(const ChannelId &id) override
     {

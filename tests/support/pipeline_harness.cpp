@@ -173,9 +173,8 @@ void PipelineHarness::useStore(std::function<std::unique_ptr<MessageStore>(Messa
     m_wrapped = wrap(*m_countingStore);
 }
 
-Result<void> PipelineHarness::deploy()
+Result<std::unique_ptr<Channel>> PipelineHarness::build(const ChannelConfig &channel)
 {
-    m_channel.reset();
     const ChannelServices services{m_wrapped ? *m_wrapped : *m_countingStore,
                                    m_connectors,
                                    m_dataTypes,
@@ -185,10 +184,21 @@ Result<void> PipelineHarness::deploy()
                                    {},
                                    globalScripts,
                                    &eventBus};
-    auto built = Channel::build(config, services, m_globalChannelMap);
-    if (!built)
-        return built.error();
-    m_channel = std::move(*built);
+    ASSIGN_OR_RETURN(auto built, Channel::build(channel, services, m_globalChannelMap));
+    return built;
+}
+
+Result<std::unique_ptr<Channel>> PipelineHarness::deployBeside(const ChannelConfig &other)
+{
+    ASSIGN_OR_RETURN(auto built, build(other));
+    RETURN_IF_ERROR(built->start());
+    return built;
+}
+
+Result<void> PipelineHarness::deploy()
+{
+    m_channel.reset();
+    ASSIGN_OR_RETURN(m_channel, build(config));
     if (auto ran = m_channel->runDeployScript(); !ran)
         return ran;
     return m_channel->start();

@@ -41,6 +41,8 @@ public:
 
     /// Builds and starts the channel, replacing the previous one.
     Result<void> deploy();
+    /// Builds and starts another channel on the same store. Destroy it before this object.
+    Result<std::unique_ptr<Channel>> deployBeside(const ChannelConfig &other);
     Result<DispatchResult> dispatch(const QByteArray &content,
                                     Channel::Admission admission = Channel::Admission::Normal);
     /// Dispatches `content`, confirms delivery of the response and returns the stored message.
@@ -82,6 +84,7 @@ public:
     SharedMap &globalMap() { return m_globalMap; }
 
 private:
+    Result<std::unique_ptr<Channel>> build(const ChannelConfig &channel);
     void flushStore();
 
     Waitable<qint64> m_commitCount;

@@ -20,6 +20,7 @@ millrace_add_module(millrace_ui_monitor AUTOMOC
         queues_panel.cpp
         state_panel.cpp
         tail_panel.cpp
+        timings_panel.cpp
         trace_page.cpp
         trace_view.cpp
 )

@@ -11,6 +11,7 @@
 #include "ui/monitor/engine_panels.h"
 #include "ui/monitor/queues_panel.h"
 #include "ui/monitor/tail_panel.h"
+#include "ui/monitor/timings_panel.h"
 #include "ui/problems/problems_panel.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
@@ -483,6 +484,9 @@ void MainWindow::makePanels()
     addPanel(maps, u"maps"_s, tr("Global maps"), tr("Global maps and the configuration map"));
     addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
              tr("Engine threads"));
+    auto *timings = new TimingsPanel(m_services.monitor, m_channels);
+    addPanel(timings, u"timings"_s, tr("Timings"), tr("Where channels spend their time"));
+    connect(timings, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
     connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) {
         navigateTo(targetForMessage(id, message));
     });

@@ -165,6 +165,20 @@ Result<ExitCode> queues(const CommandLine &line, EngineAccess &engine)
     return ExitCode::Done;
 }
 
+Result<ExitCode> timings(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(auto rows, awaitResult(services.monitor.timings()));
+    if (line.has(u"--channel"_s)) {
+        ASSIGN_OR_RETURN(const ChannelId channel,
+                         namedChannel(services.channels, line.value(u"--channel"_s)));
+        std::erase_if(rows, [&](const ChannelTiming &row) { return row.channelId != channel; });
+    }
+    Listing(line, printJson).print(timingsJson(rows, services.channels.snapshots()));
+    return ExitCode::Done;
+}
+
 Result<ExitCode> retry(const CommandLine &line, EngineAccess &engine)
 {
     const auto destination = line.number(u"--destination"_s, std::nullopt, 1,
@@ -206,6 +220,8 @@ void addChannelControlCommands(CommandList &list)
     list.add(Topic::Channel, "halt", applyAction<ChannelAction::Halt>,
              "Stop a channel, interrupting its messages")
         .channel();
+    list.add(Topic::Channel, "timings", timings, "Print the time spent in each stage and step")
+        .option("--channel", "NAME", "Print only this channel");
     list.add(Topic::Queue, "queues", queues,
              "Print the queues with their last errors and next attempts");
     list.add(Topic::Queue, "retry", retry, "Make a destination's queue try again now")

@@ -48,6 +48,11 @@ const std::vector<CommandTables> &commandTables()
             {"STATE", "state"}, {"QUEUED", "queued", Number},
             {"OLDEST", "oldestReceivedDate", Time}, {"ATTEMPTS", "attempts", Number},
             {"NEXT ATTEMPT", "nextAttempt", Time}, {"LAST ERROR", "lastError"}}, "queues"}}},
+        {"timings", "", {{{
+            {"CHANNEL", "channel"}, {"CONNECTOR", "connectorName"}, {"STAGE", "stage"},
+            {"RUNS", "runs", Number}, {"AVERAGE US", "averageMicroseconds", Number},
+            {"LONGEST US", "longestMicroseconds", Number},
+            {"TOTAL MS", "totalMilliseconds", Number}, {"STEP", "step"}}, "timings"}}},
         {"messages", "--id", {}},
         {"messages", "--all-channels --group --tag", {{{
             {"RECEIVED", "receivedDate", Time}, {"CHANNEL", "channel"}, {"ID", "messageId", Number},

@@ -19,6 +19,7 @@ public:
     using DestinationConnector::DestinationConnector;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
     bool discards(const PropertyTree &settings) const override;
+    bool onlyRoutes() const override { return true; }
     QString endpoint() const override { return properties().trimmed("channelId"); }
 
 private:

@@ -10,9 +10,19 @@
 
 namespace millrace {
 
+bool prepareEffect(JSContext *context)
+{
+    const HostRun *run = Host::of(context).run();
+    if (!run || !run->context->beforeEffect || run->context->beforeEffect())
+        return true;
+    (void)Host::of(context).shouldStop(); // Records the reason.
+    throwInterrupted(context);
+    return false;
+}
+
 bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
 {
-    if (!checkNoUnsupportedCall(context))
+    if (!checkNoUnsupportedCall(context) || !prepareEffect(context))
         return false;
     Host &host = Host::of(context);
     if (host.environment().access.allows(kind))

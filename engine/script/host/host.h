@@ -7,6 +7,7 @@
 #include "engine/script/script_context.h"
 
 #include <array>
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -78,6 +79,8 @@ struct HostRun
     std::vector<LiveValue> live;
     qsizetype initialChannelKeys = 0; ///< The size of the channel map when the run began.
     qsizetype initialResponseKeys = 0; ///< Likewise, for the response map.
+    /// When each step began. Limited to its capacity, because a script could add to it.
+    std::vector<std::chrono::steady_clock::time_point> stepStarts;
 };
 
 /// The functions of runtime.js that are called from C++.

@@ -315,6 +315,15 @@ JSValue alert(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// nextStep(): notes the time between two steps.
+JSValue nextStep(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    HostRun *run = Host::of(context).run();
+    if (run && run->stepStarts.size() < run->stepStarts.capacity())
+        run->stepStarts.push_back(std::chrono::steady_clock::now());
+    return JS_UNDEFINED;
+}
+
 // warn(text): stores a warning with the message, if there is one.
 JSValue warn(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -351,6 +360,7 @@ const std::vector<NativeFunction> functions = {
     {"route", route, 3},
     {"alert", alert, 1},
     {"warn", warn, 1},
+    {"nextStep", nextStep, 0},
     {"isSharedMap", isSharedMapObject, 1},
     {"explainError", explainCaught, 1},
     {"isCalledByUser", isCalledByUser, 0},

@@ -113,6 +113,7 @@ function transformOnJvm(source, stylesheet, factory) {
     return output.toString();
 }
 const __steps = Object.freeze({
+    next: native.nextStep,
     // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and
     // objects.
     makeParents(root, keys) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exposes the interfaces of script_services.h to services.js.
 
+#include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
@@ -74,7 +75,8 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
     publisher::PublishRequest request;
     if (!c || !js::toQString(context, argv[0], request.documentType)
         || !js::toQString(context, argv[1], request.recipient)
-        || !js::toUtf8(context, argv[2], request.content) || !checkNoUnsupportedCall(context))
+        || !js::toUtf8(context, argv[2], request.content) || !checkNoUnsupportedCall(context)
+        || !prepareEffect(context))
         return JS_EXCEPTION;
     ScriptPublisher *service = c->services.publisher;
     if (!service)

@@ -142,8 +142,10 @@ JSValue writeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const auto bytes = fd >= 0 ? arguments.bytes(1) : std::nullopt;
     if (bytes)
         changedFilesOf(context).written(int(arguments.number(0).value_or(0)));
-    return bytes && checkNoUnsupportedCall(context) && writeAll(context, fd, *bytes) ? JS_UNDEFINED
-                                                                                     : JS_EXCEPTION;
+    return bytes && checkNoUnsupportedCall(context) && prepareEffect(context)
+            && writeAll(context, fd, *bytes)
+        ? JS_UNDEFINED
+        : JS_EXCEPTION;
 }
 
 JSValue closeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *argv)

@@ -4,6 +4,7 @@
 #include "engine/jvm/java_installation.h"
 #include "engine/jvm/java_members.h"
 #include "engine/jvm/jvm.h"
+#include "engine/script/host/access.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
@@ -450,6 +451,8 @@ JSValue JvmBridge::perform(JSValueConst request)
     if (host.environment().access.isSandboxed())
         return throwUnavailable(
             context, u"The JVM cannot be used while script permissions are restricted"_s);
+    if (!prepareEffect(context))
+        return JS_EXCEPTION;
     const Result<JNIEnv *> attached = Jvm::attach();
     if (!attached)
         return throwUnavailable(context, attached.error().message);

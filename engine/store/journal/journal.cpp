@@ -29,17 +29,21 @@ constexpr qint64 maxRecordBytes = journalBytes / 8;
 // Per channel. The results of a longer backlog go to the database.
 constexpr size_t maxRememberedRows = 20'000;
 
-// Encrypted custom metadata is encoded only when it is applied, so the file would expose it.
+// Custom metadata and attachments are encrypted only when they are applied, so the file would
+// expose them.
 bool canBeJournaled(const WriteBatch &batch)
 {
+    const EncryptionSettings &encrypts = batch.settings().encryption;
     qint64 bytes = 0;
     for (const WriteBatch::Operation &operation : batch.operations()) {
         const auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
-        if ((content && !content->isEncoded)
+        const auto *attachment = std::get_if<WriteBatch::StoreAttachment>(&operation);
+        if ((content && !content->isEncoded) || (attachment && encrypts.attachments)
             || (std::holds_alternative<WriteBatch::StoreMetaData>(operation)
-                && batch.settings().encryption.customMetaData))
+                && encrypts.customMetaData))
             return false;
         bytes += content ? content->content.size() : 0;
+        bytes += attachment ? attachment->attachment.content.size() : 0;
     }
     return bytes <= maxRecordBytes && batch.series() && batch.isProgress();
 }
@@ -47,28 +51,27 @@ bool canBeJournaled(const WriteBatch &batch)
 bool removesContent(const WriteBatch &batch)
 {
     return std::ranges::any_of(batch.operations(), [](const WriteBatch::Operation &operation) {
-        return std::holds_alternative<WriteBatch::RemoveContent>(operation);
+        return std::holds_alternative<WriteBatch::RemoveContent>(operation)
+            || std::holds_alternative<WriteBatch::RemoveAttachments>(operation);
     });
-}
-
-bool beginsMessage(const WriteBatch &batch)
-{
-    return !batch.operations().empty()
-        && std::holds_alternative<WriteBatch::InsertMessage>(batch.operations().front());
 }
 
 } // namespace
 
 struct Journal::Entry final : CommitTicket::Commit
 {
-    Entry(Journal &owner, std::shared_ptr<OpenChannel> target, QByteArray bytes, Durability needed)
-        : journal(owner), channel(std::move(target)), record(std::move(bytes)), durability(needed)
+    Entry(Journal &owner, std::shared_ptr<OpenChannel> target, const WriteBatch &changes,
+          Durability needed)
+        : journal(owner), channel(std::move(target)), record(batchToRecord(changes)),
+          isDeferred(needed == Durability::Durable && changes.isSyncDeferred()),
+          durability(isDeferred ? Durability::Relaxed : needed)
     {}
     Result<void> wait() override { return journal.waitFor(*this); }
 
     Journal &journal;
     const std::shared_ptr<OpenChannel> channel;
     QByteArray record;
+    const bool isDeferred;
     const Durability durability;
     std::optional<WriteBatch> batch;
     qint64 start = 0;
@@ -114,40 +117,51 @@ Journal::~Journal()
 }
 
 Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenChannel> &channel,
-                                                    WriteBatch &batch, Durability durability)
+                                                    WriteBatch &batch, Durability durability,
+                                                    Spooling spooling)
 {
     BatchSeries *const series = batch.series();
+    const bool removes = removesContent(batch);
     Lock lock(m_mutex);
     Channel &state = m_channels[channel->id];
-    if (admits(state, batch)) {
+    if (removes)
+        m_removedEnd = m_end;
+    if (admits(state, batch, spooling)) {
         lock.unlock();
-        auto entry = std::make_shared<Entry>(*this, channel, batchToRecord(batch), durability);
+        auto entry = std::make_shared<Entry>(*this, channel, batch, durability);
         lock.lock();
         if (isOpenFor(*series) && append(entry)) {
-            if (durability == Durability::Durable)
+            if (entry->durability == Durability::Durable)
                 series->durableEnd = entry->end;
             entry->needsSynced = series->durableEnd;
             entry->batch = std::move(batch);
             state.end = entry->end;
+            if (removes)
+                m_removedEnd = entry->end;
             return std::optional(CommitTicket(std::move(entry)));
         }
     }
-    const bool mustPurge = series && series->route == BatchSeries::Route::Journal
-        && removesContent(batch);
     if (series && series->route != BatchSeries::Route::Failed)
         series->route = BatchSeries::Route::Database;
-    if (state.end > m_appliedEnd || mustPurge) {
+    // The batch may say that a message was routed to a channel whose copy is not synced yet.
+    if (state.end > m_appliedEnd
+        || (durability == Durability::Durable && !syncUpTo(lock, m_deferredEnd))) {
         lock.unlock();
-        std::optional<Suspension> suspension;
-        if (mustPurge)
-            suspension.emplace(*this);
         RETURN_IF_ERROR(apply());
-        suspension.reset();
         lock.lock();
     }
     if (series && series->route == BatchSeries::Route::Failed)
         return Error{ErrorCode::Io, u"an earlier commit that this one depends on failed"_s};
     return std::optional<CommitTicket>();
+}
+
+// Once the file has failed, only the database can make the batches durable.
+Result<void> Journal::sync()
+{
+    Lock lock(m_mutex);
+    const bool isSynced = syncUpTo(lock, m_deferredEnd);
+    lock.unlock();
+    return isSynced ? Result<void>() : apply();
 }
 
 void Journal::checkInvariants() const
@@ -162,10 +176,10 @@ void Journal::checkInvariants() const
 // Alternating between the journal and the database is slower than either, so a batch that can never
 // be journaled ends the channel's streak. The result of a message that was queued in the database
 // does not, or a channel with a queue would never get here.
-bool Journal::admits(Channel &channel, const WriteBatch &batch)
+bool Journal::admits(Channel &channel, const WriteBatch &batch, Spooling spooling)
 {
     const bool continuesQueued = forgetQueued(channel, batch);
-    if (!canBeJournaled(batch)) {
+    if (spooling != Spooling::None || !canBeJournaled(batch)) {
         channel.streak = 0;
         return false;
     }
@@ -173,7 +187,7 @@ bool Journal::admits(Channel &channel, const WriteBatch &batch)
     if (series.route == BatchSeries::Route::Undecided) {
         const Clock::time_point now = Clock::now();
         bool isWanted = continuesQueued;
-        if (beginsMessage(batch)) {
+        if (batch.beginsMessage()) {
             if (now - std::exchange(channel.lastMessage, now) > busyInterval)
                 channel.streak = 0;
             isWanted = channel.streak >= m_busyAfterMessages;
@@ -233,7 +247,7 @@ bool Journal::append(const std::shared_ptr<Entry> &entry)
     m_waiting.push_back(entry);
     placeRecord(entry->record, std::exchange(m_end, entry->end));
     if (!m_oldestNeeded) {
-        m_oldestNeeded = entry->start;
+        m_oldestNeeded = m_erasedEnd = entry->start;
         m_lastApplied = Clock::now();
         m_changed.notify_one();
     }
@@ -265,10 +279,7 @@ void Journal::commitUpTo(Lock &lock, qint64 position)
 {
     while (m_committedEnd < position) {
         if (m_isSyncing) {
-            const auto woken = std::make_shared<std::condition_variable>();
-            const auto place = m_sleepers.emplace(position, woken);
-            woken->wait(lock);
-            m_sleepers.erase(place);
+            sleep(lock, m_commitSleepers, position);
         } else {
             writeWaiting();
             if (m_committedEnd < position)
@@ -276,6 +287,33 @@ void Journal::commitUpTo(Lock &lock, qint64 position)
             wakeSleepers(lock);
         }
     }
+}
+
+// `position` must be written. Returns false if the file has failed.
+bool Journal::syncUpTo(Lock &lock, qint64 position)
+{
+    if (position <= m_durableEnd)
+        return true;
+    while (position > m_durableEnd && !m_hasFileFailed) {
+        if (m_isSyncing) {
+            sleep(lock, m_syncSleepers, position);
+        } else {
+            writeWaiting();
+            if (!m_hasFileFailed)
+                syncWritten(lock);
+        }
+    }
+    if (!m_isSyncing) // It may have been this thread's turn to sync for others.
+        wakeSleepers(lock);
+    return position <= m_durableEnd;
+}
+
+void Journal::sleep(Lock &lock, Sleepers &sleepers, qint64 position)
+{
+    const auto woken = std::make_shared<std::condition_variable>();
+    const auto place = sleepers.emplace(position, woken);
+    woken->wait(lock);
+    sleepers.erase(place);
 }
 
 // Going on without memory would lose track of what is in the file, whereas a restart reads it.
@@ -300,8 +338,8 @@ void Journal::writeWaiting() noexcept
 
 void Journal::syncWritten(Lock &lock) noexcept
 {
-    MILLRACE_CHECK(!m_isSyncing && m_file && !m_written.empty());
-    const qint64 covered = m_written.back()->end;
+    MILLRACE_CHECK(!m_isSyncing && m_file && m_waiting.empty());
+    const qint64 covered = m_end;
     m_isSyncing = true;
     lock.unlock();
     const Result<void> synced = m_file->sync();
@@ -309,8 +347,11 @@ void Journal::syncWritten(Lock &lock) noexcept
     m_isSyncing = false;
     if (synced) {
         m_syncedEnd = covered;
+        if (!m_hasFileFailed)
+            m_durableEnd = std::max(m_durableEnd, covered);
     } else {
-        if (invalidateFrom(*m_written.front()))
+        noteFileFailure();
+        if (!m_written.empty() && invalidateFrom(*m_written.front()))
             (void)m_file->sync();
         for (const std::shared_ptr<Entry> &entry : m_written) {
             if (!entry->isDone)
@@ -335,6 +376,8 @@ void Journal::finish(Entry &entry, const Result<void> &result)
             const std::lock_guard countersLock(entry.channel->mutex);
             countBatch(*entry.batch, entry.channel->statistics);
         }
+        if (entry.isDeferred)
+            m_deferredEnd = std::max(m_deferredEnd, entry.end);
         rememberQueued(*entry.batch);
         const Budget::Suspension suspension; // The batch may be that of another thread.
         for (const std::function<void()> &callback : entry.batch->callbacks())
@@ -342,10 +385,15 @@ void Journal::finish(Entry &entry, const Result<void> &result)
     } else {
         entry.result = result;
         entry.batch->series()->route = BatchSeries::Route::Failed;
-        m_hasFileFailed = true;
-        m_closedUntil = Clock::now() + pauseAfterFileFailure;
+        noteFileFailure();
     }
     entry.isDone = true;
+}
+
+void Journal::noteFileFailure()
+{
+    m_hasFileFailed = true;
+    m_closedUntil = Clock::now() + pauseAfterFileFailure;
 }
 
 // Commits the written entries up to the first durable one that lies beyond `syncedEnd`. Of those
@@ -369,11 +417,15 @@ void Journal::advance(qint64 syncedEnd)
 void Journal::wakeSleepers(Lock &lock)
 {
     std::vector<std::shared_ptr<std::condition_variable>> woken;
-    for (const auto &[position, sleeper] : m_sleepers) {
-        woken.push_back(sleeper);
-        if (position > m_committedEnd)
-            break;
-    }
+    const auto addDoneAndNext = [&woken](const Sleepers &sleepers, qint64 reached) {
+        for (const auto &[position, sleeper] : sleepers) {
+            woken.push_back(sleeper);
+            if (position > reached)
+                break;
+        }
+    };
+    addDoneAndNext(m_commitSleepers, m_committedEnd);
+    addDoneAndNext(m_syncSleepers, m_hasFileFailed ? m_end : m_durableEnd);
     if (woken.empty())
         return;
     lock.unlock(); // They would only block on the mutex.
@@ -441,7 +493,12 @@ Result<void> Journal::apply(SqlConnection &connection)
         for (const ChannelId &channelId : *rejected)
             m_channels[channelId].wasRejected = true;
         m_oldestNeeded = m_appliedEnd = position;
+        m_durableEnd = std::max(m_durableEnd, position);
     }
+    // A sync may still be using the file, although all of its records have been applied.
+    while (m_isSyncing && m_appliedEnd == m_end)
+        sleep(lock, m_syncSleepers, 0);
+    eraseApplied();
     const bool isUnwanted = m_suspensions > 0 || m_hasFileFailed
         || Clock::now() - m_lastApplied >= idleFileLifetime;
     if (m_oldestNeeded && m_appliedEnd == m_end && isUnwanted) {
@@ -455,13 +512,28 @@ Result<void> Journal::apply(SqlConnection &connection)
     return {};
 }
 
+// Removed content must not stay in the ring until it happens to be overwritten.
+void Journal::eraseApplied()
+{
+    if (!m_file || m_removedEnd <= m_erasedEnd)
+        return;
+    m_erasedEnd = std::max(m_erasedEnd, m_end - journalBytes);
+    while (m_erasedEnd < m_appliedEnd) {
+        const qint64 offset = m_erasedEnd % journalBytes;
+        const qint64 size = std::min(m_appliedEnd - m_erasedEnd, journalBytes - offset);
+        if (!m_file->write(offset, QByteArray(size, '\0')))
+            return noteFileFailure(); // The file will be deleted.
+        m_erasedEnd += size;
+    }
+}
+
 // The batches of one message are merged, even if a queue has divided them into several series.
 void Journal::merge(const Entries &entries)
 {
     std::map<std::pair<const OpenChannel *, MessageId>, size_t> places;
     for (const std::shared_ptr<Entry> &entry : entries) {
         WriteBatch &batch = *entry->batch;
-        const MessageId id = messageOf(batch);
+        const MessageId id = batch.messageId();
         const size_t place = id == 0
             ? m_merged.size()
             : places.try_emplace({entry->channel.get(), id}, m_merged.size()).first->second;
@@ -487,8 +559,10 @@ void Journal::run()
 void Journal::maintain(Lock &lock)
 {
     const qint64 earlier = m_end;
+    const qint64 deferred = m_deferredEnd;
     m_changed.wait_for(lock, journalTick);
     commitUpTo(lock, earlier);
+    syncUpTo(lock, deferred); // After a failure, applying makes them durable.
     const Clock::duration age = Clock::now() - m_lastApplied;
     const bool isDue = m_hasApplyFailed ? age >= applyRetryInterval
         : m_end == m_appliedEnd         ? age >= idleFileLifetime

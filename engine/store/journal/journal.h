@@ -33,6 +33,10 @@ struct OpenChannel;
 /// transaction as the batches, so recovery replays exactly the records after it, and the ring may
 /// overwrite those before it.
 ///
+/// A batch whose sync is deferred is committed once it is written. Recovery stops at the first
+/// missing record, so whatever follows such a batch in the file cannot survive without it. What
+/// follows it anywhere else, in the database or outside, has to wait for sync().
+///
 /// Thread-safe. The destructor applies all batches; no call may overlap it.
 class Journal
 {
@@ -42,11 +46,16 @@ public:
     Journal(const QString &database, qint64 position, WriterPool &writers, int busyAfterMessages);
     ~Journal();
 
+    /// Whether a batch adds or removes files in the spool, which needs a commit to the database.
+    enum class Spooling { None, ChangesFiles };
     /// Takes over `batch`, whose content must be encoded, and returns its ticket. If it returns
     /// nothing, the batch is unchanged and must go to the database. Fails with Io if earlier
     /// batches could not be stored, and this one must therefore fail too.
     Result<std::optional<CommitTicket>> submit(const std::shared_ptr<OpenChannel> &channel,
-                                               WriteBatch &batch, Durability durability);
+                                               WriteBatch &batch, Durability durability,
+                                               Spooling spooling);
+    /// Implements MessageStore::sync().
+    Result<void> sync();
 
     /// Block until the database has all submitted batches, or those of one channel. Fail with Io.
     /// The batches are then kept and tried again.
@@ -74,6 +83,8 @@ private:
     using Lock = std::unique_lock<std::mutex>;
     struct Entry;
     using Entries = std::vector<std::shared_ptr<Entry>>;
+    // Waiting threads, by the position that they wait for.
+    using Sleepers = std::multimap<qint64, std::shared_ptr<std::condition_variable>>;
     struct Channel
     {
         int streak = 0; // The number of messages in quick succession that the journal could take.
@@ -86,19 +97,23 @@ private:
 
     // These are called with m_mutex locked. Those that get the lock may release it meanwhile.
     void checkInvariants() const;
-    bool admits(Channel &channel, const WriteBatch &batch);
+    bool admits(Channel &channel, const WriteBatch &batch, Spooling spooling);
     bool isOpenFor(const BatchSeries &series) const;
     static bool forgetQueued(Channel &channel, const WriteBatch &batch);
     void rememberQueued(const WriteBatch &batch);
     bool append(const std::shared_ptr<Entry> &entry);
     void commitUpTo(Lock &lock, qint64 position);
+    bool syncUpTo(Lock &lock, qint64 position);
+    void sleep(Lock &lock, Sleepers &sleepers, qint64 position);
     void writeWaiting() noexcept;
     Result<void> write(const Entries &entries);
     void syncWritten(Lock &lock) noexcept;
     bool invalidateFrom(const Entry &entry);
     void finish(Entry &entry, const Result<void> &result);
+    void noteFileFailure();
     void advance(qint64 syncedEnd);
     void wakeSleepers(Lock &lock);
+    void eraseApplied();
     void maintain(Lock &lock);
 
     Result<void> waitFor(const Entry &entry);
@@ -113,8 +128,8 @@ private:
     std::condition_variable m_changed; // Wakes m_thread.
     // Guarded by m_mutex:
     std::map<ChannelId, Channel> m_channels;
-    // The threads that wait for a commit, by its position.
-    std::multimap<qint64, std::shared_ptr<std::condition_variable>> m_sleepers;
+    Sleepers m_commitSleepers;
+    Sleepers m_syncSleepers;
     Entries m_waiting; // Not yet in the file.
     // In the file. The first is durable and not yet synced; some of the others may be done.
     std::deque<std::shared_ptr<Entry>> m_written;
@@ -123,6 +138,10 @@ private:
     qint64 m_committedEnd;
     qint64 m_appliedEnd;
     qint64 m_syncedEnd = 0; // The position that the last successful sync covered.
+    qint64 m_durableEnd = 0; // Everything before it is on disk, in the file or the database.
+    qint64 m_deferredEnd = 0; // The end of the last committed batch whose sync is deferred.
+    qint64 m_removedEnd = 0; // Content that has been removed may lie before it.
+    qint64 m_erasedEnd = 0; // The file has only zeros before it.
     std::optional<qint64> m_oldestNeeded; // The ring is free before it. Unset without a file.
     qint64 m_epoch = 0;
     int m_suspensions = 0;

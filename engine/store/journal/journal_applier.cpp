@@ -115,7 +115,8 @@ private:
     Result<void> setAside(Channel &channel, const JournaledBatch &item)
     {
         Result<QSqlQuery> row = m_connection.query(
-            u"SELECT 1 FROM d_m%1 WHERE id = ?"_s.arg(item.tables->local), {messageOf(item.batch)});
+            u"SELECT 1 FROM d_m%1 WHERE id = ?"_s.arg(item.tables->local),
+            {item.batch.messageId()});
         if (row && row->next()) {
             row->finish();
             return storeQueueResults(channel, item.batch);
@@ -219,20 +220,6 @@ Result<std::vector<JournaledBatch>> batchesOf(SqlConnection &connection,
 }
 
 } // namespace
-
-MessageId messageOf(const WriteBatch &batch)
-{
-    MessageId id = 0;
-    for (const WriteBatch::Operation &operation : batch.operations()) {
-        std::visit(
-            [&id](const auto &each) {
-                if constexpr (requires { each.messageId; })
-                    id = each.messageId;
-            },
-            operation);
-    }
-    return id;
-}
 
 Result<qint64> storedJournalPosition(SqlConnection &connection)
 {

@@ -32,7 +32,4 @@ Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
 Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serverId,
                               const ContentCodec &codec);
 
-/// Returns the message that a batch of the journal changes, or 0 if it only stores a position.
-MessageId messageOf(const WriteBatch &batch);
-
 } // namespace millrace

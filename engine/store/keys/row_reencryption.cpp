@@ -126,8 +126,9 @@ private:
     {
         if (!ContentCodec::isEncrypted(stored))
             return stored;
-        const Result<QByteArray> value = m_from.decode(stored, row);
-        return value ? m_to.encode(*value, row, Protection::Encryption) : value;
+        ASSIGN_OR_RETURN(const QByteArray value, m_from.decode(stored, row));
+        return m_to.encode(CompressedValue(value, ContentCodec::formOf(stored)), row,
+                           Protection::Encryption);
     }
 
     Result<QVariant> convertSetting(Row row) const

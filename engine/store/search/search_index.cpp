@@ -74,7 +74,7 @@ Result<std::vector<SearchTerm>> termsOfBlock(const ChannelRows &channel, Block b
         const bool isWanted = !terms.isIncomplete() && !ContentCodec::isEncrypted(stored)
             && ContentCodec::originalSize(stored) <= maxIndexedBytes;
         const Result<QByteArray> content = isWanted ? contentOf(channel, row) : QByteArray();
-        if (isWanted && content)
+        if (isWanted && content && content->size() <= maxIndexedBytes)
             terms.addContent(*content);
         else
             terms.setIncomplete();

@@ -2,6 +2,8 @@
 #include "tests/engine/channel/crash_harness.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/channel/channel_writer.h"
+#include "tests/support/need.h"
 
 #include <QtTest>
 
@@ -112,9 +114,7 @@ void configure(PipelineHarness &harness, const Shape &shape, World &world)
     // transactions happen.
     harness.config.scripts.preprocessing =
         u"if (String(message).indexOf(':%1') > 0) throw 'no'; return message;"_s.arg(failingNumber);
-    // A removal takes the rest of a message from the journal to the database.
-    harness.config.removeContentOnCompletion = harness.config.removeOnlyFilteredOnCompletion =
-        !shape.isJournaled || (shape.queue == QueueMode::OnFailure && shape.chains == 1);
+    harness.config.removeContentOnCompletion = harness.config.removeOnlyFilteredOnCompletion = true;
     for (MetaDataId id = 1; id <= 2; ++id) {
         ConnectorConfig &destination = harness.addDestination(
             u"destination %1"_s.arg(id),
@@ -133,6 +133,40 @@ void configure(PipelineHarness &harness, const Shape &shape, World &world)
             destination.responseTransformer->steps.push_back(
                 PipelineHarness::script("channelMap.put('answered', String(msg));"));
     }
+}
+
+std::unique_ptr<Channel> deployRouter(PipelineHarness &harness, const Shape &shape)
+{
+    if (shape.router == Shape::Router::None)
+        return nullptr;
+    harness.route = [&harness](const ChannelId &,
+                               RawMessage raw) -> Result<std::optional<Response>> {
+        ASSIGN_OR_RETURN(
+            const auto result,
+            harness.channel().dispatchPayload(std::move(raw), Channel::Admission::Normal));
+        result.delivered({});
+        return result.response;
+    };
+    ChannelConfig router = harness.config;
+    router.id = router.name = u"router"_s;
+    router.scripts.preprocessing.clear();
+    router.source.properties.set("sourceConnectorProperties/responseVariable",
+                                 "Auto-generate (Before processing)");
+    router.source.properties.set("sourceConnectorProperties/respondAfterProcessing",
+                                 shape.router == Shape::Router::SourceQueue ? "false" : "true");
+    router.destinations.resize(1);
+    ConnectorConfig &writer = router.destinations.front();
+    writer.transportName = u"Channel Writer"_s;
+    writer.responseTransformer->steps.clear();
+    writer.properties = {.name = "properties",
+                         .attributes = {{"class", ChannelWriter::descriptor().propertiesClass}},
+                         .text = {},
+                         .children = {}};
+    writer.properties.set("channelId", harness.config.id.toUtf8());
+    writer.properties.set("channelTemplate", "${message.encodedData}");
+    writer.properties.set("destinationConnectorProperties/queueEnabled",
+                          shape.router == Shape::Router::DestinationQueue ? "true" : "false");
+    return need(harness.deployBeside(router));
 }
 
 } // namespace millrace::test

@@ -31,6 +31,9 @@ struct Shape
     ResponseTransformer responseTransformer = ResponseTransformer::No;
     int chains = 1;
     bool isJournaled = false; ///< The store uses its journal from the first message on.
+    /// If set, the messages come through the Channel Writer of another channel.
+    enum class Router { None, Direct, SourceQueue, DestinationQueue };
+    Router router = Router::None;
 };
 
 /// The deliveries and acknowledgments that peers have seen.
@@ -102,5 +105,8 @@ inline constexpr int failingNumber = 4;
 
 /// Configures the harness's channel according to `shape`, sending to `world`.
 void configure(PipelineHarness &harness, const Shape &shape, World &world);
+/// Starts the channel that routes to the harness's, or returns null if `shape` has none. The
+/// harness must have the Channel Writer.
+std::unique_ptr<Channel> deployRouter(PipelineHarness &harness, const Shape &shape);
 
 } // namespace millrace::test

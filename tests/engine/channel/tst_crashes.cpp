@@ -7,6 +7,7 @@
 // MILLRACE_CRASHES=full tests every occurrence of each crash point. The default is the first and
 // fourth.
 #include "engine/base/literals.h"
+#include "engine/connectors/channel/channel_writer.h"
 #include "tests/engine/channel/crash_harness.h"
 #include "tests/support/test_main.h"
 
@@ -46,17 +47,32 @@ QString describe(const Moment &moment)
 
 // Sends the messages one after the other, as a peer that waits for each reply does, and waits until
 // all is done.
-void work(PipelineHarness &harness, World &world)
+void work(Channel &first, World &world)
 {
     for (int n = 1; n <= messageCount; ++n) {
         const QByteArray content = QByteArray(n % 2 ? "a:" : "b:") + QByteArray::number(n);
-        auto result = harness.dispatch(content);
+        RawMessage raw;
+        raw.content = content;
+        auto result = first.dispatch(std::move(raw), Channel::Admission::Normal);
         QVERIFY(result);
         if (result->response) {
             world.acknowledged(content);
             result->delivered({});
         }
     }
+}
+
+bool drainAndStop(Channel *router)
+{
+    if (!router)
+        return true;
+    const auto deadline = std::chrono::steady_clock::now() + waitTimeout;
+    const auto &queue = router->compiled().destinations.front()->queue();
+    const bool isDrained = (!router->sourceQueue()
+                            || router->sourceQueue()->buffer().waitUntilEmpty(deadline))
+        && (!queue || queue->buffer().waitUntilEmpty(deadline));
+    router->stop();
+    return isDrained;
 }
 
 std::vector<Message> storedMessages(PipelineHarness &harness)
@@ -172,8 +188,10 @@ void check(PipelineHarness &harness, const Shape &shape, const Moment &moment,
             }
         }
     }
-    // A thread of a chain and one of the queue may each have a message in flight.
-    const int inFlight = shape.queue == QueueMode::OnFailure ? 2 : 1;
+    // A thread of a chain and one of the queue may each have a message in flight, and so may a
+    // router.
+    const int inFlight = (shape.queue == QueueMode::OnFailure ? 2 : 1)
+        + (shape.router == Shape::Router::None ? 0 : 1);
     for (const auto &[destination, taken] : after.delivered) {
         std::vector<QByteArray> first;
         for (const QByteArray &content : taken) {
@@ -251,6 +269,12 @@ void TestCrashes::everyPoint_data()
         << Shape{true, QueueMode::Always, ResponseTransformer::No, 1, true};
     QTest::newRow("journal, queue on failure, response transformer, 2 chains")
         << Shape{false, QueueMode::OnFailure, ResponseTransformer::Yes, 2, true};
+    using enum Shape::Router;
+    QTest::newRow("journal, routed") << Shape{.isJournaled = true, .router = Direct};
+    QTest::newRow("journal, routed from a source queue, always queue")
+        << Shape{.queue = QueueMode::Always, .isJournaled = true, .router = SourceQueue};
+    QTest::newRow("journal, routed from a queue to a source queue")
+        << Shape{.sourceQueue = true, .isJournaled = true, .router = DestinationQueue};
 }
 
 void TestCrashes::everyPoint()
@@ -263,13 +287,16 @@ void TestCrashes::everyPoint()
         World world({}, &disk, folder.path());
         if (qEnvironmentVariable("MILLRACE_CRASHES") != QLatin1String("full"))
             world.wanted = {1, 4};
-        PipelineHarness harness({}, folder.path(), shape.isJournaled ? 0 : messageCount);
+        PipelineHarness harness({ChannelWriter::descriptor()}, folder.path(),
+                                shape.isJournaled ? 0 : messageCount);
         configure(harness, shape, world);
         harness.useStore(
             [&world](MessageStore &real) { return std::make_unique<WatchedStore>(real, world); });
         const auto deployed = harness.deploy();
         QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
-        work(harness, world);
+        const auto router = deployRouter(harness, shape);
+        work(router ? *router : harness.channel(), world);
+        QVERIFY(drainAndStop(router.get()));
         QVERIFY(harness.waitForQueues());
         QVERIFY(allFinished(harness));
         harness.channel().stop();
@@ -280,11 +307,12 @@ void TestCrashes::everyPoint()
     Account total;
     for (const Moment &moment : moments) {
         World world(moment.happened, nullptr, {});
-        PipelineHarness harness({}, moment.disk->path());
+        PipelineHarness harness({ChannelWriter::descriptor()}, moment.disk->path());
         configure(harness, shape, world);
         const auto deployed = harness.deploy();
         QVERIFY2(deployed,
                  deployed ? "" : qPrintable(describe(moment) + u": "_s + deployed.error().message));
+        QVERIFY(drainAndStop(deployRouter(harness, shape).get()));
         if (!harness.waitForQueues() || !allFinished(harness))
             qWarning("%s: not all came to an end", qPrintable(describe(moment)));
         harness.channel().stop();

@@ -37,7 +37,8 @@ class tst_OriginalValues : public QObject
             m_registry);
         if (!made)
             return made.error().message.toUtf8();
-        return (*made)->run(f.message, f.context, StorageSettings())
+        Timings timings;
+        return (*made)->run(f.message, f.context, StorageSettings(), timings)
                 == FilterTransformer::Verdict::Accepted
             ? f.message.encoded->data
             : "error: " + f.message.processingError.toUtf8();

@@ -31,7 +31,8 @@ class tst_TransformedValues : public QObject
             m_registry);
         if (!made)
             return made.error().message.toUtf8();
-        if ((*made)->run(f.message, f.context, StorageSettings())
+        Timings timings;
+        if ((*made)->run(f.message, f.context, StorageSettings(), timings)
             != FilterTransformer::Verdict::Accepted)
             return "error: " + f.message.processingError.toUtf8();
         QByteArray result = f.message.encoded->data;

@@ -432,6 +432,12 @@ void tst_FrameLook::queuesMapsAndThreads()
     QTest::keyClicks(filter, u"lab.test"_s);
     QCOMPARE(maps->model()->rowCount(), 1);
 
+    openPanel(u"timings"_s);
+    QTableView *timings = table("timingsTable");
+    QTRY_VERIFY_WITH_TIMEOUT(timings->model()->rowCount() > 2, pollTimeoutMs);
+    QCOMPARE(cell(timings, 0, 1), u"Source"_s);
+    QCOMPARE(cell(timings, 0, 2), u"Filter and transformer"_s);
+
     openPanel(u"threads"_s);
     QTableView *threads = table("threadsTable");
     bool hasWriter = false;

@@ -107,6 +107,13 @@ WriteBatch attemptOf(MessageId id, MessageStatus result)
     return batch;
 }
 
+std::vector<WriteBatch> deferred(std::vector<WriteBatch> batches)
+{
+    for (WriteBatch &batch : batches)
+        batch.deferSync();
+    return batches;
+}
+
 struct Workspace
 {
     explicit Workspace(int journalAfterMessages = 0) { open(journalAfterMessages); }
@@ -172,7 +179,7 @@ QStringList rowsOf(const Workspace &workspace)
     const auto connection = need(SqlConnection::open(workspace.database, DatabaseAccess::ReadOnly));
     QStringList rows;
     for (const QString &table : {u"d_m1"_s, u"d_mm1"_s, u"d_mc1"_s, u"d_mcm1"_s, u"d_ms1"_s,
-                                 u"d_msq1"_s, u"batch_position"_s}) {
+                                 u"d_msq1"_s, u"d_ma1"_s, u"batch_position"_s}) {
         QSqlQuery row = need(connection->query(u"SELECT * FROM "_s + table));
         while (row.next()) {
             QString text = table;
@@ -562,13 +569,160 @@ private Q_SLOTS:
         QVERIFY(!workspace.load(1).processed); // It is left for recovery.
     }
 
+    void deferredBatchesAreDurableAfterSync()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const BusyWriter busy(*workspace.store);
+        for (MessageId id = 1; id <= 20; ++id) {
+            QVERIFY_OK(workspace.commit(deferred(batchesOf(id))));
+            const bool syncs = id % 2 == 0;
+            if (syncs)
+                QVERIFY_OK(workspace.store->sync());
+            Workspace recovered(disk, workspace, syncs ? Lost::EverythingUnsynced : Lost::Nothing);
+            recovered.open();
+            QVERIFY(recovered.isConsistent(id));
+        }
+    }
+
+    void aDeferredBatchWaitsForNoSync()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const BusyWriter busy(*workspace.store);
+        Waitable<int> stage;
+        disk.beforeNextSync([&stage] {
+            stage = 1;
+            (void)stage.waitFor(2);
+        });
+        QVERIFY_OK(workspace.commit(deferred(batchesOf(1))));
+        QVERIFY(stage.waitFor(1)); // The journal syncs by itself.
+        QVERIFY_OK(workspace.commit(deferred(batchesOf(2))));
+        stage = 2;
+        QVERIFY_OK(workspace.store->sync());
+        Workspace recovered(disk, workspace, Lost::EverythingUnsynced);
+        recovered.open();
+        QVERIFY(recovered.isConsistent(2));
+    }
+
+    // The other channel stands for one that records that it has routed the message.
+    void theDatabaseDoesNotOvertakeDeferredBatches()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        QVERIFY_OK(workspace.store->openChannel(channelB, {}));
+        for (MessageId id = 1; id <= 10; ++id) {
+            QVERIFY_OK(workspace.commit(deferred(batchesOf(id))));
+            QVERIFY_OK(workspace.commit({received(id, "raw", channelB)}));
+            Workspace recovered(disk, workspace, Lost::EverythingUnsynced);
+            recovered.open();
+            QVERIFY(recovered.isConsistent(id));
+        }
+    }
+
+    void aFailedSyncKeepsDeferredBatches()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        {
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit(batchesOf(1)));
+            disk.setFault(PowerLossVfs::Fault::SyncFails);
+            QVERIFY_OK(workspace.commit(deferred({batchesOf(2).front()})));
+        }
+        for (int attempt = 0; attempt < 2; ++attempt)
+            QCOMPARE(workspace.store->sync().error().code, ErrorCode::Io);
+        disk.setFault(PowerLossVfs::Fault::None);
+        QVERIFY_OK(workspace.store->sync());
+        Workspace recovered(disk, workspace, Lost::EverythingUnsynced);
+        recovered.open();
+        QCOMPARE(recovered.ids(), (std::vector<MessageId>{1, 2}));
+    }
+
+    void takesAttachmentsAndRemovals()
+    {
+        using enum WriteBatch::RemovalCondition;
+        PowerLossVfs disk;
+        Workspace direct(never);
+        Workspace journaled;
+        BusyWriter busy(*journaled.store);
+        for (MessageId id = 1; id <= 12; ++id) {
+            for (const Workspace *workspace : {&direct, &journaled}) {
+                std::vector<WriteBatch> batches = batchesOf(id);
+                batches.front().storeAttachment(id, {u"1"_s, u"text/plain"_s, rawOf(id)});
+                if (id > 3) {
+                    batches.back().removeContent(id,
+                                                 id > 9 ? WriteBatch::RemovalScope::FilteredOnly
+                                                        : WriteBatch::RemovalScope::All,
+                                                 id > 6 ? Complete : Always);
+                    batches.back().removeAttachments(id, id > 6 ? Complete : Always);
+                }
+                for (const WriteBatch &batch : batches) // One by one, so that none are merged.
+                    QVERIFY_OK(workspace->commit({batch}));
+            }
+        }
+        Workspace recovered(disk, journaled, Lost::EverythingUnsynced);
+        recovered.open();
+        QCOMPARE(rowsOf(recovered), rowsOf(direct));
+        busy.release();
+        QVERIFY_OK(journaled.store->applyJournal());
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+    }
+
+    // With a source queue, the response and its removal are committed while the message is
+    // processed.
+    void aRemovalCanComeAtAnyStep()
+    {
+        using enum WriteBatch::RemovalCondition;
+        Workspace direct(never);
+        Workspace journaled;
+        MessageId id = 0;
+        for (size_t step = 0; step < 4; ++step) {
+            for (size_t applied = 0; applied < 4; ++applied) {
+                for (const MessageId last = id + 3; id < last;) { // One of them fails.
+                    ++id;
+                    for (const Workspace *workspace : {&direct, &journaled}) {
+                        std::vector<WriteBatch> batches = batchesOf(id);
+                        batches[0].storeAttachment(id, {u"1"_s, u"text/plain"_s, rawOf(id)});
+                        batches[step].removeContent(id, WriteBatch::RemovalScope::All, Complete);
+                        batches[step].removeAttachments(id, Complete);
+                        for (size_t i = 0; i < batches.size(); ++i) {
+                            if (i == applied)
+                                QVERIFY_OK(workspace->store->applyJournal());
+                            QVERIFY_OK(workspace->commit({batches[i]}, Durability::Relaxed));
+                        }
+                    }
+                }
+            }
+        }
+        QVERIFY_OK(journaled.store->applyJournal());
+        QCOMPARE(rowsOf(journaled), rowsOf(direct));
+    }
+
+    // Every other message is applied before its content is removed, and the ring wraps around.
     void removedContentLeavesTheFile()
     {
         Workspace workspace;
-        std::vector<WriteBatch> batches = batchesOf(1);
-        batches.back().removeContent(1, WriteBatch::RemovalScope::All);
+        for (MessageId id = 1; id <= 30; ++id) {
+            std::vector<WriteBatch> batches = batchesOf(id, 300'000);
+            batches.back().removeContent(id, WriteBatch::RemovalScope::All);
+            QVERIFY_OK(workspace.commit({batches[0], batches[1]}));
+            if (id % 2 == 1)
+                QVERIFY_OK(workspace.store->applyJournal());
+            QVERIFY_OK(workspace.commit({batches[2], batches[3]}));
+            QVERIFY_OK(workspace.store->applyJournal());
+            QVERIFY(!contentOf(journalPath(workspace.database)).contains("patient"));
+        }
+    }
+
+    void encryptedAttachmentsStayOutOfTheFile()
+    {
+        Workspace workspace;
+        QVERIFY_OK(workspace.commit(batchesOf(1)));
+        std::vector<WriteBatch> batches = batchesOf(2, 100, {.encryption = {.attachments = true}});
+        batches.front().storeAttachment(2, {u"1"_s, u"text/plain"_s, "a secret"});
         QVERIFY_OK(workspace.commit(batches));
-        QVERIFY(!QFile::exists(journalPath(workspace.database)));
+        QVERIFY(!contentOf(journalPath(workspace.database)).contains("a secret"));
     }
 
     void keepsWhatTheDatabaseRejects()

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/monitor/timings_panel.h"
+
+#include "engine/base/literals.h"
+#include "ui/core/message_text.h"
+#include "ui/widgets/text.h"
+
+#include <QLocale>
+
+#include <algorithm>
+#include <map>
+
+namespace millrace::ui {
+
+namespace {
+
+bool isWholeStage(const ChannelTiming &timing)
+{
+    return timing.element.kind == SourceLocation::Kind::Script;
+}
+
+QString millisecondsText(qint64 nanoseconds)
+{
+    return QLocale().toString(double(nanoseconds) / 1e6, 'f', 3);
+}
+
+NavigationTarget editorTargetOf(const ChannelTiming &timing)
+{
+    using enum ChannelTiming::Stage;
+    const QString connector = QString::number(timing.metaDataId);
+    const auto inChannel = [&timing](const QStringList &path) {
+        return NavigationTarget{u"channel"_s, timing.channelId, path};
+    };
+    switch (timing.stage) {
+    case AttachmentHandler:
+    case Storage: return inChannel({u"summary"_s});
+    case Preprocessor: return inChannel({u"scripts"_s, u"preprocessor"_s});
+    case Postprocessor: return inChannel({u"scripts"_s, u"postprocessor"_s});
+    case Sending: return inChannel({u"destinations"_s, connector});
+    case Transformer:
+    case ResponseTransformer: break;
+    }
+    QStringList path{connector,
+                     timing.stage == ResponseTransformer                     ? u"response"_s
+                         : timing.element.kind == SourceLocation::Kind::Rule ? u"filter"_s
+                                                                             : u"transformer"_s};
+    if (!isWholeStage(timing))
+        path << QString::number(timing.element.index);
+    return {u"steps"_s, timing.channelId, path};
+}
+
+} // namespace
+
+TimingsPanel::TimingsPanel(MonitorService &monitorService, const ChannelList &channels,
+                           QWidget *parent)
+    : StatePanel({u"timings"_s,
+                  tr("Timings"),
+                  tr("No channel has processed a message since it was deployed."),
+                  {tr("Channel"), tr("Connector"), tr("Stage or step"), tr("Share"),
+                   tr("Average (ms)"), tr("Longest (ms)"), tr("Runs"), QString()},
+                  {170, 150, 280, 64, 104, 104, 88},
+                  {3, 4, 5, 6}},
+                 parent),
+      m_monitorService(monitorService), m_channels(channels)
+{}
+
+void TimingsPanel::read()
+{
+    readOnce([this] { return m_monitorService.timings(); },
+             [this](const auto &timings) { showTimings(timings); });
+}
+
+QString TimingsPanel::labelOf(const ChannelTiming &timing)
+{
+    if (!isWholeStage(timing)) {
+        const QString label = timing.element.kind == SourceLocation::Kind::Rule ? tr("Rule %1")
+                                                                                : tr("Step %1");
+        return u"    %1  %2"_s.arg(label.arg(timing.element.index + 1), timing.element.name);
+    }
+    switch (timing.stage) {
+    case ChannelTiming::Stage::AttachmentHandler: return tr("Attachment handler");
+    case ChannelTiming::Stage::Preprocessor: return tr("Preprocessor");
+    case ChannelTiming::Stage::Transformer: return tr("Filter and transformer");
+    case ChannelTiming::Stage::Sending: return tr("Sending");
+    case ChannelTiming::Stage::ResponseTransformer: return tr("Response transformer");
+    case ChannelTiming::Stage::Postprocessor: return tr("Postprocessor");
+    case ChannelTiming::Stage::Storage: break;
+    }
+    return tr("Waiting for storage");
+}
+
+void TimingsPanel::showTimings(const std::vector<ChannelTiming> &timings)
+{
+    std::map<ChannelId, qint64> totals;
+    for (const ChannelTiming &timing : timings)
+        totals[timing.channelId] += isWholeStage(timing) ? timing.totalNanoseconds : 0;
+    std::vector<StateRow> rows;
+    for (const ChannelTiming &timing : timings) {
+        const ChannelSnapshot *channel = m_channels.find(timing.channelId);
+        if (!channel)
+            continue;
+        const auto connector = std::ranges::find(channel->connectors, timing.metaDataId,
+                                                 &ConnectorSnapshot::metaDataId);
+        const bool isOfConnector = timing.stage != ChannelTiming::Stage::Storage
+            && connector != channel->connectors.end();
+        const double share = double(timing.totalNanoseconds)
+            / double(std::max(totals[timing.channelId], timing.totalNanoseconds + 1));
+        rows.push_back(
+            {u"%1/%2/%3/%4"_s.arg(timing.channelId, QString::number(timing.metaDataId),
+                                  timing.stageName(), timing.element.label()),
+             {channel->name,
+              isOfConnector ? connectorLabel(timing.metaDataId, connector->name) : QString(),
+              labelOf(timing), tr("%1%").arg(qRound(share * 100)),
+              millisecondsText(timing.totalNanoseconds / timing.count),
+              millisecondsText(timing.longestNanoseconds), grouped(timing.count), QString()},
+             editorTargetOf(timing)});
+    }
+    setRows(std::move(rows));
+}
+
+} // namespace millrace::ui
+
+#include "moc_timings_panel.cpp"
