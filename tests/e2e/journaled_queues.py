@@ -95,7 +95,7 @@ def timings_show_each_step_and_destination(box):
     box.serve(*files)
     assert accepted(Mllp(port).send(adt(b"1")), b"1")
     box.wait_for("feed1", sent=1)
-    rows = box.json("timings", "--channel", "feed1")["timings"]
+    rows = box.json("timings", "--channel", "feed1")[0]["timings"]
     expect({row["channel"] for row in rows}, {"feed1"})
     runs = {(row["metaDataId"], row["stage"], row["step"]): row["runs"] for row in rows}
     expect(runs[0, "transformer", "step 1 'mrn'"], 1)
