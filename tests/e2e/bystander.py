@@ -6,13 +6,15 @@ The engine must keep answering on the socket that an attached window uses, and s
 a budget of 512 MB. Afterwards, all channels must work and the engine's resources be as before.
 """
 import pathlib
+import socket
 import sys
 import threading
 import time
+import urllib.request
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from driver import poll
+from driver import poll, reserve_port, until
 from harness import check, expect, main
 from hostile_peers import Bystander, Victims, in_parallel
 
@@ -65,6 +67,38 @@ def another_channel_does_not_notice(box):
     assert box.peak_megabytes() < 1000
     assert is_as_before, growth()
     expect(victims.metric("millrace_in_flight_bytes"), 0)
+
+
+@check
+def pause_keeps_a_frame_that_waits_for_memory(box):
+    box.run("settings", "--set", "inFlightMegabytes=64")
+    ports = {name: reserve_port() for name in ("slow", "other", "metrics")}
+    gate = box.folder / "gate"
+    wait = f"while (!new java.io.File('{gate}').exists()) java.lang.Thread.sleep(20);"
+    channels = [
+        box.channel(name, source=("TCP Listener", "TcpReceiver", {"port": ports[name]}), step=step)
+        for name, step in (("slow", wait), ("other", "1;"))
+    ]
+    box.serve(*channels, options=["--metrics", f"127.0.0.1:{ports['metrics']}"])
+
+    def send(name, size):
+        with socket.create_connection(("127.0.0.1", ports[name])) as connection:
+            connection.sendall(b"\x0b" + b"x" * size + b"\x1c\r")
+
+    def waits_or_has_arrived():
+        with urllib.request.urlopen(f"http://127.0.0.1:{ports['metrics']}/metrics") as reply:
+            is_waiting = b"\nmillrace_in_flight_waiting 1" in reply.read()
+        return is_waiting or box.engine.statistics("other")["received"]
+
+    def pause_while_waiting():
+        until(waits_or_has_arrived, "the second frame")
+        box.run("pause", "--channel", "other")
+
+    send("slow", 15 << 20)
+    box.wait_for("slow", received=1)
+    in_parallel(lambda: send("other", 2 << 20), pause_while_waiting)
+    gate.touch()
+    expect(box.engine.statistics("other")["received"], 1)
 
 
 if __name__ == "__main__":
