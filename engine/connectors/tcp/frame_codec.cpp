@@ -12,14 +12,13 @@ namespace millrace {
 
 namespace {
 
-// memmem is much faster than QByteArray::indexOf for short needles, and frames can be 50 MB.
+// Delimiters are a few rare bytes, and frames can be 50 MB. Searching for the first byte is many
+// times faster than QByteArray::indexOf() or memmem().
 qsizetype find(QByteArrayView in, const QByteArray &needle, qsizetype from)
 {
-    if (in.isEmpty())
-        return -1;
-    const void *const found = memmem(in.constData() + from, size_t(in.size() - from),
-                                     needle.constData(), size_t(needle.size()));
-    return found ? static_cast<const char *>(found) - in.constData() : -1;
+    const size_t found = std::string_view(in.data(), size_t(in.size()))
+                             .find(needle.constData(), size_t(from), size_t(needle.size()));
+    return found == std::string_view::npos ? -1 : qsizetype(found);
 }
 
 // Returns the length of the longest tail of `bytes` that could grow into `delimiter`.

@@ -201,6 +201,26 @@ JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return js::newUtf8(context, lines);
 }
 
+// Equals QByteArray::fromBase64(). OpenSSL is several times faster, but takes only whole groups of
+// the alphabet.
+QByteArray decodeBase64(const QByteArray &text)
+{
+    const qsizetype padding = text.indexOf('=');
+    const qsizetype whole = (padding < 0 ? text.size() : padding) / 4 * 4;
+    if (whole > std::numeric_limits<int>::max())
+        return QByteArray::fromBase64(text);
+    QByteArray bytes;
+    bytes.reserve(whole / 4 * 3 + 2);
+    bytes.resize(whole / 4 * 3);
+    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char *>(bytes.data()),
+                                     reinterpret_cast<const unsigned char *>(text.data()),
+                                     int(whole));
+    if (size != bytes.size())
+        return QByteArray::fromBase64(text);
+    bytes += QByteArray::fromBase64(text.sliced(whole));
+    return bytes;
+}
+
 // bytesOfBase64(text): accepts both alphabets and skips other characters.
 JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -209,7 +229,7 @@ JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *
         return JS_EXCEPTION;
     if (text->contains('-') || text->contains('_')) // Searching is much faster than replacing.
         text->replace('-', '+').replace('_', '/');
-    return bytesToScript(Host::of(context), QByteArray::fromBase64(*text));
+    return bytesToScript(Host::of(context), decodeBase64(*text));
 }
 
 } // namespace

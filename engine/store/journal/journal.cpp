@@ -21,7 +21,10 @@ namespace {
 constexpr std::chrono::milliseconds busyInterval{200};
 // A batch that nobody waits for is committed after one or two of these.
 constexpr std::chrono::milliseconds journalTick{5};
-constexpr std::chrono::milliseconds applyInterval{100};
+// Applying writes a dozen pages for each channel, so many busy channels are applied less often.
+constexpr std::chrono::milliseconds applyIntervalPerChannel{20};
+constexpr std::chrono::milliseconds shortestApplyInterval{100};
+constexpr std::chrono::milliseconds longestApplyInterval{500};
 constexpr std::chrono::milliseconds applyRetryInterval{500};
 constexpr std::chrono::seconds idleFileLifetime{1};
 constexpr std::chrono::minutes pauseAfterFileFailure{1};
@@ -564,9 +567,13 @@ void Journal::maintain(Lock &lock)
     commitUpTo(lock, earlier);
     syncUpTo(lock, deferred); // After a failure, applying makes them durable.
     const Clock::duration age = Clock::now() - m_lastApplied;
+    const auto channelsBehind = std::ranges::count_if(
+        m_channels, [this](const auto &channel) { return channel.second.end > m_appliedEnd; });
+    const auto interval = std::clamp(applyIntervalPerChannel * channelsBehind,
+                                     shortestApplyInterval, longestApplyInterval);
     const bool isDue = m_hasApplyFailed ? age >= applyRetryInterval
         : m_end == m_appliedEnd         ? age >= idleFileLifetime
-                                : age >= applyInterval || m_end - m_appliedEnd > journalBytes / 4;
+                                : age >= interval || m_end - m_appliedEnd > journalBytes / 2;
     if (!isDue)
         return;
     lock.unlock();
