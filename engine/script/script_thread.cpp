@@ -30,6 +30,8 @@ struct ScriptThread::State
 {
     void work()
     {
+        // Taking a first name costs system calls, which each task would otherwise repeat.
+        const ThreadName name(u"Script Thread"_s);
         tether.makeCurrent();
         std::unique_lock lock(mutex);
         threadId = ::gettid();

@@ -28,7 +28,7 @@ struct SqlStoreOptions
     QString database;
     DatabaseAccess access = DatabaseAccess::ReadWrite;
     KeyLocation key = {}; ///< For SQLite, its folder defaults to that of the database.
-    /// On SQLite, a channel uses the Journal after this many messages in quick succession.
+    /// On SQLite, the Journal is used after this many messages in quick succession.
     int journalAfterMessages = 32;
 };
 

@@ -72,7 +72,7 @@ def kills_lose_and_reorder_nothing(box):
                 control = b"%07d" % len(acknowledged)
                 assert accepted(sender.send(adt(control)), control)
                 acknowledged.add(control)
-            # Each channel begins to use the journal after 32 messages.
+            # The journal is used after 32 messages.
             return delivered > start + 45 and (box.data / "millrace.db-redo").exists()
 
         until(sends_until_journaled, "the journal", pause=0.01)

@@ -177,13 +177,13 @@ void Journal::checkInvariants() const
 }
 
 // Alternating between the journal and the database is slower than either, so a batch that can never
-// be journaled ends the channel's streak. The result of a message that was queued in the database
-// does not, or a channel with a queue would never get here.
+// be journaled keeps the channel's next messages out too. The result of a message that was queued
+// in the database does not, or a channel with a queue would never get here.
 bool Journal::admits(Channel &channel, const WriteBatch &batch, Spooling spooling)
 {
     const bool continuesQueued = forgetQueued(channel, batch);
     if (spooling != Spooling::None || !canBeJournaled(batch)) {
-        channel.streak = 0;
+        channel.directMessages = m_busyAfterMessages;
         return false;
     }
     BatchSeries &series = *batch.series();
@@ -191,10 +191,11 @@ bool Journal::admits(Channel &channel, const WriteBatch &batch, Spooling spoolin
         const Clock::time_point now = Clock::now();
         bool isWanted = continuesQueued;
         if (batch.beginsMessage()) {
-            if (now - std::exchange(channel.lastMessage, now) > busyInterval)
-                channel.streak = 0;
-            isWanted = channel.streak >= m_busyAfterMessages;
-            channel.streak += isWanted ? 0 : 1;
+            if (now - std::exchange(m_lastMessage, now) > busyInterval)
+                m_streak = 0;
+            isWanted = m_streak >= m_busyAfterMessages && channel.directMessages == 0;
+            m_streak += m_streak < m_busyAfterMessages ? 1 : 0;
+            channel.directMessages -= channel.directMessages > 0 ? 1 : 0;
         }
         if (isWanted && !channel.wasRejected && now >= m_closedUntil) {
             series.route = BatchSeries::Route::Journal;

@@ -17,7 +17,7 @@ class VfsFile;
 class WriterPool;
 struct OpenChannel;
 
-/// Commits the batches of busy channels to a small file, and moves them to the SQLite database in
+/// Commits the batches of a busy store to a small file, and moves them to the SQLite database in
 /// bulk a moment later. A commit then costs one short write instead of a dozen pages, and each row
 /// is written once. See docs/reference/storage.md.
 ///
@@ -42,7 +42,7 @@ class Journal
 {
 public:
     /// Continues at `position`, which recoverJournal() has returned. `writers` must outlive this
-    /// object. A channel is busy after `busyAfterMessages` messages in quick succession.
+    /// object. The store is busy after `busyAfterMessages` messages in quick succession.
     Journal(const QString &database, qint64 position, WriterPool &writers, int busyAfterMessages);
     ~Journal();
 
@@ -87,8 +87,7 @@ private:
     using Sleepers = std::multimap<qint64, std::shared_ptr<std::condition_variable>>;
     struct Channel
     {
-        int streak = 0; // The number of messages in quick succession that the journal could take.
-        Clock::time_point lastMessage;
+        int directMessages = 0; // How many of its next messages go to the database.
         qint64 end = 0; // The position after its last record.
         bool wasRejected = false; // Its errors must reach the sender from now on.
         // The rows that the journal has put into a queue in this epoch, and that are still there.
@@ -145,6 +144,8 @@ private:
     std::optional<qint64> m_oldestNeeded; // The ring is free before it. Unset without a file.
     qint64 m_epoch = 0;
     int m_suspensions = 0;
+    int m_streak = 0; // The number of messages in quick succession, in all channels.
+    Clock::time_point m_lastMessage;
     Clock::time_point m_lastApplied;
     Clock::time_point m_closedUntil; // After the file has failed.
     bool m_hasFileFailed = false; // Until the database has a position beyond the failed records.
