@@ -32,21 +32,20 @@ constexpr qint64 maxRecordBytes = journalBytes / 8;
 // Per channel. The results of a longer backlog go to the database.
 constexpr size_t maxRememberedRows = 20'000;
 
-// Custom metadata and attachments are encrypted only when they are applied, so the file would
-// expose them.
+// Encrypted custom metadata is encoded only when it is applied, so the file would expose it.
+// Attachments are read back for each send, and applying the journal for that is slower than not
+// using it.
 bool canBeJournaled(const WriteBatch &batch)
 {
-    const EncryptionSettings &encrypts = batch.settings().encryption;
     qint64 bytes = 0;
     for (const WriteBatch::Operation &operation : batch.operations()) {
         const auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
-        const auto *attachment = std::get_if<WriteBatch::StoreAttachment>(&operation);
-        if ((content && !content->isEncoded) || (attachment && encrypts.attachments)
+        if ((content && !content->isEncoded)
+            || std::holds_alternative<WriteBatch::StoreAttachment>(operation)
             || (std::holds_alternative<WriteBatch::StoreMetaData>(operation)
-                && encrypts.customMetaData))
+                && batch.settings().encryption.customMetaData))
             return false;
         bytes += content ? content->content.size() : 0;
-        bytes += attachment ? attachment->attachment.content.size() : 0;
     }
     return bytes <= maxRecordBytes && batch.series() && batch.isProgress();
 }

@@ -26,8 +26,7 @@ using RecordedOperation =
                  WriteBatch::StoreContent, WriteBatch::DeleteContent, WriteBatch::StoreMetaData,
                  WriteBatch::UpdateStatus, WriteBatch::UpdateErrorCode, WriteBatch::UpdateSend,
                  WriteBatch::MarkProcessed, WriteBatch::StoreBatchPosition,
-                 WriteBatch::RemoveContent, WriteBatch::RemoveAttachments,
-                 WriteBatch::StoreAttachment>;
+                 WriteBatch::RemoveContent, WriteBatch::RemoveAttachments>;
 
 // Passes the fields of `v` to `coder`, which either writes or reads them.
 template<typename Coder, typename T>
@@ -61,8 +60,6 @@ void codeFields(Coder &coder, T &v)
         coder(v.messageId, v.scope, v.when);
     else if constexpr (std::is_same_v<Type, B::RemoveAttachments>)
         coder(v.messageId, v.when);
-    else if constexpr (std::is_same_v<Type, B::StoreAttachment>)
-        coder(v.messageId, v.attachment.id, v.attachment.type, v.attachment.content);
     else
         coder(v.channelId, v.position.inputId, v.position.firstId, v.position.sequenceId,
               v.position.bytes);

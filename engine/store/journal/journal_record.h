@@ -18,7 +18,7 @@ inline constexpr char noRecord[] = "no record here..";
 /// Returns the path of the journal of a SQLite database.
 QString journalPath(const QString &database);
 
-/// Returns the record of a batch whose content is encoded, that has no streamed attachment, and for
+/// Returns the record of a batch whose content is encoded, that stores no attachment, and for
 /// which isProgress() is true. It is complete after placeRecord().
 QByteArray batchToRecord(const WriteBatch &batch);
 /// Marks `record` as the one that follows the record that ends at `position`.

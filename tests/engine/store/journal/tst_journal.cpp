@@ -639,7 +639,7 @@ private Q_SLOTS:
         QCOMPARE(recovered.ids(), (std::vector<MessageId>{1, 2}));
     }
 
-    void takesAttachmentsAndRemovals()
+    void takesRemovals()
     {
         using enum WriteBatch::RemovalCondition;
         PowerLossVfs disk;
@@ -649,7 +649,6 @@ private Q_SLOTS:
         for (MessageId id = 1; id <= 12; ++id) {
             for (const Workspace *workspace : {&direct, &journaled}) {
                 std::vector<WriteBatch> batches = batchesOf(id);
-                batches.front().storeAttachment(id, {u"1"_s, u"text/plain"_s, rawOf(id)});
                 if (id > 3) {
                     batches.back().removeContent(id,
                                                  id > 9 ? WriteBatch::RemovalScope::FilteredOnly
@@ -669,6 +668,32 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(journaled), rowsOf(direct));
     }
 
+    void mergingInATransactionGivesTheSameRows()
+    {
+        using enum WriteBatch::RemovalCondition;
+        Workspace single(never);
+        Workspace merged(never);
+        BusyWriter busy(*merged.store);
+        std::vector<CommitTicket> tickets;
+        for (MessageId id = 1; id <= 12; ++id) {
+            for (const Workspace *workspace : {&single, &merged}) {
+                std::vector<WriteBatch> batches = batchesOf(id);
+                batches[0].storeAttachment(id, {u"1"_s, u"text/plain"_s, rawOf(id)});
+                batches[size_t(id % 4)].removeContent(id, WriteBatch::RemovalScope::All, Complete);
+                batches[size_t(id % 4)].removeAttachments(id, Complete);
+                for (const WriteBatch &batch : batches) {
+                    tickets.push_back(workspace->store->submit(batch, Durability::Relaxed));
+                    if (workspace == &single)
+                        QVERIFY_OK(tickets.back().wait());
+                }
+            }
+        }
+        busy.release();
+        for (const CommitTicket &ticket : tickets)
+            QVERIFY_OK(ticket.wait());
+        QCOMPARE(rowsOf(merged), rowsOf(single));
+    }
+
     // With a source queue, the response and its removal are committed while the message is
     // processed.
     void aRemovalCanComeAtAnyStep()
@@ -683,7 +708,6 @@ private Q_SLOTS:
                     ++id;
                     for (const Workspace *workspace : {&direct, &journaled}) {
                         std::vector<WriteBatch> batches = batchesOf(id);
-                        batches[0].storeAttachment(id, {u"1"_s, u"text/plain"_s, rawOf(id)});
                         batches[step].removeContent(id, WriteBatch::RemovalScope::All, Complete);
                         batches[step].removeAttachments(id, Complete);
                         for (size_t i = 0; i < batches.size(); ++i) {
