@@ -9084,6 +9084,10 @@
         <source>Messages: %1</source>
         <translation>Nachrichten: %1</translation>
     </message>
+    <message>
+        <source>%1 is running, but has a problem.</source>
+        <translation>%1 läuft, hat aber ein Problem.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardView</name>
@@ -18432,6 +18436,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1%</source>
         <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Slowest first</source>
+        <translation>Langsamste zuerst</translation>
     </message>
 </context>
 <context>

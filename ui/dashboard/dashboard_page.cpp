@@ -390,13 +390,18 @@ void DashboardPage::showProblem()
         m_problem->dismiss();
         return;
     }
-    // An older revision.
     const bool runs = channel->state == ChannelState::Started
         || channel->state == ChannelState::Paused;
-    const QString lead =
-        (runs ? tr("%1 was not deployed.") : tr("%1 is not running.")).arg(channel->name);
+    // If the saved revision is running, deploying it again would not help.
+    const bool isCurrent = runs && !channel->isChangedSinceDeployed();
+    const QString lead = (isCurrent  ? tr("%1 is running, but has a problem.")
+                              : runs ? tr("%1 was not deployed.")
+                                     : tr("%1 is not running."))
+                             .arg(channel->name);
     if (m_problem->isVisible() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
         return;
+    if (isCurrent)
+        return m_problem->show(MessageBar::Kind::Warning, lead, channel->problem);
     m_problem->show(MessageBar::Kind::Error, lead, channel->problem,
                     {{tr("Redeploy"), [this, id = channel->id] {
                           m_commands.run(ChannelCommands::Command::Deploy, id);

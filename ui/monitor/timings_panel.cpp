@@ -5,6 +5,8 @@
 #include "ui/core/message_text.h"
 #include "ui/widgets/text.h"
 
+#include <QBoxLayout>
+#include <QCheckBox>
 #include <QLocale>
 
 #include <algorithm>
@@ -17,6 +19,11 @@ namespace {
 bool isWholeStage(const ChannelTiming &timing)
 {
     return timing.element.kind == SourceLocation::Kind::Script;
+}
+
+qint64 averageOf(const ChannelTiming &timing)
+{
+    return timing.totalNanoseconds / timing.count;
 }
 
 QString millisecondsText(qint64 nanoseconds)
@@ -56,13 +63,18 @@ TimingsPanel::TimingsPanel(MonitorService &monitorService, const ChannelList &ch
     : StatePanel({u"timings"_s,
                   tr("Timings"),
                   tr("No channel has processed a message since it was deployed."),
-                  {tr("Channel"), tr("Connector"), tr("Stage or step"), tr("Share"),
-                   tr("Average (ms)"), tr("Longest (ms)"), tr("Runs"), QString()},
-                  {170, 150, 280, 64, 104, 104, 88},
-                  {3, 4, 5, 6}},
+                  {tr("Channel"), tr("Connector"), tr("Share"), tr("Average (ms)"),
+                   tr("Longest (ms)"), tr("Runs"), tr("Stage or step")},
+                  {150, 130, 64, 104, 104, 80},
+                  {2, 3, 4, 5}},
                  parent),
-      m_monitorService(monitorService), m_channels(channels)
-{}
+      m_monitorService(monitorService), m_channels(channels),
+      m_slowestFirst(new QCheckBox(tr("Slowest first"), this))
+{
+    m_slowestFirst->setObjectName(u"timingsSlowestFirst"_s);
+    head()->addWidget(m_slowestFirst);
+    connect(m_slowestFirst, &QCheckBox::toggled, this, &TimingsPanel::read);
+}
 
 void TimingsPanel::read()
 {
@@ -89,8 +101,10 @@ QString TimingsPanel::labelOf(const ChannelTiming &timing)
     return tr("Waiting for storage");
 }
 
-void TimingsPanel::showTimings(const std::vector<ChannelTiming> &timings)
+void TimingsPanel::showTimings(std::vector<ChannelTiming> timings)
 {
+    if (m_slowestFirst->isChecked())
+        std::ranges::stable_sort(timings, std::greater(), averageOf);
     std::map<ChannelId, qint64> totals;
     for (const ChannelTiming &timing : timings)
         totals[timing.channelId] += isWholeStage(timing) ? timing.totalNanoseconds : 0;
@@ -110,9 +124,8 @@ void TimingsPanel::showTimings(const std::vector<ChannelTiming> &timings)
                                   timing.stageName(), timing.element.label()),
              {channel->name,
               isOfConnector ? connectorLabel(timing.metaDataId, connector->name) : QString(),
-              labelOf(timing), tr("%1%").arg(qRound(share * 100)),
-              millisecondsText(timing.totalNanoseconds / timing.count),
-              millisecondsText(timing.longestNanoseconds), grouped(timing.count), QString()},
+              tr("%1%").arg(qRound(share * 100)), millisecondsText(averageOf(timing)),
+              millisecondsText(timing.longestNanoseconds), grouped(timing.count), labelOf(timing)},
              editorTargetOf(timing)});
     }
     setRows(std::move(rows));

@@ -5,6 +5,8 @@
 #include "ui/core/channel_list.h"
 #include "ui/monitor/state_panel.h"
 
+class QCheckBox;
+
 namespace millrace::ui {
 
 /// Shows where the deployed channels spend their time, like `millrace timings`. Activating a row
@@ -23,10 +25,11 @@ protected:
 
 private:
     static QString labelOf(const ChannelTiming &timing);
-    void showTimings(const std::vector<ChannelTiming> &timings);
+    void showTimings(std::vector<ChannelTiming> timings);
 
     MonitorService &m_monitorService;
     const ChannelList &m_channels;
+    QCheckBox *m_slowestFirst;
 };
 
 } // namespace millrace::ui
