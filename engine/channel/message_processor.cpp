@@ -313,8 +313,7 @@ Result<void> MessageProcessor::processToTheEnd()
     else if (m_inputError.isEmpty())
         runSourceStage();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
-        // A script must not count a message that is then refused, or end the process unrecorded.
-        if (hasScriptsAfterSource())
+        if (needsSourceCommitted())
             RETURN_IF_ERROR(m_pending.waitUntilWritten());
         runChains();
     }
@@ -755,12 +754,16 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
     return m_pending;
 }
 
-bool MessageProcessor::hasScriptsAfterSource() const
+// Sends wait for the commits by themselves. But a script must not count a message that is then
+// refused, or end the process unrecorded. And a Channel Writer without a target does not wait,
+// although it reads the attachments.
+bool MessageProcessor::needsSourceCommitted() const
 {
     return m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid()
         || std::ranges::any_of(m_compiled.destinations, [](const auto &destination) {
                return destination->filterTransformer().isActive()
-                   || destination->responseTransformer().isActive();
+                   || destination->responseTransformer().isActive()
+                   || destination->connector().onlyRoutes();
            });
 }
 

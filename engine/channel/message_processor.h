@@ -86,7 +86,7 @@ private:
     void runChains();
     void finish();
     void reply();
-    bool hasScriptsAfterSource() const;
+    bool needsSourceCommitted() const;
     bool isSyncLeftToSender() const;
     Result<void> checkFinished() const;
     std::vector<const ConnectorMessage *> destinationMessages() const; ///< In chain order.
