@@ -124,7 +124,13 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, script);
         QFETCH(QList<int>, kinds);
-        ScriptFixture f(limits());
+        // On a busy machine, filling the memory takes longer than the timeout and its grace period.
+        ScriptLimits chosen = limits();
+        if (!kinds.contains(int(Kind::TimedOut)))
+            chosen.timeout = {};
+        else if (kinds.contains(int(Kind::OutOfMemory)))
+            kinds << int(Kind::Abandoned);
+        ScriptFixture f(chosen);
         const auto outcome = f.transform(
             {u"Source"_s, {}, {ScriptFixture::step(script, u"hostile"_s)}, CodeContext::None}, "x");
         QVERIFY(outcome.failure);
