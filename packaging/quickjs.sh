@@ -20,7 +20,7 @@ if [ -f "$prefix/lib/libquickjs.a" ] && [ "$(cat "$prefix/version" 2>/dev/null)"
     exit 0
 fi
 if ! command -v apt-get >/dev/null || ! command -v dpkg-source >/dev/null; then
-    echo "quickjs: this needs Debian's apt-get and dpkg-dev; for other systems see README, 'Other systems'" >&2
+    echo "quickjs: this needs Debian's apt-get and dpkg-dev; for other systems see docs/reference/installing.md" >&2
     exit 1
 fi
 keys=/usr/share/keyrings/debian-archive-keyring.gpg

@@ -39,7 +39,7 @@ missing_of() {
 # install_packages NAME…: installs those that are missing.
 install_packages() {
     if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-        say "Not a Debian system: assuming that the dependencies are installed (README, 'Other systems')"
+        say "Not a Debian system: assuming that the dependencies are installed (see docs/reference/installing.md)"
         return
     fi
     local missing
