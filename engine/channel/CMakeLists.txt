@@ -20,7 +20,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         attachment/script_attachments.cpp
         attachment/streamed_content.cpp
         attachment/token_text.cpp
-        attempt_journal.cpp
+        attempt_counts.cpp
         batch.cpp
         channel.cpp
         channel_builder.cpp

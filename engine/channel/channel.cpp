@@ -6,7 +6,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/attempt_journal.h"
+#include "engine/channel/attempt_counts.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/destination.h"

@@ -24,7 +24,7 @@
 
 namespace millrace {
 
-class AttemptJournal;
+class AttemptCounts;
 class EventBus;
 class StoreOutage;
 
@@ -50,7 +50,7 @@ struct ChannelServices
     std::vector<LibraryResource> resources = {};
     /// Shared by all channels that can route to each other.
     std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
-    AttemptJournal *attempts = nullptr; ///< May be null.
+    AttemptCounts *attempts = nullptr; ///< May be null.
     ScriptPoolOptions scriptPool = {};
     Execution execution = Execution::Deployed;
     WarningPolicy warningPolicy = WarningPolicy::Deliver;
@@ -115,7 +115,7 @@ struct CompiledChannel
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;
-    AttemptJournal *attempts = nullptr;
+    AttemptCounts *attempts = nullptr;
 };
 
 } // namespace millrace

@@ -14,7 +14,7 @@ Result<void> setAsideExhausted(const CompiledChannel &compiled, const ConnectorM
         compiled, message,
         u"The message was set aside: processing began %1 times, and each time the engine ended or "
         "had to be halted. Remove the cause, then reprocess the message."_s.arg(
-            AttemptJournal::limit));
+            AttemptCounts::limit));
 }
 
 } // namespace

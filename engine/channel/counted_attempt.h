@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/attempt_journal.h"
+#include "engine/channel/attempt_counts.h"
 #include "engine/channel/compiled_channel.h"
 
 #include <functional>
@@ -9,7 +9,7 @@
 namespace millrace {
 
 /// Calls `process` for a stored message and returns its result, counting the attempt in the
-/// channel's AttemptJournal. `process` must put its argument, which may be null, in the message's
+/// channel's AttemptCounts. `process` must put its argument, which may be null, in the message's
 /// trail, and may move from `message`. A source's connector message stands for the whole message.
 ///
 /// If the attempts are used up, the message is set to ERROR instead, which can fail with the

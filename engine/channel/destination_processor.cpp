@@ -6,7 +6,7 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/attachment/attachment_tokens.h"
-#include "engine/channel/attempt_journal.h"
+#include "engine/channel/attempt_counts.h"
 #include "engine/channel/connector_host.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"

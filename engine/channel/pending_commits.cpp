@@ -25,16 +25,16 @@ struct PendingCommits::Commit
 };
 
 // The outstanding commits of all chains of a message, in submission order. Thread-safe.
-class PendingCommits::Journal
+class PendingCommits::Sequence
 {
 public:
-    Journal(const CompiledChannel &compiled, std::stop_token halted)
+    Sequence(const CompiledChannel &compiled, std::stop_token halted)
         : m_compiled(compiled), m_store(*compiled.store), m_halted(std::move(halted))
     {}
 
-    std::shared_ptr<Journal> emptyCopy() const
+    std::shared_ptr<Sequence> emptyCopy() const
     {
-        return std::make_shared<Journal>(m_compiled, m_halted);
+        return std::make_shared<Sequence>(m_compiled, m_halted);
     }
 
     // Returns null if there is nothing to wait for.
@@ -129,7 +129,7 @@ private:
 };
 
 PendingCommits::PendingCommits(const CompiledChannel &compiled, std::stop_token halted)
-    : m_journal(std::make_shared<Journal>(compiled, std::move(halted)))
+    : m_sequence(std::make_shared<Sequence>(compiled, std::move(halted)))
 {}
 
 void PendingCommits::submit(WriteBatch batch, Durability durability, DuringOutage duringOutage,
@@ -138,14 +138,14 @@ void PendingCommits::submit(WriteBatch batch, Durability durability, DuringOutag
     // Only the modes that sync all commits ever call sync().
     if (sync == Sync::Deferred && durability == Durability::Durable && batch.settings().durable)
         batch.deferSync();
-    if (auto commit = m_journal->append({std::move(batch), durability, duringOutage}))
+    if (auto commit = m_sequence->append({std::move(batch), durability, duringOutage}))
         m_commits.push_back(std::move(commit));
 }
 
 Result<void> PendingCommits::waitUntilWritten()
 {
     for (const std::shared_ptr<Commit> &commit : m_commits) {
-        RETURN_IF_ERROR(m_journal->wait(*commit));
+        RETURN_IF_ERROR(m_sequence->wait(*commit));
         m_needsSync |= commit->isSyncDeferred;
     }
     m_commits.clear();
@@ -155,7 +155,7 @@ Result<void> PendingCommits::waitUntilWritten()
 Result<void> PendingCommits::sync()
 {
     if (m_needsSync)
-        RETURN_IF_ERROR(m_journal->sync());
+        RETURN_IF_ERROR(m_sequence->sync());
     m_needsSync = false;
     return {};
 }
@@ -169,7 +169,7 @@ Result<void> PendingCommits::waitForAll()
 Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durability)
 {
     RETURN_IF_ERROR(waitForAll());
-    PendingCommits separate(m_journal->emptyCopy());
+    PendingCommits separate(m_sequence->emptyCopy());
     separate.submit(std::move(batch), durability);
     return separate.waitForAll();
 }

@@ -50,11 +50,11 @@ public:
 
 private:
     struct Commit;
-    class Journal;
+    class Sequence;
 
-    explicit PendingCommits(std::shared_ptr<Journal> journal) : m_journal(std::move(journal)) {}
+    explicit PendingCommits(std::shared_ptr<Sequence> sequence) : m_sequence(std::move(sequence)) {}
 
-    std::shared_ptr<Journal> m_journal;
+    std::shared_ptr<Sequence> m_sequence;
     std::vector<std::shared_ptr<Commit>> m_commits;
     bool m_needsSync = false;
 };

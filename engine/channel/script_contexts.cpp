@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/script_attachments.h"
-#include "engine/channel/attempt_journal.h"
+#include "engine/channel/attempt_counts.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/template_text.h"

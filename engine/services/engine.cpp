@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/machine_memory.h"
 #include "engine/base/stoppable_sleep.h"
-#include "engine/channel/attempt_journal.h"
+#include "engine/channel/attempt_counts.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/connectors/file/partial_write.h"
@@ -267,7 +267,7 @@ struct Engine::Components
     GlobalScripts globalScripts{store->configuration(), events, workspace, globalMap};
     ChannelRepository repository{store->configuration(), workspace};
     TestRepository testRepository{store->configuration()};
-    AttemptJournal attempts;
+    AttemptCounts attempts;
     DeploymentRegistry deployments;
     DeploymentRecord deploymentRecord{store->configuration()};
     ChannelTransitions transitions;

@@ -22,7 +22,7 @@ namespace millrace {
 /// stays raised only if the process dies in between. That is too frequent for database commits, and
 /// needs to survive only the process, so the counts are in a small file that is never synced. A
 /// failed write loses a count and nothing else. Thread-safe.
-class AttemptJournal
+class AttemptCounts
 {
 public:
     /// The number of unfinished attempts after which a message is set aside.
@@ -79,20 +79,20 @@ public:
     };
 
     /// Begins an attempt. A message's last attempt first waits for those of other messages, so that
-    /// it is not blamed for their crashes. `journal` must outlive this object.
-    Attempt(AttemptJournal &journal, const ConnectorMessage &message, std::stop_token halted);
+    /// it is not blamed for their crashes. `counts` must outlive this object.
+    Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted);
 
     /// Returns whether the message has used up its attempts and must not be processed.
-    bool isExhausted() const { return m_earlier >= AttemptJournal::limit; }
+    bool isExhausted() const { return m_earlier >= AttemptCounts::limit; }
     /// Call once. Success clears the count. Failure adds to it if a halt ended long-running work.
     void end(const Result<void> &outcome);
 
 private:
-    bool isLast() const { return m_earlier == AttemptJournal::limit - 1; }
+    bool isLast() const { return m_earlier == AttemptCounts::limit - 1; }
     void addWorkers(int change);
     void detectHang();
 
-    AttemptJournal &m_journal;
+    AttemptCounts &m_counts;
     const QByteArray m_key;
     const std::stop_token m_halted;
     int m_earlier = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/attempt_journal.h"
+#include "engine/channel/attempt_counts.h"
 
 #include "engine/base/literals.h"
 
@@ -31,7 +31,7 @@ QByteArray attemptKey(const ConnectorMessage &message)
 
 } // namespace
 
-Result<void> AttemptJournal::open(const QString &path)
+Result<void> AttemptCounts::open(const QString &path)
 {
     const std::lock_guard lock(m_mutex);
     m_file.setFileName(path);
@@ -45,13 +45,13 @@ Result<void> AttemptJournal::open(const QString &path)
     return {};
 }
 
-int AttemptJournal::count(const QByteArray &key) const
+int AttemptCounts::count(const QByteArray &key) const
 {
     const auto record = std::ranges::find(m_records, key, &Record::key);
     return record == m_records.end() ? 0 : record->count;
 }
 
-void AttemptJournal::setCount(const QByteArray &key, int count)
+void AttemptCounts::setCount(const QByteArray &key, int count)
 {
     auto record = std::ranges::find(m_records, key, &Record::key);
     if (record == m_records.end()) {
@@ -81,28 +81,28 @@ Attempt::Scope::~Scope()
         m_attempt->addWorkers(-m_kind);
 }
 
-Attempt::Attempt(AttemptJournal &journal, const ConnectorMessage &message, std::stop_token halted)
-    : m_journal(journal), m_key(attemptKey(message)), m_halted(std::move(halted))
+Attempt::Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted)
+    : m_counts(counts), m_key(attemptKey(message)), m_halted(std::move(halted))
 {
-    std::unique_lock lock(journal.m_mutex);
-    m_earlier = journal.count(m_key);
+    std::unique_lock lock(counts.m_mutex);
+    m_earlier = counts.count(m_key);
     if (isLast()) {
-        journal.m_lastAttemptEnded.wait_for(lock, m_halted, longestWaitForTurn,
-                                            [&journal] { return journal.m_lastAttempts == 0; });
-        ++journal.m_lastAttempts;
+        counts.m_lastAttemptEnded.wait_for(lock, m_halted, longestWaitForTurn,
+                                           [&counts] { return counts.m_lastAttempts == 0; });
+        ++counts.m_lastAttempts;
     }
 }
 
 void Attempt::addWorkers(int change)
 {
-    const std::lock_guard lock(m_journal.m_mutex);
+    const std::lock_guard lock(m_counts.m_mutex);
     if (m_ended) // A routed message can outlive the attempt of its halted sender.
         return;
     detectHang();
     if (m_workers == 0)
         m_workingSince = std::chrono::steady_clock::now();
     m_workers += change;
-    m_journal.setCount(m_key, m_earlier + (m_workers > 0 ? 1 : 0));
+    m_counts.setCount(m_key, m_earlier + (m_workers > 0 ? 1 : 0));
 }
 
 void Attempt::detectHang()
@@ -114,13 +114,13 @@ void Attempt::detectHang()
 
 void Attempt::end(const Result<void> &outcome)
 {
-    const std::lock_guard lock(m_journal.m_mutex);
+    const std::lock_guard lock(m_counts.m_mutex);
     detectHang();
     m_ended = true;
-    m_journal.setCount(m_key, outcome ? 0 : m_earlier + (m_hung ? 1 : 0));
+    m_counts.setCount(m_key, outcome ? 0 : m_earlier + (m_hung ? 1 : 0));
     if (isLast()) {
-        --m_journal.m_lastAttempts;
-        m_journal.m_lastAttemptEnded.notify_all();
+        --m_counts.m_lastAttempts;
+        m_counts.m_lastAttemptEnded.notify_all();
     }
 }
 
