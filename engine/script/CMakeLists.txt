@@ -107,7 +107,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         sharing/map_values.cpp
         sharing/method_call.cpp
         sharing/object_exchange.cpp
-        sharing/realm_gate.cpp
+        sharing/realm_lock.cpp
         sharing/realm_visit.cpp
         sharing/run_control.cpp
         sharing/unshared_data.cpp

@@ -343,7 +343,7 @@ std::optional<ScriptFailure> QuickJsPool::runOnScriptThread(std::function<void()
     if (!thread && !(thread = ScriptThread::start()))
         return ScriptFailure{
             ScriptFailure::Kind::OutOfMemory, u"The system allows no more threads"_s, {}, {}};
-    const RealmLoan loan; // The caller may be a script too.
+    const RealmUnlocker unlocker; // The caller may be a script too.
     const QString name = script ? script->name : QString();
     const std::optional<ScriptThread::Overrun> overrun = thread->run(
         std::move(task), {*m_stop, processorTimeOf(stage)}, {context.channelId, name});

@@ -126,7 +126,7 @@ void ScriptRealm::endRun()
 
 bool ScriptRealm::tryEnter()
 {
-    if (!m_gate.enterIfEmpty(RunControl::current()))
+    if (!m_lock.enterIfEmpty(RunControl::current()))
         return false;
     RunControl::current()->setRealm(this);
     m_exchange.freeReleased();
@@ -138,7 +138,7 @@ void ScriptRealm::leave()
     m_exchange.forgetRecent();
     m_exchange.collectProxies();
     RunControl::current()->setRealm(nullptr);
-    m_gate.leave();
+    m_lock.leave();
     tidyIfRetired();
 }
 
@@ -156,9 +156,9 @@ void ScriptRealm::retire()
 void ScriptRealm::tidyIfRetired()
 {
     // Freeing runs no script, so the calling thread can keep any other realm that it holds.
-    while (m_isRetired && m_exchange.hasReleased() && m_gate.enterIfEmpty(nullptr)) {
+    while (m_isRetired && m_exchange.hasReleased() && m_lock.enterIfEmpty(nullptr)) {
         m_exchange.freeReleased();
-        m_gate.leave();
+        m_lock.leave();
     }
 }
 
@@ -209,9 +209,9 @@ bool ScriptRealm::isInUserCode()
 int ScriptRealm::interruptHandler(JSRuntime *, void *opaque)
 {
     auto *realm = static_cast<ScriptRealm *>(opaque);
-    if (realm->m_gate.isWanted() && realm->isInUserCode()) {
-        const RealmLoan loan;
-        realm->m_gate.admitWaiting();
+    if (realm->m_lock.isWanted() && realm->isInUserCode()) {
+        const RealmUnlocker unlocker;
+        realm->m_lock.admitWaiting();
     }
     return RunControl::shouldStop();
 }

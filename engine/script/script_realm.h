@@ -10,7 +10,7 @@
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
 #include "engine/script/sharing/object_exchange.h"
-#include "engine/script/sharing/realm_gate.h"
+#include "engine/script/sharing/realm_lock.h"
 #include "engine/script/sharing/run_control.h"
 
 #include <atomic>
@@ -23,7 +23,8 @@ namespace millrace {
 /// enforces the time and memory limits by interrupting the script.
 ///
 /// Errors leave a pending JavaScript exception for takeFailure(). Unless noted, use it only on the
-/// thread that its gate has admitted. Its objects in maps keep it alive after it leaves its pool.
+/// thread that its RealmLock has admitted. Its objects in maps keep it alive after it leaves its
+/// pool.
 class ScriptRealm : public std::enable_shared_from_this<ScriptRealm>
 {
 public:
@@ -41,7 +42,7 @@ public:
 
     JSContext *context() const { return m_context; }
     Host &host() { return *m_host; }
-    RealmGate &gate() { return m_gate; } ///< Thread-safe.
+    RealmLock &realmLock() { return m_lock; } ///< Thread-safe.
     ObjectExchange &exchange() { return m_exchange; }
     JvmBridge &jvm() { return m_jvm; }
 
@@ -88,7 +89,7 @@ private:
     static int interruptHandler(JSRuntime *runtime, void *realm);
 
     const std::shared_ptr<RuntimeCode> m_code;
-    RealmGate m_gate;
+    RealmLock m_lock;
     ObjectExchange m_exchange{*this};
     JvmBridge m_jvm;
     ScriptHeap m_heap;

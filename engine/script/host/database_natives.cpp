@@ -57,7 +57,7 @@ public:
     template<typename Work>
     std::invoke_result_t<Work, ScriptDatabase &> use(Work work, std::chrono::seconds timeout = {})
     {
-        return withRealmLent([&] { return useInTurn(work, timeout); });
+        return withRealmUnlocked([&] { return useInTurn(work, timeout); });
     }
 
 private:
@@ -363,7 +363,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     address.access = Host::of(context).environment().access;
     address.jvm = Host::of(context).environment().jvm;
     auto connection = std::make_unique<Connection>();
-    const Result<void> opened = withRealmLent(
+    const Result<void> opened = withRealmUnlocked(
         [&] { return connection->open(*databases, address); });
     if (!opened)
         return sqlException(context, opened.error());

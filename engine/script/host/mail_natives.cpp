@@ -62,7 +62,7 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
                     .subject = fields->value(3),
                     .body = {charset->fromUtf8(withMailLineBreaks(fields->value(4).toUtf8())),
                              "text/plain; charset=" + charset->name()}};
-    const Result<QByteArray> sent = withRealmLent(
+    const Result<QByteArray> sent = withRealmUnlocked(
         [&] { return sendMail(*server, mail, {.poll = RunControl::shouldStop}); });
     return sent ? JS_UNDEFINED : throwMailFailure(context, sent.error().message);
 }

@@ -147,7 +147,7 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return JS_EXCEPTION;
     const auto end = std::chrono::steady_clock::now()
         + std::chrono::microseconds(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
-    const bool isStopped = withRealmLent([&] {
+    const bool isStopped = withRealmUnlocked([&] {
         while (std::chrono::steady_clock::now() < end) {
             if (RunControl::shouldStop())
                 return true;
@@ -294,7 +294,7 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return newResponseObject(context,
                                  {MessageStatus::Sent, {}, u"Simulated in a preview"_s, {}});
     const bool byId = JS_ToBool(context, argv[0]);
-    const std::optional<Response> response = withRealmLent(
+    const std::optional<Response> response = withRealmUnlocked(
         [&] { return c->router(channel, byId, std::move(*message)); });
     if (!response)
         return JS_NULL;

@@ -88,7 +88,7 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
     }
     request.publisher = c->channelName.isEmpty() ? u"Global script"_s
                                                  : c->channelName + u" / Script"_s;
-    const Result<publisher::Receipt> receipt = withRealmLent(
+    const Result<publisher::Receipt> receipt = withRealmUnlocked(
         [&] { return service->publish(request, {.poll = RunControl::shouldStop}); });
     return receipt ? js::newString(context, receipt->id)
                    : throwPublishError(context, receipt.error());

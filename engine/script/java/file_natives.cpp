@@ -31,7 +31,7 @@ constexpr int pollMillis = 50; // How often to check Host::shouldStop().
 bool waitFor(JSContext *context, int fd, short events)
 {
     pollfd waiting{fd, events, 0};
-    while (withRealmLent([&] { return ::poll(&waiting, 1, pollMillis); }) == 0) {
+    while (withRealmUnlocked([&] { return ::poll(&waiting, 1, pollMillis); }) == 0) {
         if (Host::of(context).shouldStop()) {
             JS_ThrowInternalError(context, "interrupted");
             return false;

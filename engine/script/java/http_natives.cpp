@@ -80,7 +80,7 @@ JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     // The body is copied once, so it may take half of the script's remaining memory.
     request->maxResponseBytes = std::max<qint64>(1, qint64(host.environment().memoryLeft() / 2));
     HttpClient client;
-    const Result<HttpResponse> response = withRealmLent(
+    const Result<HttpResponse> response = withRealmUnlocked(
         [&] { return client.send(std::move(*request), {.poll = RunControl::shouldStop}); });
     if (!response && response.error().code == ErrorCode::Stopped)
         return JS_ThrowInternalError(context, "interrupted");

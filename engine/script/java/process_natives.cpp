@@ -225,7 +225,7 @@ JSValue waitForProcess(JSContext *context, JSValueConst, int argc, JSValueConst 
         + std::chrono::milliseconds(qint64(std::min(*millis, 1e12)));
     while (!process->exitStatus) {
         pollfd waiting{process->status.get(), POLLIN, 0};
-        if (withRealmLent([&] { return ::poll(&waiting, 1, *millis == 0 ? 0 : 20); }) > 0) {
+        if (withRealmUnlocked([&] { return ::poll(&waiting, 1, *millis == 0 ? 0 : 20); }) > 0) {
             int status = -1;
             process->exitStatus = readWhole(process->status.get(), status) ? status : -1;
         } else if (Host::of(context).shouldStop()) {

@@ -333,7 +333,7 @@ private:
 
     std::optional<jobject> onCallingThread() const
     {
-        const RealmVisit visit(*s_caller->realm, RealmGate::Purpose::Access);
+        const RealmVisit visit(*s_caller->realm, RealmLock::Purpose::Access);
         return visit ? asPartOf(*s_caller) : std::nullopt;
     }
 
@@ -347,7 +347,7 @@ private:
                 std::this_thread::sleep_for(std::chrono::milliseconds(1));
             ScriptContext noContext;
             HostRun noRun;
-            const RealmVisit visit(realm, RealmGate::Purpose::UserFunction);
+            const RealmVisit visit(realm, RealmLock::Purpose::UserFunction);
             if (!visit)
                 return std::nullopt;
             // A caller cannot continue before this call returns, so halting it has to end both.
@@ -482,7 +482,7 @@ JSValue JvmBridge::perform(JSValueConst request)
         const Caller caller{&m_realm, host.scope().control, host.runNumber(),
                             std::chrono::steady_clock::now()};
         const QScopedValueRollback ofRealm(m_caller, &caller), ofThread(s_caller, &caller);
-        const RealmLoan loan;
+        const RealmUnlocker unlocker;
         {
             const InterruptibleCall call(env, RunControl::current()->stopTest());
             reply = env->CallObjectMethod(m_java->bridge, names->perform, *encoded);

@@ -34,7 +34,7 @@ std::optional<Value> dataOfExported(const ExportedObject &object)
     std::optional<RunControl> reading;
     if (!RunControl::current())
         reading.emplace(nullptr, readingTimeout);
-    const RealmVisit visit(*object.realm, RealmGate::Purpose::Access);
+    const RealmVisit visit(*object.realm, RealmLock::Purpose::Access);
     return visit ? dataInRealm(object.realm->host(), object.value) : std::nullopt;
 }
 

@@ -26,7 +26,7 @@ Error takeCallError(JSContext *context)
 Result<std::optional<Value>> callInRealm(ScriptRealm &realm, const PortableValue &object,
                                          const QByteArray &method, const ValueList &arguments)
 {
-    const RealmVisit visit(realm, RealmGate::Purpose::Access);
+    const RealmVisit visit(realm, RealmLock::Purpose::Access);
     if (!visit)
         return Error{RunControl::shouldStop() ? ErrorCode::Stopped : ErrorCode::Invalid,
                      u"the object could not be used within the script limits"_s};

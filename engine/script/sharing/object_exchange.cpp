@@ -352,8 +352,8 @@ JSValue ObjectExchange::forward(JSContext *context, JSValueConst self, int argc,
     std::optional<PortableValue> result;
     QByteArray reason = "out of stack or memory";
     if (const RealmVisit visit(owner,
-                               JS_ToBool(context, argv[0]) ? RealmGate::Purpose::UserFunction
-                                                           : RealmGate::Purpose::Access);
+                               JS_ToBool(context, argv[0]) ? RealmLock::Purpose::UserFunction
+                                                           : RealmLock::Purpose::Access);
         visit) {
         const js::Owned value = owner.exchange().perform(arguments);
         if (!value.isException())

@@ -5,10 +5,10 @@
 
 namespace millrace {
 
-RealmVisit::RealmVisit(ScriptRealm &realm, RealmGate::Purpose purpose)
+RealmVisit::RealmVisit(ScriptRealm &realm, RealmLock::Purpose purpose)
     : m_realm(realm), m_control(*RunControl::current()),
       m_origin(m_control.realm() ? m_control.realm()->host().scope() : Host::Scope()),
-      m_isAdmitted(realm.gate().enter(m_control, purpose))
+      m_isAdmitted(realm.realmLock().enter(m_control, purpose))
 {
     if (!m_isAdmitted)
         return;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/script/host/host.h"
-#include "engine/script/sharing/realm_gate.h"
+#include "engine/script/sharing/realm_lock.h"
 #include "engine/script/sharing/run_control.h"
 
 namespace millrace {
@@ -13,7 +13,7 @@ class RealmVisit
 {
 public:
     /// `realm` must outlive the visit.
-    RealmVisit(ScriptRealm &realm, RealmGate::Purpose purpose);
+    RealmVisit(ScriptRealm &realm, RealmLock::Purpose purpose);
     ~RealmVisit();
     Q_DISABLE_COPY_MOVE(RealmVisit)
 
@@ -23,8 +23,8 @@ public:
 private:
     ScriptRealm &m_realm;
     RunControl &m_control;
-    const Host::Scope m_origin; ///< Read before m_loan gives up the realm.
-    const RealmLoan m_loan;
+    const Host::Scope m_origin; ///< Read before m_unlocker gives up the realm.
+    const RealmUnlocker m_unlocker;
     const bool m_isAdmitted;
     const RunControl *m_previous = nullptr;
     bool m_isFirst = false; ///< Whether the run was not already inside.

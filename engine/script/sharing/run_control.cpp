@@ -32,30 +32,31 @@ quintptr stackPosition()
 
 } // namespace
 
-RealmLoan::RealmLoan() : m_run(RunControl::current()), m_realm(m_run ? m_run->realm() : nullptr)
+RealmUnlocker::RealmUnlocker()
+    : m_run(RunControl::current()), m_realm(m_run ? m_run->realm() : nullptr)
 {
     if (!m_realm)
         return;
     m_run->setRealm(nullptr);
-    m_realm->gate().lend();
+    m_realm->realmLock().unlock();
 }
 
-RealmLoan::~RealmLoan()
+RealmUnlocker::~RealmUnlocker()
 {
-    reclaim();
+    relock();
 }
 
-void RealmLoan::end()
+void RealmUnlocker::end()
 {
-    Tether::abandonable([this] { return reclaim(); });
+    Tether::abandonable([this] { return relock(); });
 }
 
-// Returns whether the realm was still lent.
-bool RealmLoan::reclaim()
+// Returns whether the realm was still unlocked.
+bool RealmUnlocker::relock()
 {
     if (!m_realm)
         return false;
-    m_realm->gate().reclaim(*m_run);
+    m_realm->realmLock().relock(*m_run);
     m_run->setRealm(std::exchange(m_realm, nullptr));
     return true;
 }
@@ -145,11 +146,11 @@ RunControl::Locking RunControl::lock(KeyLocks &locks, const QString &key)
         if (shouldStop())
             return Locking::Stopped;
         // The holder may have unlocked just before it was blocked, so it is read again.
-        if (m_realm->gate().isBlocking(holder) && locks.holder(key) == holder)
+        if (m_realm->realmLock().isBlocking(holder) && locks.holder(key) == holder)
             return Locking::Deadlock;
-        RealmLoan loan;
+        RealmUnlocker unlocker;
         locks.waitFor(key, pollInterval);
-        loan.end();
+        unlocker.end();
     }
     m_locks.emplace_back(&locks, key);
     m_holdsLocks = true;

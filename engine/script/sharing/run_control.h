@@ -17,32 +17,32 @@ class ScriptRealm;
 
 /// Lets other threads use the calling thread's realm while it blocks. Do not touch any script value
 /// or the Host, except for Host::shouldStop(), during its lifetime. Does nothing outside a realm.
-class RealmLoan
+class RealmUnlocker
 {
 public:
-    RealmLoan();
+    RealmUnlocker();
     /// Waits until the threads that entered in the meantime have left.
-    ~RealmLoan();
-    Q_DISABLE_COPY_MOVE(RealmLoan)
+    ~RealmUnlocker();
+    Q_DISABLE_COPY_MOVE(RealmUnlocker)
 
     /// Like the destructor, but the run may be abandoned while it waits, and then this throws.
     void end();
 
 private:
-    bool reclaim();
+    bool relock();
 
     RunControl *const m_run;
     ScriptRealm *m_realm;
 };
 
-/// Returns the result of the blocking `work`, during which the realm is lent. Throws like
-/// RealmLoan::end().
+/// Returns the result of the blocking `work`, during which the realm is unlocked. Throws like
+/// RealmUnlocker::end().
 template<typename Work>
-auto withRealmLent(Work &&work)
+auto withRealmUnlocked(Work &&work)
 {
-    RealmLoan loan;
+    RealmUnlocker unlocker;
     auto result = work();
-    loan.end();
+    unlocker.end();
     return result;
 }
 
@@ -88,7 +88,7 @@ public:
         m_unsupportedCall = std::move(call);
     }
 
-    /// Returns the realm that the run may use now, or null while it has lent it.
+    /// Returns the realm that the run may use now, or null while it has unlocked it.
     ScriptRealm *realm() const { return m_realm; }
     /// Records the realm that the run has been admitted to, and sets that realm's stack limit.
     void setRealm(ScriptRealm *realm);
@@ -105,7 +105,7 @@ private:
 
     void releaseLocks();
 
-    const RealmLoan m_outerLoan; ///< For a run that starts within another one.
+    const RealmUnlocker m_outerUnlocker; ///< For a run that starts within another one.
     Tether *const m_tether = Tether::current();
     RunControl *const m_outer;
     const std::atomic<bool> *m_stop;

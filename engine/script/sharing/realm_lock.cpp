@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/sharing/realm_gate.h"
+#include "engine/script/sharing/realm_lock.h"
 
 #include "engine/script/sharing/run_control.h"
 
@@ -15,7 +15,7 @@ constexpr std::chrono::seconds lockHolderPrecedence{10};
 
 } // namespace
 
-bool RealmGate::enterIfEmpty(const RunControl *run)
+bool RealmLock::enterIfEmpty(const RunControl *run)
 {
     const std::lock_guard lock(m_mutex);
     if (!m_entries.empty())
@@ -25,7 +25,7 @@ bool RealmGate::enterIfEmpty(const RunControl *run)
     return true;
 }
 
-bool RealmGate::enter(const RunControl &run, Purpose purpose)
+bool RealmLock::enter(const RunControl &run, Purpose purpose)
 {
     const auto patientUntil = std::chrono::steady_clock::now() + lockHolderPrecedence;
     const auto mayEnter = [&] {
@@ -52,7 +52,7 @@ bool RealmGate::enter(const RunControl &run, Purpose purpose)
     return true;
 }
 
-void RealmGate::leave()
+void RealmLock::leave()
 {
     const std::lock_guard lock(m_mutex);
     m_entries.pop_back();
@@ -60,23 +60,23 @@ void RealmGate::leave()
     m_changed.notify_all();
 }
 
-void RealmGate::lend()
+void RealmLock::unlock()
 {
     const std::lock_guard lock(m_mutex);
     m_isHeld = false;
     m_changed.notify_all();
 }
 
-void RealmGate::reclaim(const RunControl &run)
+void RealmLock::relock(const RunControl &run)
 {
     std::unique_lock lock(m_mutex);
-    std::ranges::find(m_entries.rbegin(), m_entries.rend(), &run, &Entry::run)->isReclaiming = true;
+    std::ranges::find(m_entries.rbegin(), m_entries.rend(), &run, &Entry::run)->isRelocking = true;
     m_changed.wait(lock, [&] { return !m_isHeld && m_entries.back().run == &run; });
-    m_entries.back().isReclaiming = false;
+    m_entries.back().isRelocking = false;
     m_isHeld = true;
 }
 
-void RealmGate::admitWaiting()
+void RealmLock::admitWaiting()
 {
     std::unique_lock lock(m_mutex);
     const uint64_t wanted = m_admissions + uint64_t(m_waiting);
@@ -84,7 +84,7 @@ void RealmGate::admitWaiting()
                        [&] { return m_waiting == 0 || m_admissions >= wanted; });
 }
 
-bool RealmGate::isWanted() const
+bool RealmLock::isWanted() const
 {
     if (m_waiting.load(std::memory_order_relaxed) == 0)
         return false;
@@ -92,19 +92,19 @@ bool RealmGate::isWanted() const
     return m_entries.size() == 1;
 }
 
-bool RealmGate::isBlocking(const RunControl *run) const
+bool RealmLock::isBlocking(const RunControl *run) const
 {
     const std::lock_guard lock(m_mutex);
     return std::ranges::any_of(m_entries,
-                               [run](const Entry &e) { return e.run == run && e.isReclaiming; });
+                               [run](const Entry &e) { return e.run == run && e.isRelocking; });
 }
 
-bool RealmGate::isOpen() const
+bool RealmLock::isOpen() const
 {
-    return !m_isHeld && (m_entries.empty() || !m_entries.back().isReclaiming);
+    return !m_isHeld && (m_entries.empty() || !m_entries.back().isRelocking);
 }
 
-bool RealmGate::wouldCoverLockHolder(const RunControl &run) const
+bool RealmLock::wouldCoverLockHolder(const RunControl &run) const
 {
     return !run.holdsLocks() && std::ranges::find(m_entries, &run, &Entry::run) == m_entries.end()
         && std::ranges::any_of(m_entries, [](const Entry &e) { return e.run->holdsLocks(); });

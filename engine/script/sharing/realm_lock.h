@@ -11,27 +11,27 @@ namespace millrace {
 
 class RunControl;
 
-/// Admits one run at a time to a realm. A run may enter while the previous one has lent the realm,
-/// and must leave before that one continues, because QuickJS links all frames of a runtime into one
-/// list. Thread-safe.
-class RealmGate
+/// Admits one run at a time to a realm. A run may enter while the previous one has unlocked the
+/// realm, and must leave before that one continues, because QuickJS links all frames of a runtime
+/// into one list. Thread-safe.
+class RealmLock
 {
 public:
     /// What a run enters for. A function written by the user may wait for a lock.
     enum class Purpose { Access, UserFunction };
 
-    /// Enters if no run is inside, not even one that has lent the realm. `run` may be null if
-    /// the realm will not be lent.
+    /// Enters if no run is inside, not even one that has unlocked the realm. `run` may be null if
+    /// the realm will not be unlocked.
     bool enterIfEmpty(const RunControl *run);
     /// Waits for admission. Returns false if `run`, which is the calling thread's, has to stop,
     /// or if an abandoned run is using the realm.
     bool enter(const RunControl &run, Purpose purpose);
     void leave();
 
-    void lend();
-    /// Ends lend(), after the runs that have entered since then have left.
-    void reclaim(const RunControl &run);
-    /// Between lend() and reclaim(), gives the runs that are waiting a moment to enter.
+    void unlock();
+    /// Ends unlock(), after the runs that have entered since then have left.
+    void relock(const RunControl &run);
+    /// Between unlock() and relock(), gives the runs that are waiting a moment to enter.
     void admitWaiting();
 
     /// Returns whether a run is waiting and only one is inside.
@@ -43,7 +43,7 @@ private:
     struct Entry
     {
         const RunControl *run;
-        bool isReclaiming = false;
+        bool isRelocking = false;
     };
 
     bool isOpen() const;
