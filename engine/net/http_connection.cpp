@@ -186,20 +186,20 @@ Result<QByteArray, HttpRefusal> HttpConnection::readBody(qint64 maxBytes)
     };
     QByteArray bytes = m_wholeBody.value_or(QByteArray(""));
     while (!m_parser->isDone() && bytes.size() <= maxBytes) {
-        if (const Result<void> claimed = m_memory.awaitMore(bytes.size()); !claimed)
-            return lacksMemory(claimed.error());
+        if (const Result<void> reserved = m_memory.awaitMore(bytes.size()); !reserved)
+            return lacksMemory(reserved.error());
         char piece[16 << 10]; // Memory follows what arrives, not what the client announces.
         const Result<qsizetype> length = read(piece, sizeof piece);
-        if (const Result<void> claimed = m_memory.check(); !claimed)
-            return lacksMemory(claimed.error());
+        if (const Result<void> reserved = m_memory.check(); !reserved)
+            return lacksMemory(reserved.error());
         if (!length)
             return unreadableRequest(length.error());
         bytes.append(piece, *length);
     }
     if (bytes.size() > maxBytes)
         return tooLarge();
-    if (const auto claimed = m_wholeBody ? Result<void>() : m_memory.hold(bytes.size()); !claimed)
-        return lacksMemory(claimed.error());
+    if (const auto reserved = m_wholeBody ? Result<void>() : m_memory.hold(bytes.size()); !reserved)
+        return lacksMemory(reserved.error());
     m_wholeBody = bytes;
     m_wholeBodySource.emplace(bytes);
     return bytes;

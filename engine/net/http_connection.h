@@ -25,7 +25,7 @@ private:
     const HttpRequestHead &request() const override { return m_head; }
     ByteSource &body() override;
     Result<QByteArray, HttpRefusal> readBody(qint64 maxBytes) override;
-    MemoryClaim &memory() override { return m_memory; }
+    MemoryReservation &memory() override { return m_memory; }
     void addResponseHeaders(const HttpHeaders &headers) override;
     Result<void> respond(const HttpReply &reply) override;
     Result<void> respond(const HttpReply &reply, ByteSource &content, qint64 size) override;
@@ -47,7 +47,7 @@ private:
     const HttpServerOptions &m_options;
     const StopSignal &m_stop;
     const StopSignal &m_abort;
-    MemoryClaim m_memory;
+    MemoryReservation m_memory;
     QByteArray m_buffer;
     QByteArray m_joined; ///< Holds `m_input` if that spans several reads.
     QByteArrayView m_input; ///< Received, but not parsed yet.

@@ -24,13 +24,13 @@ Result<QByteArray, HttpRefusal> decodedBodyOf(HttpExchange &exchange, qint64 max
     if (coding != "gzip" && coding != "x-gzip")
         return HttpRefusal(415, {ErrorCode::Invalid, u"the Content-Encoding is not gzip"_s});
     ASSIGN_OR_RETURN(const auto body, exchange.readBody(maxBytes));
-    Result<void> claimed;
+    Result<void> reserved;
     const Result<QByteArray> content = gunzipped(body, maxBytes, [&](qint64 bytes) {
-        claimed = exchange.memory().hold(body.size() + bytes);
-        return !claimed;
+        reserved = exchange.memory().hold(body.size() + bytes);
+        return !reserved;
     });
-    if (!claimed)
-        return HttpRefusal::forMemory(claimed.error());
+    if (!reserved)
+        return HttpRefusal::forMemory(reserved.error());
     if (content)
         return *content;
     // OIE answers corrupt data with 500.
@@ -52,8 +52,8 @@ Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 m
     ASSIGN_OR_RETURN(const auto body, decodedBodyOf(exchange, maxBytes));
     // The exchange keeps the encoded body too, which can be much larger than its content.
     const qint64 bytes = std::max(body.size(), exchange.readBody(maxBytes)->size());
-    if (const Result<void> claimed = exchange.memory().admit(bytes); !claimed)
-        return HttpRefusal::forMemory(claimed.error());
+    if (const Result<void> reserved = exchange.memory().admit(bytes); !reserved)
+        return HttpRefusal::forMemory(reserved.error());
     return body;
 }
 

@@ -7,7 +7,7 @@
 
 namespace millrace {
 
-class MemoryClaim;
+class MemoryReservation;
 
 /// The request line and headers that a server received. A plain value.
 struct HttpRequestHead
@@ -37,7 +37,7 @@ struct HttpRefusal : Error
 {
     HttpRefusal(int status, Error error) : Error(std::move(error)), statusCode(status) {}
 
-    /// Returns the refusal for an error of a MemoryClaim: 413 or 503.
+    /// Returns the refusal for an error of a MemoryReservation: 413 or 503.
     static HttpRefusal forMemory(const Error &error);
 
     int statusCode;
@@ -57,8 +57,8 @@ public:
     /// Reads all of body() and keeps it, so that either method can read it again. Refuses a body
     /// of more than `maxBytes` with 413, and one that cannot be read with 400, 408 or 503.
     virtual Result<QByteArray, HttpRefusal> readBody(qint64 maxBytes) = 0;
-    /// Returns the claim that covers what readBody() has read. It ends with the exchange.
-    virtual MemoryClaim &memory() = 0;
+    /// Returns the reservation that covers what readBody() has read. It ends with the exchange.
+    virtual MemoryReservation &memory() = 0;
 
     /// Adds `headers` to whichever response is sent. Their names must be valid.
     virtual void addResponseHeaders(const HttpHeaders &headers) = 0;
@@ -73,7 +73,7 @@ public:
     virtual void refuse(const HttpRefusal &refusal) = 0;
 };
 
-/// Like HttpExchange::readBody(), but also removes the Content-Encoding, and claims the memory
+/// Like HttpExchange::readBody(), but also removes the Content-Encoding, and reserves the memory
 /// for processing the result.
 Result<QByteArray, HttpRefusal> readDecodedBody(HttpExchange &exchange, qint64 maxBytes);
 

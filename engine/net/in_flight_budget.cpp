@@ -20,25 +20,26 @@ InFlightBudget::Usage InFlightBudget::usage() const
     Usage usage{.limitBytes = m_limit()};
     const std::lock_guard lock(m_mutex);
     usage.refused = m_refused;
-    for (const MemoryClaim *each : m_claims) {
+    for (const MemoryReservation *each : m_reservations) {
         usage.usedBytes += each->m_held;
-        usage.waiting += each->m_state == MemoryClaim::State::Waiting ? 1 : 0;
+        usage.waiting += each->m_state == MemoryReservation::State::Waiting ? 1 : 0;
     }
     return usage;
 }
 
-// Returns whether `claim` could have what it wants if only the other claims that count remained.
-InFlightBudget::Fit InFlightBudget::fit(const MemoryClaim &claim, qint64 limit,
+// Returns whether `reservation` could have what it wants if only the other reservations that count
+// remained.
+InFlightBudget::Fit InFlightBudget::fit(const MemoryReservation &reservation, qint64 limit,
                                         const Filter &counts) const
 {
-    qint64 total = claim.m_wanted;
-    qint64 own = claim.m_wanted;
-    qint64 largest = claim.m_wanted;
-    for (const MemoryClaim *other : m_claims) {
-        if (other == &claim || (counts && !counts(*other)))
+    qint64 total = reservation.m_wanted;
+    qint64 own = reservation.m_wanted;
+    qint64 largest = reservation.m_wanted;
+    for (const MemoryReservation *other : m_reservations) {
+        if (other == &reservation || (counts && !counts(*other)))
             continue;
         total += other->m_held;
-        if (other->m_listener == claim.m_listener) {
+        if (other->m_listener == reservation.m_listener) {
             own += other->m_held;
             largest = std::max(largest, other->m_held);
         }
@@ -48,22 +49,23 @@ InFlightBudget::Fit InFlightBudget::fit(const MemoryClaim &claim, qint64 limit,
     return total > limit ? Fit::ExceedsLimit : Fit::Yes;
 }
 
-// Revokes as few claims as possible, and none in vain.
-void InFlightBudget::revokeStalledFor(const MemoryClaim &claim, qint64 limit)
+// Revokes as few reservations as possible, and none in vain.
+void InFlightBudget::revokeStalledFor(const MemoryReservation &reservation, qint64 limit)
 {
-    const auto stays = [](const MemoryClaim &each) { return !each.m_isRevoked; };
-    const auto hasStalled = [now = Clock::now()](const MemoryClaim &each) {
-        return each.m_state == MemoryClaim::State::Receiving
+    const auto stays = [](const MemoryReservation &each) { return !each.m_isRevoked; };
+    const auto hasStalled = [now = Clock::now()](const MemoryReservation &each) {
+        return each.m_state == MemoryReservation::State::Receiving
             && now - each.m_since >= each.m_patience;
     };
-    const Fit current = fit(claim, limit, stays);
+    const Fit current = fit(reservation, limit, stays);
     if (current == Fit::Yes
-        || fit(claim, limit, [&](auto &each) { return stays(each) && !hasStalled(each); })
+        || fit(reservation, limit, [&](auto &each) { return stays(each) && !hasStalled(each); })
             != Fit::Yes)
         return;
-    MemoryClaim *largest = nullptr;
-    for (MemoryClaim *each : m_claims) {
-        const bool helps = current == Fit::ExceedsLimit || each->m_listener == claim.m_listener;
+    MemoryReservation *largest = nullptr;
+    for (MemoryReservation *each : m_reservations) {
+        const bool helps = current == Fit::ExceedsLimit
+            || each->m_listener == reservation.m_listener;
         if (helps && stays(*each) && hasStalled(*each)
             && (!largest || each->m_held > largest->m_held))
             largest = each;
@@ -73,43 +75,47 @@ void InFlightBudget::revokeStalledFor(const MemoryClaim &claim, qint64 limit)
     ++m_refused;
 }
 
-// That is so if no waiting claim could go on even after all the others have ended.
-bool InFlightBudget::mustGiveUp(const MemoryClaim &claim, qint64 limit) const
+// That is so if no waiting reservation could go on even after all the others have ended.
+bool InFlightBudget::mustGiveUp(const MemoryReservation &reservation, qint64 limit) const
 {
-    const Filter waits = [](auto &each) { return each.m_state == MemoryClaim::State::Waiting; };
-    const auto newest = std::find_if(m_claims.rbegin(), m_claims.rend(), [&](auto *each) {
-        return waits(*each) && each->m_held > 0
-            && each->m_refusal == MemoryClaim::Refusal::Possible;
-    });
-    return newest != m_claims.rend() && *newest == &claim
-        && std::ranges::none_of(m_claims, [&](const MemoryClaim *each) {
+    const Filter waits = [](auto &each) {
+        return each.m_state == MemoryReservation::State::Waiting;
+    };
+    const auto newest = std::find_if(
+        m_reservations.rbegin(), m_reservations.rend(), [&](auto *each) {
+            return waits(*each) && each->m_held > 0
+                && each->m_refusal == MemoryReservation::Refusal::Possible;
+        });
+    return newest != m_reservations.rend() && *newest == &reservation
+        && std::ranges::none_of(m_reservations, [&](const MemoryReservation *each) {
                return waits(*each) && fit(*each, limit, waits) == Fit::Yes;
            });
 }
 
-bool InFlightBudget::mayExceed(const MemoryClaim &claim, qint64 limit) const
+bool InFlightBudget::mayExceed(const MemoryReservation &reservation, qint64 limit) const
 {
-    qint64 total = claim.m_wanted;
-    for (const MemoryClaim *other : m_claims) {
-        if (other == &claim)
+    qint64 total = reservation.m_wanted;
+    for (const MemoryReservation *other : m_reservations) {
+        if (other == &reservation)
             continue;
         const bool hasTurn = other->m_exceedsBudget
-            || (other->m_state == MemoryClaim::State::Working && !claim.m_exceedsBudget);
-        if (other->m_listener == claim.m_listener && hasTurn)
+            || (other->m_state == MemoryReservation::State::Working
+                && !reservation.m_exceedsBudget);
+        if (other->m_listener == reservation.m_listener && hasTurn)
             return false;
         total += other->m_held;
     }
     return total <= 2 * limit
-        && (claim.m_exceedsBudget || fit(claim, limit, {}) == Fit::ExceedsLimit);
+        && (reservation.m_exceedsBudget || fit(reservation, limit, {}) == Fit::ExceedsLimit);
 }
 
-void MemoryClaim::release()
+void MemoryReservation::release()
 {
     if (!m_entry)
         return;
     constexpr qint64 bytesPerTrim = 64 << 20;
     std::unique_lock lock(m_budget->m_mutex);
-    m_budget->m_claims.erase(*std::exchange(m_entry, std::nullopt));
+    m_budget->m_reservations.erase(*std::exchange(m_entry, std::nullopt));
     m_budget->m_released += std::exchange(m_held, 0);
     m_state = State::Working;
     m_exceedsBudget = m_hasWaited = false;
@@ -122,7 +128,7 @@ void MemoryClaim::release()
     returnFreeMemory();
 }
 
-Result<void> MemoryClaim::check() const
+Result<void> MemoryReservation::check() const
 {
     if (m_isRevoked)
         return Error{ErrorCode::Busy,
@@ -130,7 +136,7 @@ Result<void> MemoryClaim::check() const
     return {};
 }
 
-Result<void> MemoryClaim::change(qint64 bytes, qint64 factor, State state)
+Result<void> MemoryReservation::change(qint64 bytes, qint64 factor, State state)
 {
     if (!m_budget || bytes <= freeBytes) {
         release();
@@ -140,7 +146,7 @@ Result<void> MemoryClaim::change(qint64 bytes, qint64 factor, State state)
     std::unique_lock lock(m_budget->m_mutex);
     RETURN_IF_ERROR(check());
     if (!m_entry)
-        m_entry = m_budget->m_claims.insert(m_budget->m_claims.end(), this);
+        m_entry = m_budget->m_reservations.insert(m_budget->m_reservations.end(), this);
     if (m_state == State::Receiving)
         m_patience -= Clock::now() - m_since;
     m_wanted = bytes * factor;
@@ -164,7 +170,7 @@ Result<void> MemoryClaim::change(qint64 bytes, qint64 factor, State state)
     return {};
 }
 
-Result<void> MemoryClaim::waitForRoom(std::unique_lock<std::mutex> &lock, qint64 limit)
+Result<void> MemoryReservation::waitForRoom(std::unique_lock<std::mutex> &lock, qint64 limit)
 {
     const Clock::time_point overdue = Clock::now() + m_budget->m_maxWait;
     while (m_budget->fit(*this, limit, {}) != InFlightBudget::Fit::Yes) {

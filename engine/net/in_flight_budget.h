@@ -10,26 +10,26 @@
 
 namespace millrace {
 
-class MemoryClaim;
+class MemoryReservation;
 
 /// Bounds the memory of the messages that all listeners are receiving and processing. Connections
-/// use it through a MemoryClaim. See docs/reference/resource_limits.md.
+/// use it through a MemoryReservation. See docs/reference/resource_limits.md.
 ///
-/// A claim that does not fit waits. Claims whose peers have stalled are revoked if that makes room
-/// for it, and if waiting claims block each other, the newest that can be refused gives up. Apart
-/// from its largest claim, one listener can take only half of the budget.
+/// A reservation that does not fit waits. Reservations whose peers have stalled are revoked if that
+/// makes room for it, and if waiting reservations block each other, the newest that can be refused
+/// gives up. Apart from its largest reservation, one listener can take only half of the budget.
 ///
-/// The claims in the way may depend on the waiting one, as when a channel sends to another's port.
-/// So after a while, a listener that is processing nothing may exceed the budget with one claim,
-/// until twice the budget is in use.
+/// The reservations in the way may depend on the waiting one, as when a channel sends to another's
+/// port. So after a while, a listener that is processing nothing may exceed the budget with one
+/// reservation, until twice the budget is in use.
 ///
-/// Thread-safe. It must outlive its claims.
+/// Thread-safe. It must outlive its reservations.
 class InFlightBudget
 {
 public:
     /// `limit` returns the current size in bytes, and must be thread-safe. A peer has stalled if
-    /// its message has not grown by a hundredth within `maxStall`. A claim may exceed the budget
-    /// after `maxWait`.
+    /// its message has not grown by a hundredth within `maxStall`. A reservation may exceed the
+    /// budget after `maxWait`.
     explicit InFlightBudget(std::function<qint64()> limit,
                             std::chrono::milliseconds maxStall = std::chrono::seconds(5),
                             std::chrono::milliseconds maxWait = std::chrono::seconds(2))
@@ -43,29 +43,29 @@ public:
     {
         qint64 limitBytes = 0;
         qint64 usedBytes = 0;
-        qint64 waiting = 0; ///< Claims that wait now.
-        qint64 refused = 0; ///< Claims that have failed, other than by a stop.
+        qint64 waiting = 0; ///< Reservations that wait now.
+        qint64 refused = 0; ///< Reservations that have failed, other than by a stop.
     };
     Usage usage() const;
 
 private:
-    friend class MemoryClaim;
+    friend class MemoryReservation;
     using Clock = std::chrono::steady_clock;
-    using Filter = std::function<bool(const MemoryClaim &)>;
+    using Filter = std::function<bool(const MemoryReservation &)>;
     enum class Fit { Yes, ExceedsShare, ExceedsLimit };
 
     // These require m_mutex.
-    Fit fit(const MemoryClaim &claim, qint64 limit, const Filter &counts) const;
-    void revokeStalledFor(const MemoryClaim &claim, qint64 limit);
-    bool mustGiveUp(const MemoryClaim &claim, qint64 limit) const;
-    bool mayExceed(const MemoryClaim &claim, qint64 limit) const;
+    Fit fit(const MemoryReservation &reservation, qint64 limit, const Filter &counts) const;
+    void revokeStalledFor(const MemoryReservation &reservation, qint64 limit);
+    bool mustGiveUp(const MemoryReservation &reservation, qint64 limit) const;
+    bool mayExceed(const MemoryReservation &reservation, qint64 limit) const;
 
     const std::function<qint64()> m_limit;
     const std::chrono::milliseconds m_maxStall;
     const std::chrono::milliseconds m_maxWait;
-    mutable std::mutex m_mutex; ///< Guards the members below, and the state of the claims.
+    mutable std::mutex m_mutex; ///< Guards the members below, and the state of the reservations.
     std::condition_variable m_changed;
-    std::list<MemoryClaim *> m_claims; ///< Oldest first.
+    std::list<MemoryReservation *> m_reservations; ///< Oldest first.
     qint64 m_refused = 0;
     qint64 m_released = 0; ///< Since free memory was last returned to the system.
     Clock::time_point m_nextWarning;
@@ -75,8 +75,8 @@ private:
 ///
 /// Each method replaces the earlier amount, and waits if there is no room. It fails with Exhausted
 /// if the amount can never fit, with Busy if the peer should try later, or with Stopped. Use a
-/// claim on the connection's thread.
-class MemoryClaim
+/// reservation on the connection's thread.
+class MemoryReservation
 {
 public:
     /// Messages up to this size are not counted and never wait. The limits of connections bound
@@ -89,26 +89,27 @@ public:
     enum class Refusal { Possible, LosesMessage };
 
     /// Without a `budget`, everything fits. `listener` is any address that identifies it. Revoking
-    /// the claim ends the input of `socket`, and `stop` ends waiting; both must outlive the claim.
-    /// The peer may pause for `allowedSilence` longer than others.
-    MemoryClaim(InFlightBudget *budget, const void *listener, Socket &socket,
-                const StopSignal &stop, std::chrono::milliseconds allowedSilence = {},
-                Refusal refusal = Refusal::Possible)
+    /// the reservation ends the input of `socket`, and `stop` ends waiting; both must outlive the
+    /// reservation. The peer may pause for `allowedSilence` longer than others.
+    MemoryReservation(InFlightBudget *budget, const void *listener, Socket &socket,
+                      const StopSignal &stop, std::chrono::milliseconds allowedSilence = {},
+                      Refusal refusal = Refusal::Possible)
         : m_budget(budget), m_listener(listener), m_socket(socket), m_stop(stop),
           m_allowedSilence(allowedSilence), m_refusal(refusal)
     {}
-    ~MemoryClaim() { release(); }
-    Q_DISABLE_COPY_MOVE(MemoryClaim)
+    ~MemoryReservation() { release(); }
+    Q_DISABLE_COPY_MOVE(MemoryReservation)
 
-    /// Claims the `bytes` that have arrived, before waiting for more. Only in this state can the
-    /// claim be revoked.
+    /// Reserves the `bytes` that have arrived, before waiting for more. Only in this state can the
+    /// reservation be revoked.
     Result<void> awaitMore(qint64 bytes) { return change(bytes, 1, State::Receiving); }
-    /// Claims `bytes` while the engine works on them.
+    /// Reserves `bytes` while the engine works on them.
     Result<void> hold(qint64 bytes) { return change(bytes, 1, State::Working); }
-    /// Claims what is needed to process a message of `bytes`.
+    /// Reserves what is needed to process a message of `bytes`.
     Result<void> admit(qint64 bytes) { return change(bytes, copies, State::Working); }
     void release();
-    /// Fails with Busy if the claim has been revoked. The end of the input is then not the peer's.
+    /// Fails with Busy if the reservation has been revoked. The end of the input is then not the
+    /// peer's.
     Result<void> check() const;
     /// Returns whether the current message has had to wait.
     bool hasWaited() const { return m_hasWaited; }
@@ -127,7 +128,7 @@ private:
     const StopSignal &m_stop;
     const std::chrono::milliseconds m_allowedSilence;
     const Refusal m_refusal;
-    std::optional<std::list<MemoryClaim *>::iterator> m_entry;
+    std::optional<std::list<MemoryReservation *>::iterator> m_entry;
     std::atomic<bool> m_isRevoked = false;
     bool m_hasWaited = false;
 

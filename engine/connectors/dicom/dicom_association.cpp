@@ -53,7 +53,7 @@ DicomAssociation::DicomAssociation(Socket socket, const DicomLimits &limits, con
 }
 
 DicomAssociation::DicomAssociation(Socket *socket, const DicomLimits &limits,
-                                   const StopSignal &stop, MemoryClaim *memory)
+                                   const StopSignal &stop, MemoryReservation *memory)
     : m_socket(*socket), m_limits(limits), m_stop(stop), m_memory(memory)
 {
     setBufferSizes();
@@ -330,7 +330,7 @@ Result<DicomAssociation::Pdu> DicomAssociation::readPdu(Socket::Timeout timeout)
     RETURN_IF_ERROR(fill(pduHeaderBytes + size, timeout));
     Pdu pdu{type, m_input.sliced(pduHeaderBytes, size)};
     m_input.remove(0, pduHeaderBytes + size);
-    if (size > MemoryClaim::freeBytes) // Spare capacity is not claimed.
+    if (size > MemoryReservation::freeBytes) // Spare capacity is not reserved.
         m_input.squeeze();
     return pdu;
 }

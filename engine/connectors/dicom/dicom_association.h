@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-class MemoryClaim;
+class MemoryReservation;
 
 /// The limits of a DicomAssociation. A timeout of zero means none.
 struct DicomLimits
@@ -39,10 +39,10 @@ public:
     /// `stop` interrupts all waiting and must outlive this object. A short response is still sent
     /// after it is raised, unless the peer has stopped reading.
     DicomAssociation(Socket socket, const DicomLimits &limits, const StopSignal &stop);
-    /// Uses a socket that must outlive this object too. What is received is claimed in `memory`
+    /// Uses a socket that must outlive this object too. What is received is reserved in `memory`
     /// unless that is null, so calls also fail as that does.
     DicomAssociation(Socket *socket, const DicomLimits &limits, const StopSignal &stop,
-                     MemoryClaim *memory = nullptr);
+                     MemoryReservation *memory = nullptr);
     ~DicomAssociation();
     Q_DISABLE_COPY_MOVE(DicomAssociation)
 
@@ -102,7 +102,7 @@ private:
     Socket &m_socket;
     const DicomLimits m_limits;
     const StopSignal &m_stop;
-    MemoryClaim *const m_memory = nullptr;
+    MemoryReservation *const m_memory = nullptr;
     qint64 m_partBytes = 0; ///< Collected by receivePart() so far.
     AssociatePdu m_request;
     AssociatePdu m_acceptance;

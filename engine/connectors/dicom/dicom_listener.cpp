@@ -213,7 +213,7 @@ void DicomListener::serve(TcpConnection &connection)
 
 Result<void> DicomListener::converse(TcpConnection &connection)
 {
-    MemoryClaim memory(context().limits().inFlight, this, connection.socket(), m_stop);
+    MemoryReservation memory(context().limits().inFlight, this, connection.socket(), m_stop);
     DicomAssociation association(
         &connection.socket(),
         readDicomLimits(properties(), context().limits(), ConnectorMode::Source), m_stop, &memory);
@@ -238,16 +238,16 @@ Result<void> DicomListener::converse(TcpConnection &connection)
 }
 
 Result<void> DicomListener::store(DicomAssociation &association, DimseMessage request,
-                                  const ValueMap &sourceMap, MemoryClaim &memory)
+                                  const ValueMap &sourceMap, MemoryReservation &memory)
 {
     const auto refuse = [&](const Error &error,
                             DimseStatus status = DimseStatus::ProcessingFailure) {
         report(association.socket().peerAddress().text(), error);
         return association.send(request.response(status, u"The object was not stored"_s));
     };
-    if (const Result<void> claimed = memory.admit(request.data ? request.data->size() : 0);
-        !claimed)
-        return refuse(claimed.error(), DimseStatus::OutOfResources);
+    if (const Result<void> reserved = memory.admit(request.data ? request.data->size() : 0);
+        !reserved)
+        return refuse(reserved.error(), DimseStatus::OutOfResources);
     Result<QByteArray> file = takeDicomFile(request, association.syntaxOf(request.contextId));
     if (!file)
         return refuse(file.error());

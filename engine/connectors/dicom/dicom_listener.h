@@ -36,7 +36,7 @@ private:
     void serve(TcpConnection &connection);
     Result<void> converse(TcpConnection &connection);
     Result<void> store(DicomAssociation &association, DimseMessage request,
-                       const ValueMap &sourceMap, MemoryClaim &memory);
+                       const ValueMap &sourceMap, MemoryReservation &memory);
     void report(const QString &peer, const Error &error);
     QString threadName(const QString &role) const;
 

@@ -285,10 +285,10 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
     auto message = toMessage(exchange, parameters, hasFormBody(request) ? QByteArray("") : *body);
     if (!message)
         return exchange.refuse(message.error());
-    if (const Result<void> claimed = exchange.memory().admit(
+    if (const Result<void> reserved = exchange.memory().admit(
             std::max(body->size(), message->content.size()));
-        !claimed)
-        return exchange.refuse(HttpRefusal::forMemory(claimed.error()));
+        !reserved)
+        return exchange.refuse(HttpRefusal::forMemory(reserved.error()));
     message->sourceMap = std::move(sourceMap);
     const auto answer = [&](const DispatchResult &result) { deliver(exchange, result); };
     auto unanswered = context().dispatchOrReply(std::move(*message), {answer});

@@ -50,9 +50,9 @@ class HttpXmlWriter
 public:
     using Decoder = std::function<Result<QByteArray>(const QByteArray &, const HttpContentType &)>;
 
-    // The claim in `memory`, which may be null, stays at least that for `bodyBytes`.
-    HttpXmlWriter(const HttpXmlOptions &options, Decoder decode, MemoryClaim *memory = nullptr,
-                  qsizetype bodyBytes = 0)
+    // The reservation in `memory`, which may be null, stays at least that for `bodyBytes`.
+    HttpXmlWriter(const HttpXmlOptions &options, Decoder decode,
+                  MemoryReservation *memory = nullptr, qsizetype bodyBytes = 0)
         : m_options(options), m_decode(std::move(decode)), m_memory(memory), m_bodyBytes(bodyBytes)
     {}
 
@@ -73,10 +73,10 @@ public:
         indented() += '<' + name + attributes + (text.isEmpty() ? "/>\n" : ">");
         if (text.isEmpty())
             return;
-        if (m_memory && m_claimed)
-            m_claimed = m_memory->admit(
+        if (m_memory && m_reserved)
+            m_reserved = m_memory->admit(
                 std::max(m_bodyBytes, m_xml.size() + escapedContentSize(text)));
-        if (!m_claimed)
+        if (!m_reserved)
             return;
         m_xml += contentEscaper.escaped(text).replace("&#xd;", "&#13;"); // As OIE writes it.
         m_xml += "</" + name + ">\n";
@@ -109,7 +109,7 @@ public:
 
     const QByteArray &xml() const { return m_xml; }
     // After a failure, xml() is incomplete.
-    const Result<void> &claimed() const { return m_claimed; }
+    const Result<void> &reserved() const { return m_reserved; }
 
 private:
     QByteArray &indented() { return m_xml.append(4 * m_open.size(), ' '); }
@@ -136,9 +136,9 @@ private:
 
     const HttpXmlOptions &m_options;
     const Decoder m_decode;
-    MemoryClaim *const m_memory;
+    MemoryReservation *const m_memory;
     const qsizetype m_bodyBytes;
-    Result<void> m_claimed;
+    Result<void> m_reserved;
     QByteArray m_xml;
     QByteArrayList m_open;
     size_t m_partCount = 0;
@@ -148,7 +148,7 @@ private:
 
 Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
                               const QByteArray &body, const HttpXmlOptions &options,
-                              MemoryClaim &memory)
+                              MemoryReservation &memory)
 {
     HttpXmlWriter writer(options, requestTextToUtf8, &memory, body.size());
     writer.open("HttpRequest");
@@ -163,7 +163,7 @@ Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders 
         writer.table("Header", request.headers);
     }
     RETURN_IF_ERROR(writer.content("Content", request.headers, body));
-    RETURN_IF_ERROR(writer.claimed());
+    RETURN_IF_ERROR(writer.reserved());
     writer.close();
     return writer.xml();
 }

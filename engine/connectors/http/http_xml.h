@@ -20,10 +20,10 @@ struct HttpXmlOptions
 
 /// Returns an `<HttpRequest>` document. Characters that XML forbids in the name of a parameter or
 /// header become "_". Fails with Invalid for a malformed multipart body or an unknown charset,
-/// or with the error of `memory`, in which it claims the document before writing it.
+/// or with the error of `memory`, in which it reserves the document before writing it.
 Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
                               const QByteArray &body, const HttpXmlOptions &options,
-                              MemoryClaim &memory);
+                              MemoryReservation &memory);
 
 /// Returns an `<HttpResponse>` document. `charset` applies to text that declares none. A malformed
 /// multipart body is included unparsed.

@@ -279,7 +279,7 @@ public:
           memory(listener.context().limits().inFlight, &listener, socket, listener.m_abort,
                  reader.endsWithConnection() ? listener.m_settings.receiveTimeout
                                              : Socket::Timeout::zero(),
-                 MemoryClaim::Refusal::LosesMessage),
+                 MemoryReservation::Refusal::LosesMessage),
           buffer(listener.m_settings.bufferSize, Qt::Uninitialized)
     {}
 
@@ -287,16 +287,16 @@ public:
     SocketOutcome receive(Socket::Timeout timeout, const StopSignal &stop)
     {
         lastReceived = 0;
-        if (claimed)
-            claimed = memory.awaitMore(batchBytes + reader.pendingBytes());
-        if (!claimed)
+        if (reserved)
+            reserved = memory.awaitMore(batchBytes + reader.pendingBytes());
+        if (!reserved)
             return SocketOutcome::Failed;
         QByteArrayView received;
         const SocketOutcome outcome = socket.receive(buffer, received, timeout, stop);
         lastReceived = received.size();
         reader.feed(received);
-        claimed = memory.check();
-        return claimed ? outcome : SocketOutcome::Failed;
+        reserved = memory.check();
+        return reserved ? outcome : SocketOutcome::Failed;
     }
 
     // A sender may be idle for any time, so it is never replaced.
@@ -311,8 +311,8 @@ public:
     const SocketAddress local;
     const SocketAddress peer;
     FrameReader reader;
-    MemoryClaim memory;
-    Result<void> claimed; // A failure ends the connection.
+    MemoryReservation memory;
+    Result<void> reserved; // A failure ends the connection.
     qint64 batchBytes = 0; // Taken from `reader`, but not yet processed.
     QByteArray buffer;
     bool warnedOfIgnoredBytes = false;
@@ -561,12 +561,12 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
 {
     connection.markAsSender();
     RawMessage message = envelope(connection);
-    connection.claimed = connection.memory.admit(content.size());
-    if (connection.claimed && message.form != ContentForm::Binary) {
+    connection.reserved = connection.memory.admit(content.size());
+    if (connection.reserved && message.form != ContentForm::Binary) {
         content = m_charset.toUtf8(content);
-        connection.claimed = connection.memory.admit(content.size());
+        connection.reserved = connection.memory.admit(content.size());
     }
-    if (!connection.claimed)
+    if (!connection.reserved)
         return Next::Close;
     message.content = std::move(content);
     if (connection.reader.endsWithConnection() && connection.socket.wasCutOff())
@@ -608,8 +608,8 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
     options.onSplit = [&](qint64 unprocessedBytes) {
         connection.batchBytes = unprocessedBytes;
-        if (connection.claimed)
-            connection.claimed = connection.memory.hold(unprocessedBytes);
+        if (connection.reserved)
+            connection.reserved = connection.memory.hold(unprocessedBytes);
     };
     // A frame without end bytes may never end, so its messages cannot be held back.
     if (!connection.reader.endsWithConnection())
@@ -721,9 +721,9 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
     const QString unfinished = u"in the middle of a frame, after %1 bytes"_s.arg(
         reader.pendingBytes());
     reportIgnoredBytes(connection);
-    if (!connection.claimed)
-        failedInFrame(connection, connection.claimed.error().message + u"; connection closed"_s,
-                      connection.claimed.error().code);
+    if (!connection.reserved)
+        failedInFrame(connection, connection.reserved.error().message + u"; connection closed"_s,
+                      connection.reserved.error().code);
     else if (reader.isTooLong())
         failedInFrame(
             connection,

@@ -134,10 +134,10 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
             utf8Reply(500, mediaType, faultEnvelope(m_version, content.error())));
         return;
     }
-    if (const Result<void> claimed = exchange.memory().admit(
+    if (const Result<void> reserved = exchange.memory().admit(
             std::max(body->size(), content->size()));
-        !claimed) {
-        exchange.refuse(HttpRefusal::forMemory(claimed.error()));
+        !reserved) {
+        exchange.refuse(HttpRefusal::forMemory(reserved.error()));
         return;
     }
 

@@ -18,19 +18,20 @@ struct Peer
 {
     // Without a `listener`, it has its own.
     explicit Peer(InFlightBudget &budget, const void *listener = nullptr,
-                  MemoryClaim::Refusal refusal = MemoryClaim::Refusal::Possible)
-        : claim(&budget, listener ? listener : this, sockets.first, stop, {}, refusal)
+                  MemoryReservation::Refusal refusal = MemoryReservation::Refusal::Possible)
+        : reservation(&budget, listener ? listener : this, sockets.first, stop, {}, refusal)
     {}
     ~Peer() { stop.raise(); }
 
     void startAdmitting(qint64 bytes)
     {
-        pending = std::async(std::launch::async, [this, bytes] { return claim.admit(bytes); });
+        pending = std::async(std::launch::async,
+                             [this, bytes] { return reservation.admit(bytes); });
     }
 
     std::pair<Socket, Socket> sockets = Socket::connectedPair().value();
     StopSignal stop;
-    MemoryClaim claim;
+    MemoryReservation reservation;
     std::future<Result<void>> pending;
 };
 
@@ -45,16 +46,16 @@ private Q_SLOTS:
     {
         InFlightBudget budget(limit, 0ms, 1h);
         Peer first(budget), second(budget), third(budget);
-        QVERIFY(first.claim.admit(25 * MB));
-        QVERIFY(second.claim.admit(MemoryClaim::freeBytes));
+        QVERIFY(first.reservation.admit(25 * MB));
+        QVERIFY(second.reservation.admit(MemoryReservation::freeBytes));
         QCOMPARE(budget.usage().usedBytes, 100 * MB);
         second.startAdmitting(MB);
         third.startAdmitting(MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 2, pollTimeoutMs);
         third.stop.raise();
         QCOMPARE(third.pending.get().error().code, ErrorCode::Stopped);
-        QVERIFY(first.claim.check()); // An admitted message is never revoked.
-        first.claim.release();
+        QVERIFY(first.reservation.check()); // An admitted message is never revoked.
+        first.reservation.release();
         QVERIFY(second.pending.get());
         QCOMPARE(budget.usage().usedBytes, 4 * MB);
         QCOMPARE(budget.usage().refused, 0);
@@ -63,7 +64,7 @@ private Q_SLOTS:
     void refusesWhatCanNeverFit()
     {
         InFlightBudget budget(limit);
-        QCOMPARE(Peer(budget).claim.admit(25 * MB + 1).error().code, ErrorCode::Exhausted);
+        QCOMPARE(Peer(budget).reservation.admit(25 * MB + 1).error().code, ErrorCode::Exhausted);
         QCOMPARE(budget.usage().usedBytes, 0);
         QCOMPARE(budget.usage().refused, 1);
     }
@@ -73,7 +74,7 @@ private Q_SLOTS:
         std::atomic<qint64> bytes = 100 * MB;
         InFlightBudget budget([&] { return bytes.load(); }, 5s, 1h);
         Peer first(budget), second(budget);
-        QVERIFY(first.claim.admit(25 * MB));
+        QVERIFY(first.reservation.admit(25 * MB));
         second.startAdmitting(MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
         bytes = 104 * MB;
@@ -84,13 +85,13 @@ private Q_SLOTS:
     {
         InFlightBudget budget(limit, 1h, 1h);
         Peer older(budget), newer(budget);
-        QVERIFY(older.claim.awaitMore(24 * MB));
-        QVERIFY(newer.claim.awaitMore(24 * MB));
+        QVERIFY(older.reservation.awaitMore(24 * MB));
+        QVERIFY(newer.reservation.awaitMore(24 * MB));
         newer.startAdmitting(24 * MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
         older.startAdmitting(24 * MB);
         QCOMPARE(newer.pending.get().error().code, ErrorCode::Busy);
-        newer.claim.release();
+        newer.reservation.release();
         QVERIFY(older.pending.get());
     }
 
@@ -99,28 +100,28 @@ private Q_SLOTS:
     {
         InFlightBudget budget(limit, 1h, 0ms);
         Peer sending(budget), receiving(budget, this), next(budget, this), third(budget);
-        QVERIFY(sending.claim.admit(25 * MB));
-        QVERIFY(receiving.claim.awaitMore(10 * MB));
-        QVERIFY(receiving.claim.admit(20 * MB));
+        QVERIFY(sending.reservation.admit(25 * MB));
+        QVERIFY(receiving.reservation.awaitMore(10 * MB));
+        QVERIFY(receiving.reservation.admit(20 * MB));
         next.startAdmitting(MB);
         third.startAdmitting(6 * MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 2, pollTimeoutMs);
         QCOMPARE(budget.usage().usedBytes, 180 * MB);
-        receiving.claim.release();
+        receiving.reservation.release();
         QVERIFY(next.pending.get() && third.pending.get());
     }
 
     void peersThatCannotBeRefusedTakeTurns()
     {
         InFlightBudget budget(limit, 1h, 0ms);
-        constexpr auto loses = MemoryClaim::Refusal::LosesMessage;
+        constexpr auto loses = MemoryReservation::Refusal::LosesMessage;
         Peer older(budget, this, loses), newer(budget, this, loses);
-        QVERIFY(older.claim.awaitMore(24 * MB));
-        QVERIFY(newer.claim.awaitMore(24 * MB));
-        QVERIFY(older.claim.admit(24 * MB));
+        QVERIFY(older.reservation.awaitMore(24 * MB));
+        QVERIFY(newer.reservation.awaitMore(24 * MB));
+        QVERIFY(older.reservation.admit(24 * MB));
         newer.startAdmitting(24 * MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
-        older.claim.release();
+        older.reservation.release();
         QVERIFY(newer.pending.get());
         QCOMPARE(budget.usage().refused, 0);
     }
@@ -129,32 +130,32 @@ private Q_SLOTS:
     {
         InFlightBudget budget(limit);
         Peer first(budget, this), second(budget, this), third(budget, this), other(budget);
-        QVERIFY(first.claim.hold(30 * MB));
-        QVERIFY(second.claim.hold(30 * MB));
+        QVERIFY(first.reservation.hold(30 * MB));
+        QVERIFY(second.reservation.hold(30 * MB));
         third.startAdmitting(6 * MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
-        QVERIFY(other.claim.admit(10 * MB));
+        QVERIFY(other.reservation.admit(10 * MB));
     }
 
-    void revokesOnlyTheStalledClaimsThatAreInTheWay()
+    void revokesOnlyTheStalledReservationsThatAreInTheWay()
     {
         InFlightBudget budget(limit, 0ms, 1h);
         Peer small(budget), large(budget), busy(budget), waiting(budget);
-        QVERIFY(small.claim.awaitMore(5 * MB));
-        QVERIFY(large.claim.awaitMore(40 * MB));
-        QVERIFY(busy.claim.hold(50 * MB));
+        QVERIFY(small.reservation.awaitMore(5 * MB));
+        QVERIFY(large.reservation.awaitMore(40 * MB));
+        QVERIFY(busy.reservation.hold(50 * MB));
         waiting.startAdmitting(20 * MB);
         QTRY_COMPARE_WITH_TIMEOUT(budget.usage().waiting, 1, pollTimeoutMs);
-        QVERIFY(large.claim.check()); // That would not be enough.
+        QVERIFY(large.reservation.check()); // That would not be enough.
 
-        busy.claim.release();
+        busy.reservation.release();
         QByteArray buffer(1, '\0');
         QByteArrayView received;
         QVERIFY(large.sockets.first.receive(buffer, received, waitTimeout, large.stop)
                 == SocketOutcome::Closed);
-        QCOMPARE(large.claim.admit(1).error().code, ErrorCode::Busy);
+        QCOMPARE(large.reservation.admit(1).error().code, ErrorCode::Busy);
         QVERIFY(waiting.pending.get());
-        QVERIFY(small.claim.check());
+        QVERIFY(small.reservation.check());
     }
 
     void tricklingIsNoProgress()
@@ -162,10 +163,10 @@ private Q_SLOTS:
         InFlightBudget budget(limit, 100ms, 1h);
         Peer trickling(budget), waiting(budget);
         qint64 bytes = 90 * MB;
-        QVERIFY(trickling.claim.awaitMore(bytes));
+        QVERIFY(trickling.reservation.awaitMore(bytes));
         waiting.startAdmitting(10 * MB);
-        QTRY_VERIFY_WITH_TIMEOUT(!trickling.claim.awaitMore(bytes += 100), pollTimeoutMs);
-        trickling.claim.release();
+        QTRY_VERIFY_WITH_TIMEOUT(!trickling.reservation.awaitMore(bytes += 100), pollTimeoutMs);
+        trickling.reservation.release();
         QVERIFY(waiting.pending.get());
     }
 
