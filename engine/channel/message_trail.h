@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/check.h"
 #include "engine/base/ids.h"
 
 #include <memory>
@@ -10,8 +11,15 @@ namespace millrace {
 
 class Attempt;
 
-/// A message's stay in one channel, linked to the stay in the channel that routed it there and is
-/// waiting for the response. Immutable once shared. Its address identifies the stay.
+/// One link in a chain of routed messages. Each message that a channel is processing has a link.
+///
+/// **Example.** Channel A routes a message to B and waits for the response, and B routes it on to
+/// C. C's link points to B's through `previous`, and B's points to A's. If C now routes to A, which
+/// has only one processing thread, WaitGraph follows the links, sees that this very message holds
+/// A's only permit, and reports the deadlock. A queue ends the chain, because nobody waits for it.
+///
+/// A link is immutable once it is shared. Links are compared by address: the parallel destination
+/// chains of one message share a link, and therefore count as one holder of a permit.
 struct MessageTrail
 {
     ChannelId channelId;
@@ -19,6 +27,7 @@ struct MessageTrail
     int permitLimit = 0;
     std::stop_token halted = {}; ///< Requested when the channel is halted.
     std::shared_ptr<Attempt> attempt = {}; ///< Null unless the attempt is counted.
+    /// The link of the sender that is waiting for this message, or null.
     std::shared_ptr<const MessageTrail> previous = {};
     /// Set for a deploy or undeploy script, which any start or stop may be waiting for. A global
     /// script has no channel ID.
@@ -27,7 +36,16 @@ struct MessageTrail
     /// routes to can then respond without a sync, but must sync before effects of its own.
     bool defersSync = false;
 
-    /// Returns whether such a script is waiting for the message.
+    /// Checks this link and all earlier ones.
+    void checkInvariants() const
+    {
+        // A deploy or undeploy script is no message, so it begins a chain and needs no permit.
+        MILLRACE_CHECK(!isLifecycleScript || (!previous && permitLimit == 0 && !defersSync));
+        if (previous)
+            previous->checkInvariants();
+    }
+
+    /// Returns whether a deploy or undeploy script is waiting for the message.
     bool holdsUpLifecycleScript() const
     {
         return isLifecycleScript || (previous && previous->holdsUpLifecycleScript());

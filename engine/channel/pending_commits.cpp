@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/pending_commits.h"
 
+#include "engine/base/check.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/store_outage.h"
 
@@ -169,6 +170,8 @@ Result<void> PendingCommits::waitForAll()
 Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durability)
 {
     RETURN_IF_ERROR(waitForAll());
+    // Only this keeps the order, because the separate sequence knows nothing of earlier batches.
+    MILLRACE_CHECK(m_commits.empty() && !m_needsSync);
     PendingCommits separate(m_sequence->emptyCopy());
     separate.submit(std::move(batch), durability);
     return separate.waitForAll();
@@ -176,6 +179,8 @@ Result<void> PendingCommits::commitSeparately(WriteBatch batch, Durability durab
 
 void PendingCommits::add(const PendingCommits &other)
 {
+    // A commit can be repeated only by the sequence that has submitted it.
+    MILLRACE_CHECK(other.m_sequence == m_sequence);
     m_commits.insert(m_commits.end(), other.m_commits.begin(), other.m_commits.end());
     m_needsSync |= other.m_needsSync;
 }

@@ -11,14 +11,24 @@ namespace millrace {
 
 struct CompiledChannel;
 
-/// Tracks the commits of one message that have not been awaited yet. Processing overlaps with
-/// commits, but waitForAll() must succeed before any effect outside the process, such as a send or
-/// a reply. Within the process, waitUntilWritten() is enough, which saves the syncs in between.
+/// The batches of one message that have been submitted to the store, but not yet waited for. This
+/// lets the work on a message continue while its earlier results are being committed.
 ///
-/// Each batch is kept until it is committed. If the disk is full or the database is down, the
-/// commit is repeated, and the work that it records is not. See docs/reference/durability.md.
+/// **Example.** A channel transforms a message and sends it over TCP.
 ///
-/// Not thread-safe. Each chain has its own copy, and the commits of all copies keep their order.
+/// 1. It submits the raw message, runs the transformer without waiting, and submits the result.
+/// 2. Before it sends, it calls waitForAll(), so that the peer never has a message that a power
+///    failure could make the engine forget.
+/// 3. It submits the status SENT, and calls waitForAll() again before it replies to the sender. If
+///    the disk is full, that call blocks and submits the batch again until it is stored. The commit
+///    is repeated, but the send is not.
+///
+/// Call waitForAll() before any effect outside the process. For an effect inside it, such as
+/// routing to another channel, waitUntilWritten() is enough and saves a sync. See
+/// docs/reference/durability.md.
+///
+/// Not thread-safe. Each destination chain has its own copy. The copies share one sequence, so all
+/// batches of the message are committed in the order of their submission, also when repeated.
 class PendingCommits
 {
 public:
@@ -45,7 +55,7 @@ public:
     /// Waits for all tracked batches, then commits `batch` in the same way. Its failure does not
     /// affect the message's other commits.
     Result<void> commitSeparately(WriteBatch batch, Durability durability);
-    /// Also tracks the commits of `other`, which must belong to the same message.
+    /// Also tracks the commits of `other`, which must be a copy of this object.
     void add(const PendingCommits &other);
 
 private:

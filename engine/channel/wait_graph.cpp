@@ -10,6 +10,8 @@ WaitGraph::Wait::Wait(WaitGraph &graph, const MessageTrail *trail, For kind,
     : m_graph(graph), m_trail(trail), m_kind(kind), m_channels(std::move(channels)),
       m_scriptChannels(std::move(scriptChannels))
 {
+    if (m_trail)
+        m_trail->checkInvariants();
     const std::lock_guard lock(m_graph.m_mutex);
     m_graph.m_waits.push_back(this);
     m_closesCycle = m_graph.isInCycle(*this);
@@ -39,20 +41,20 @@ std::vector<const WaitGraph::Wait *> WaitGraph::Wait::blockersAmong(
     const std::list<const Wait *> &waits) const
 {
     std::vector<const Wait *> blockers;
-    std::set<const MessageTrail *> stays; // The parallel chains of a message share one permit.
+    std::set<const MessageTrail *> links; // The parallel chains of a message share one permit.
     for (const Wait *other : waits) {
         if (m_kind == For::Transition && awaitsScriptOf(*other))
             blockers.push_back(other);
-        for (const MessageTrail *stay = other->m_trail; stay; stay = stay->previous.get()) {
-            if (m_channels.contains(stay->channelId)
-                && (m_kind == For::Transition || stay->permitLimit > 0)) {
+        for (const MessageTrail *link = other->m_trail; link; link = link->previous.get()) {
+            if (m_channels.contains(link->channelId)
+                && (m_kind == For::Transition || link->permitLimit > 0)) {
                 blockers.push_back(other);
-                stays.insert(stay);
+                links.insert(link);
             }
         }
     }
-    if (m_kind == For::Permit && !stays.empty()
-        && int(stays.size()) < (*stays.begin())->permitLimit)
+    if (m_kind == For::Permit && !links.empty()
+        && int(links.size()) < (*links.begin())->permitLimit)
         blockers.clear();
     return blockers;
 }
@@ -87,10 +89,10 @@ bool WaitGraph::waitsForTransition(const ChannelId &id) const
 {
     const std::lock_guard lock(m_mutex);
     return std::ranges::any_of(m_waits, [&id](const Wait *wait) {
-        const MessageTrail *stay = wait->m_trail;
-        while (stay && stay->channelId != id)
-            stay = stay->previous.get();
-        return stay && wait->m_kind == Wait::For::Transition;
+        const MessageTrail *link = wait->m_trail;
+        while (link && link->channelId != id)
+            link = link->previous.get();
+        return link && wait->m_kind == Wait::For::Transition;
     });
 }
 

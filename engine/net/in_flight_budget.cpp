@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/in_flight_budget.h"
 
+#include "engine/base/check.h"
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -25,6 +26,22 @@ InFlightBudget::Usage InFlightBudget::usage() const
         usage.waiting += each->m_state == MemoryReservation::State::Waiting ? 1 : 0;
     }
     return usage;
+}
+
+void InFlightBudget::checkInvariants() const
+{
+    using State = MemoryReservation::State;
+    for (const MemoryReservation *each : m_reservations) {
+        MILLRACE_CHECK(each->m_held >= 0);
+        MILLRACE_CHECK(each->m_state != State::Waiting || each->m_wanted > each->m_held);
+        // A message that is being processed never loses its memory.
+        MILLRACE_CHECK(!each->m_isRevoked || each->m_state == State::Receiving);
+        // Only one reservation of each listener exceeds the limit.
+        const auto alsoExceeds = [each](const MemoryReservation *other) {
+            return other != each && other->m_listener == each->m_listener && other->m_exceedsBudget;
+        };
+        MILLRACE_CHECK(!each->m_exceedsBudget || std::ranges::none_of(m_reservations, alsoExceeds));
+    }
 }
 
 // Returns whether `reservation` could have what it wants if only the other reservations that count
@@ -70,12 +87,14 @@ void InFlightBudget::revokeStalledFor(const MemoryReservation &reservation, qint
             && (!largest || each->m_held > largest->m_held))
             largest = each;
     }
+    MILLRACE_CHECK(largest); // Otherwise leaving out the stalled ones could not have made room.
     largest->m_isRevoked = true;
     largest->m_socket.finishReceiving();
     ++m_refused;
 }
 
-// That is so if no waiting reservation could go on even after all the others have ended.
+// Returns whether `reservation` is the one that has to fail to end a deadlock. There is one if no
+// waiting reservation could go on even after all the others have ended.
 bool InFlightBudget::mustGiveUp(const MemoryReservation &reservation, qint64 limit) const
 {
     const Filter waits = [](auto &each) {
@@ -167,6 +186,7 @@ Result<void> MemoryReservation::change(qint64 bytes, qint64 factor, State state)
     m_held = m_wanted;
     m_state = state;
     m_since = Clock::now();
+    m_budget->checkInvariants();
     return {};
 }
 

@@ -12,16 +12,23 @@ namespace millrace {
 
 class MemoryReservation;
 
-/// Bounds the memory of the messages that all listeners are receiving and processing. Connections
-/// use it through a MemoryReservation. See docs/reference/resource_limits.md.
+/// Limits the memory of the large messages that all listeners are receiving and processing. Each
+/// connection takes its share with a MemoryReservation. See docs/reference/resource_limits.md.
 ///
-/// A reservation that does not fit waits. Reservations whose peers have stalled are revoked if that
-/// makes room for it, and if waiting reservations block each other, the newest that can be refused
-/// gives up. Apart from its largest reservation, one listener can take only half of the budget.
+/// **Example.** The limit is 100 MB. One listener is processing a message of 20 MB, for which it
+/// has reserved 80 MB, because processing makes copies. A message of 10 MB arrives on another
+/// listener and needs 40 MB. That connection stops reading until the first message is done.
 ///
-/// The reservations in the way may depend on the waiting one, as when a channel sends to another's
-/// port. So after a while, a listener that is processing nothing may exceed the budget with one
-/// reservation, until twice the budget is in use.
+/// Four rules keep a reservation from waiting forever:
+///
+/// - If a peer has stalled in the middle of a message, and its memory would make room, its
+///   reservation is revoked and its connection ends.
+/// - If the waiting reservations block each other, the newest one fails, provided that its protocol
+///   can tell the peer to try again.
+/// - Apart from its largest reservation, one listener gets only half of the limit.
+/// - The message in the way may itself be waiting, as when a channel sends to the port of another
+///   one. So after `maxWait`, a listener that is processing nothing may exceed the limit with one
+///   reservation, as long as no more than twice the limit is in use.
 ///
 /// Thread-safe. It must outlive its reservations.
 class InFlightBudget
@@ -55,6 +62,7 @@ private:
     enum class Fit { Yes, ExceedsShare, ExceedsLimit };
 
     // These require m_mutex.
+    void checkInvariants() const;
     Fit fit(const MemoryReservation &reservation, qint64 limit, const Filter &counts) const;
     void revokeStalledFor(const MemoryReservation &reservation, qint64 limit);
     bool mustGiveUp(const MemoryReservation &reservation, qint64 limit) const;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/check.h"
+
 #include <QtGlobal>
 
 #include <atomic>
@@ -12,12 +14,26 @@
 
 namespace millrace {
 
-/// Connects a ScriptThread to the caller that waits for it. The thread may use the caller's
-/// message, maps and services only while it holds the tether, and the caller may cut the tether
-/// only while nobody holds it. See "Abandoned scripts" in docs/internals/threading.md.
+/// Lets a caller safely give up on a script that cannot be interrupted.
 ///
-/// The tether is held except inside abandonable(). Holding a cut one throws std::bad_alloc, so the
-/// run unwinds as if its Budget had run out. Thread-safe unless noted.
+/// A script runs on a ScriptThread, but uses the message, maps and services of the caller that
+/// waits for it. If the caller goes on without the script, it destroys those objects. So the
+/// script's thread *holds* the tether whenever it might use them, and the caller can *cut* the
+/// tether only while nobody holds it. The thread holds it at all times, except inside
+/// abandonable().
+///
+/// **Example.** A transformer calls a Java method that never returns, and the user halts the
+/// channel.
+///
+/// 1. The Java call is inside abandonable(), so the tether is not held.
+/// 2. The caller waits for a second, calls cut(), reports that the script failed, and goes on.
+/// 3. If the Java method does return later, abandonable() cannot hold the tether again and throws
+///    std::bad_alloc. The run unwinds as if its Budget had run out, without touching the message.
+///
+/// Had the script been inside `channelMap.put()` at step 2, that function's Hold would have made
+/// cut() fail, and the caller would have tried again a moment later.
+///
+/// See "Abandoned scripts" in docs/internals/threading.md. Thread-safe unless noted.
 class Tether
 {
 public:
@@ -48,7 +64,12 @@ public:
     static Tether *current() { return s_current; }
     /// Returns whether the calling thread has been abandoned.
     static bool isCurrentCut() { return s_current && s_current->isCut(); }
-    void makeCurrent() { s_current = this; }
+    /// Makes this the tether of the calling thread, which must not have one yet.
+    void makeCurrent()
+    {
+        MILLRACE_CHECK(!s_current);
+        s_current = this;
+    }
 
     /// Returns the result of `work`, during which the thread may be abandoned, unless an outer Hold
     /// prevents it. Throws afterward if that has happened. Neither `work` nor the destructors of
@@ -72,9 +93,11 @@ public:
         return result;
     }
 
-    /// Cuts the tether for good, unless it is held. Returns whether it did.
+    /// Cuts the tether for good, unless it is held. Returns whether it did. Call it on the caller's
+    /// thread.
     bool cut()
     {
+        MILLRACE_CHECK(s_current != this);
         const std::lock_guard lock(m_cutting);
         if (int unheld = 0; !m_holds.compare_exchange_strong(unheld, cutHolds))
             return false;
@@ -101,8 +124,15 @@ private:
         const std::lock_guard waitForCut(m_cutting);
         throw std::bad_alloc();
     }
-    void release() { --m_holds; }
+    void release()
+    {
+        // Otherwise abandonable() was nested without a Hold in between, and the tether would seem
+        // to be cut while the caller is still waiting.
+        const int holds = m_holds--;
+        MILLRACE_CHECK(holds != 0);
+    }
 
+    // The number of holds, starting with the thread's own. Once cut, it stays far below zero.
     std::atomic<int> m_holds = 1;
     std::atomic<Clock::time_point> m_deadline = Clock::time_point::max();
     std::mutex m_cutting;

@@ -280,7 +280,8 @@ bool FieldMapping::canMapEach() const
 FieldMapping proposeMapping(const FieldDrag &source, const FieldDrag &target)
 {
     FieldMapping mapping{source, target};
-    // A segment is a thing of its own, like a contact. It is not another coding of one concept.
+    // A repeating segment such as NK1 fills only a top-level array such as `contact`, not a nested
+    // one such as `coding`.
     const auto depthOf = [](const FieldDrag &field) { return field.list.path.count(u'['); };
     // A field must not repeat what surrounds its own array, such as the entries of a Bundle.
     static const QRegularExpression item(uR"(\[\d+\]\[')"_s);

@@ -95,14 +95,18 @@ Journal::Suspension::Suspension(Journal &journal) : m_journal(journal)
 Journal::Suspension::~Suspension()
 {
     const Lock lock(m_journal.m_mutex);
+    // A row that was remembered in the meantime might have been deleted since.
+    for (const auto &[id, channel] : m_journal.m_channels)
+        MILLRACE_CHECK(channel.queued.empty());
     --m_journal.m_suspensions;
 }
 
 Journal::Journal(const QString &database, qint64 position, WriterPool &writers,
                  int busyAfterMessages)
     : m_path(journalPath(database)), m_writers(writers), m_busyAfterMessages(busyAfterMessages),
-      m_end(position), m_committedEnd(position), m_appliedEnd(position),
-      m_thread(&Journal::run, this)
+      m_end(position), m_committedEnd(position), m_appliedEnd(position), m_syncedEnd(position),
+      m_durableEnd(position), m_deferredEnd(position), m_removedEnd(position),
+      m_erasedEnd(position), m_thread(&Journal::run, this)
 {}
 
 Journal::~Journal()
@@ -168,16 +172,24 @@ Result<void> Journal::sync()
 
 void Journal::checkInvariants() const
 {
-    MILLRACE_CHECK(m_appliedEnd <= m_committedEnd && m_committedEnd <= m_end);
+    MILLRACE_CHECK(m_appliedEnd <= m_durableEnd && m_durableEnd <= m_committedEnd);
+    MILLRACE_CHECK(m_syncedEnd <= m_committedEnd && m_committedEnd <= m_end);
+    MILLRACE_CHECK(m_removedEnd <= m_end);
+    // A deferred batch is in the file, so the next sync covers it.
+    MILLRACE_CHECK(m_deferredEnd <= (m_waiting.empty() ? m_end : m_waiting.front()->start));
     MILLRACE_CHECK((m_committedEnd == m_end) == (m_waiting.empty() && m_written.empty()));
     // The file has every record that the database lacks.
     MILLRACE_CHECK(m_oldestNeeded ? m_end - *m_oldestNeeded <= journalBytes
                                   : m_appliedEnd == m_end);
+    // Erasing has not touched any of those records.
+    MILLRACE_CHECK(m_erasedEnd <= m_oldestNeeded.value_or(m_appliedEnd));
+    MILLRACE_CHECK(m_suspensions >= 0 && m_suspensions <= m_epoch);
 }
 
-// Alternating between the journal and the database is slower than either, so a batch that can never
-// be journaled keeps the channel's next messages out too. The result of a message that was queued
-// in the database does not, or a channel with a queue would never get here.
+// Decides whether `batch` goes to the journal. Alternating between the journal and the database is
+// slower than using either, so a batch that can never be journaled, such as one with an attachment,
+// also sends the channel's next messages to the database. The result of a message that was queued
+// in the database has no such effect, or else a channel with a queue would never use the journal.
 bool Journal::admits(Channel &channel, const WriteBatch &batch, Spooling spooling)
 {
     const bool continuesQueued = forgetQueued(channel, batch);
@@ -215,7 +227,8 @@ bool Journal::forgetQueued(Channel &channel, const WriteBatch &batch)
     return known > 0;
 }
 
-// A new message has a callback only if that hands it to the source queue.
+// Remembers the rows that this batch queues, so that their results can be journaled too. A new
+// message is in the source queue if its batch has a commit callback.
 void Journal::rememberQueued(const WriteBatch &batch)
 {
     auto &queued = m_channels[batch.channelId()].queued;

@@ -17,25 +17,36 @@ class VfsFile;
 class WriterPool;
 struct OpenChannel;
 
-/// Commits the batches of a busy store to a small file, and moves them to the SQLite database in
-/// bulk a moment later. A commit then costs one short write instead of a dozen pages, and each row
-/// is written once. See docs/reference/storage.md.
+/// A write-ahead log in front of the SQLite database, which a busy store uses. Committing a batch
+/// here costs one short write instead of a dozen database pages. The batches are *applied*, that is
+/// moved to the database, in bulk a moment later. See docs/reference/storage.md.
 ///
-/// It takes only what cannot fail later: the progress of a new message, for as long as nothing has
-/// been deleted since that message began. That includes its way through the queues, because the
-/// journal remembers the rows that it has queued. All else goes to the database, after what the
-/// journal holds for the same channel.
+/// **Example.** A TCP Listener in Production mode receives a message.
 ///
-/// The file is a ring, and a position counts its bytes across all laps. A record is appended in
-/// memory, written, committed, and finally applied to the database. It is committed once it and all
-/// records before it are written, and synced if they are durable. A waiting thread that finds no
-/// sync in progress writes and syncs for all others. Applying stores the position in the same
-/// transaction as the batches, so recovery replays exactly the records after it, and the ring may
-/// overwrite those before it.
+/// 1. submit() appends a record of the message to a list in memory.
+/// 2. The channel waits for the ticket, which writes the record to the file. The batch is now
+///    committed and survives a crash of the process. The channel has deferred its sync.
+/// 3. Before the channel sends or acknowledges the message, it calls sync(). From then on, the
+///    message also survives a power failure.
+/// 4. About 100 ms later, the journal's thread applies the batches of this message and of all
+/// others
+///    in one transaction, which also stores how far the journal has been applied. After a crash,
+///    recoverJournal() replays exactly the records after that position.
 ///
-/// A batch whose sync is deferred is committed once it is written. Recovery stops at the first
-/// missing record, so whatever follows such a batch in the file cannot survive without it. What
-/// follows it anywhere else, in the database or outside, has to wait for sync().
+/// **When the file is synced.** In sync(); when a thread waits for a Durable batch whose sync is
+/// not deferred; before a Durable batch goes to the database instead, if a deferred sync is
+/// outstanding; and otherwise within about 10 ms of such a batch, on the journal's thread. One
+/// waiting thread syncs for all the others. Deferring is safe because recovery stops at the first
+/// missing record, so a later record cannot survive without an earlier one.
+///
+/// **Which batches it takes.** The sender is told that a batch is stored before the database has
+/// seen it, so the journal takes only batches that the database cannot reject later. These record
+/// the progress of a message whose rows are known to exist: the message is new or was queued
+/// through the journal, and nothing has been deleted since; see m_epoch. Any other batch goes to
+/// the database, after the journal's earlier batches of that channel.
+///
+/// **Positions.** The file is a ring buffer of `journalBytes`. A position counts all bytes ever
+/// appended, so it only grows, and `position % journalBytes` is an offset in the file.
 ///
 /// Thread-safe. The destructor applies all batches; no call may overlap it.
 class Journal
@@ -64,9 +75,9 @@ public:
     /// Like apply(), from within a task of the writers.
     Result<void> apply(SqlConnection &connection);
 
-    /// Sends all batches to the database while it exists, and afterwards those of the messages that
-    /// have begun before. Lets apply() delete the file, which may hold content that is being
-    /// removed.
+    /// Bypasses the journal while the store deletes messages or changes a channel's tables. While
+    /// it exists, all batches go to the database. Messages that began earlier stay there afterward.
+    /// It also lets apply() delete the file, which may hold the content that is being removed.
     class Suspension
     {
     public:
@@ -133,17 +144,22 @@ private:
     // In the file. The first is durable and not yet synced; some of the others may be done.
     std::deque<std::shared_ptr<Entry>> m_written;
     Entries m_unapplied; // Committed to the file.
-    qint64 m_end; // The positions up to which records are appended, committed and applied.
-    qint64 m_committedEnd;
-    qint64 m_appliedEnd;
-    qint64 m_syncedEnd = 0; // The position that the last successful sync covered.
-    qint64 m_durableEnd = 0; // Everything before it is on disk, in the file or the database.
-    qint64 m_deferredEnd = 0; // The end of the last committed batch whose sync is deferred.
-    qint64 m_removedEnd = 0; // Content that has been removed may lie before it.
-    qint64 m_erasedEnd = 0; // The file has only zeros before it.
+    // Positions. checkInvariants() states their order.
+    qint64 m_end; // The end of the last appended record.
+    qint64 m_committedEnd; // All batches before it have been committed or have failed.
+    qint64 m_appliedEnd; // The database has all batches before it.
+    qint64 m_syncedEnd; // The position that the last successful sync covered.
+    qint64 m_durableEnd; // Everything before it is on disk, in the file or the database.
+    qint64 m_deferredEnd; // The end of the last committed batch whose sync is deferred.
+    qint64 m_removedEnd; // Records before it may hold content that a later batch has removed.
+    qint64 m_erasedEnd; // The records before it have been overwritten, with zeros if necessary.
     std::optional<qint64> m_oldestNeeded; // The ring is free before it. Unset without a file.
+    // Counts the suspensions so far. Each may have deleted messages or changed a channel's tables,
+    // so a series of batches may use the journal only in the epoch in which it began. For example,
+    // if the user removes message 7 while it is being sent, its result goes to the database, which
+    // can report that the message is gone.
     qint64 m_epoch = 0;
-    int m_suspensions = 0;
+    int m_suspensions = 0; // How many exist now.
     int m_streak = 0; // The number of messages in quick succession, in all channels.
     Clock::time_point m_lastMessage;
     Clock::time_point m_lastApplied;
