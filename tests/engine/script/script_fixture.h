@@ -85,30 +85,58 @@ struct ScriptFixture
     QString transformed(const std::vector<QByteArray> &steps, const QByteArray &text,
                         MessageForm form = MessageForm::Raw)
     {
-        FilterTransformerSource source{u"Source"_s, {}, {}, CodeContext::SourceFilterTransformer};
-        for (const QByteArray &script : steps)
-            source.steps.push_back(step(script));
-        const auto outcome = transform(source, text, form);
-        return outcome.value ? QString::fromUtf8(outcome.value->message)
-                             : QLatin1Char('<') + outcome.failure->message + QLatin1Char('>');
+        return outputOrError(runSteps(steps, text, form));
     }
-
     /// Runs `script` as a JavaScript Writer. Returns its response, or its error in angle brackets.
-    QString returned(const QByteArray &script)
+    QString returned(const QByteArray &script) { return outputOrError(runWriter(script)); }
+
+    /// Like transformed() and returned(), for scripts that have to fail. These return the message
+    /// of the failure, or "no failure". They never return output, which may look like an error.
+    QString transformerError(const std::vector<QByteArray> &steps, const QByteArray &text,
+                             MessageForm form = MessageForm::Raw)
     {
-        const auto id = pool->compileScript(u"Destination 1 'Lab'"_s, QString::fromUtf8(script));
-        if (!id)
-            return QLatin1Char('<') + id.error().message + QLatin1Char('>');
-        const auto outcome = pool->runWriter(*id, context);
-        return outcome.value ? QString::fromUtf8(outcome.value->response.message)
-                             : QLatin1Char('<') + outcome.failure->message + QLatin1Char('>');
+        return errorOf(runSteps(steps, text, form));
     }
+    QString writerError(const QByteArray &script) { return errorOf(runWriter(script)); }
 
     std::unique_ptr<ScriptPool> pool;
     ValueMap sourceMap, connectorMap, channelMap, responseMap, configurationMap;
     SharedMap globalChannelMap, globalMap;
     ConnectorMessage message;
     ScriptContext context;
+
+private:
+    Result<QByteArray> runSteps(const std::vector<QByteArray> &steps, const QByteArray &text,
+                                MessageForm form)
+    {
+        FilterTransformerSource source{u"Source"_s, {}, {}, CodeContext::SourceFilterTransformer};
+        for (const QByteArray &script : steps)
+            source.steps.push_back(step(script));
+        const auto outcome = transform(source, text, form);
+        if (!outcome.value)
+            return Error{ErrorCode::Script, outcome.failure->message};
+        return outcome.value->message;
+    }
+
+    Result<QByteArray> runWriter(const QByteArray &script)
+    {
+        const auto id = pool->compileScript(u"Destination 1 'Lab'"_s, QString::fromUtf8(script));
+        if (!id)
+            return id.error();
+        const auto outcome = pool->runWriter(*id, context);
+        if (!outcome.value)
+            return Error{ErrorCode::Script, outcome.failure->message};
+        return outcome.value->response.message;
+    }
+
+    static QString outputOrError(const Result<QByteArray> &result)
+    {
+        return result ? QString::fromUtf8(*result) : u"<%1>"_s.arg(result.error().message);
+    }
+    static QString errorOf(const Result<QByteArray> &result)
+    {
+        return result ? u"no failure"_s : result.error().message;
+    }
 };
 
 } // namespace millrace
