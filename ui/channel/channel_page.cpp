@@ -218,8 +218,7 @@ void ChannelPage::openSteps(MetaDataId connector, StepsPart part)
         {u"steps"_s, m_document->id(), {QString::number(connector), stepsPartName(part)}});
 }
 
-// Page shortcuts are window-wide, but these must apply only to the table: Delete and Alt+Down have
-// other meanings in a form.
+// The table is created on first use and has the shortcuts, so the menus get commands of their own.
 void ChannelPage::addDestinationCommands()
 {
     auto *add = new QAction(icon(u"plus"_s), tr("Add destination…"), this);

@@ -75,13 +75,17 @@ void CommandRegistry::showKey(QAction *action) const
 
 void CommandRegistry::setPageCommands(const QList<QAction *> &actions)
 {
+    const auto setScope = [](QAction *action, Qt::ShortcutContext scope) {
+        if (action->shortcutContext() != Qt::WidgetShortcut)
+            action->setShortcutContext(scope);
+    };
     for (QAction *action : pageCommands())
-        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+        setScope(action, Qt::WidgetWithChildrenShortcut);
     m_pageActions.clear();
     for (QAction *action : actions) {
         if (action->objectName().isEmpty() || action->isSeparator())
             continue;
-        action->setShortcutContext(Qt::WindowShortcut);
+        setScope(action, Qt::WindowShortcut);
         learn(action);
         m_pageActions << action;
     }

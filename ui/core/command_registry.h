@@ -42,6 +42,10 @@ public:
     void add(QAction *action);
     /// Replaces the commands of the current page. Their shortcuts are window-wide only while the
     /// page is current, so two pages side by side may use the same ones.
+    ///
+    /// A command that edits the selection of a list, such as Delete, must have the context
+    /// Qt::WidgetShortcut and be added to that list. Its key then works only while the list has the
+    /// focus.
     void setPageCommands(const QList<QAction *> &actions);
     QList<QAction *> pageCommands() const;
     /// Makes the shortcuts work in another window as well.

@@ -12,7 +12,6 @@
 #include "ui/widgets/mask_switch.h"
 
 #include <QInputDialog>
-#include <QKeyEvent>
 #include <QSettings>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -240,20 +239,6 @@ void ScriptWorkbench::setViewing(PreviewSession *session)
     m_viewed = session;
     if (session)
         session->addView();
-}
-
-// The page may use these keys for its list, but in here they belong to the focused widget.
-bool ScriptWorkbench::event(QEvent *event)
-{
-    if (event->type() == QEvent::ShortcutOverride) {
-        const auto *key = static_cast<QKeyEvent *>(event);
-        if (key->matches(QKeySequence::Copy) || key->matches(QKeySequence::Cut)
-            || key->matches(QKeySequence::Paste) || key->matches(QKeySequence::Delete)) {
-            event->accept();
-            return true;
-        }
-    }
-    return QWidget::event(event);
 }
 
 void ScriptWorkbench::showEvent(QShowEvent *event)

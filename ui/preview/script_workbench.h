@@ -44,7 +44,6 @@ public:
     PreviewPane *pane() const { return m_pane; }
 
 protected:
-    bool event(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 

@@ -32,7 +32,6 @@
 #include <QFileInfo>
 #include <QLabel>
 #include <QSettings>
-#include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
@@ -179,7 +178,10 @@ void CodeTemplatesPage::makeCommands()
                &CodeTemplatesPage::newLibrary);
     addCommand(command("duplicate"), tr("Duplicate"), u"copy"_s,
                &CodeTemplatesPage::duplicateCurrent);
-    addCommand(command("remove"), tr("Delete"), u"trash"_s, &CodeTemplatesPage::removeCurrent);
+    QAction *remove = addCommand(command("remove"), tr("Delete"), u"trash"_s,
+                                 &CodeTemplatesPage::removeCurrent);
+    remove->setShortcut(QKeySequence::Delete);
+    remove->setShortcutContext(Qt::WidgetShortcut);
     addCommand(command("import"), tr("Import…"), u"import"_s, &CodeTemplatesPage::chooseImport);
     addCommand(command("export"), tr("Export library…"), u"export"_s,
                &CodeTemplatesPage::chooseExport);
@@ -212,10 +214,6 @@ QWidget *CodeTemplatesPage::buildSide()
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tree->addActions(actions());
-    // A page command would take the Delete key from every other widget.
-    auto *removeByKey = new QShortcut(QKeySequence::Delete, m_tree);
-    removeByKey->setContext(Qt::WidgetShortcut);
-    connect(removeByKey, &QShortcut::activated, this, &CodeTemplatesPage::removeCurrent);
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &CodeTemplatesPage::showCurrent);
     layout->addWidget(header);

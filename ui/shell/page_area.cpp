@@ -178,7 +178,7 @@ void PageArea::stepTab(int step)
     const qsizetype at = open.indexOf(current());
     Page *next = open[(at + step + open.size()) % open.size()];
     m_panes->bringToFront(next);
-    next->setFocus(Qt::TabFocusReason);
+    takeFocus(next);
 }
 
 bool PageArea::hasOwnEdits(const Page *page, const QList<Page *> &among) const

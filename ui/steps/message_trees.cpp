@@ -26,6 +26,8 @@ MessageTrees::MessageTrees(Previews &previews, ChannelDocument &document, QWidge
     m_map->setShortcut(QKeySequence(u"Ctrl+L"_s));
     m_mapWithOptions->setObjectName(u"steps.mapWithOptions"_s);
     m_mapWithOptions->setShortcut(QKeySequence(u"Ctrl+Shift+L"_s));
+    for (QAction *command : commands())
+        command->setShortcutContext(Qt::WidgetShortcut);
     auto *sides = new QSplitter(this);
     sides->setChildrenCollapsible(false);
     for (SamplePane *pane : {m_inbound, m_outbound}) {

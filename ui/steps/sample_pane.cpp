@@ -352,6 +352,12 @@ QWidget *SamplePane::makeTree()
     return part;
 }
 
+void SamplePane::setFieldCommands(const QList<QAction *> &commands)
+{
+    m_fieldCommands = commands;
+    m_tree->addActions(commands);
+}
+
 void SamplePane::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);

@@ -50,7 +50,7 @@ public:
     /// tree takes only the values from it.
     void setPreviewed(const QByteArray &content);
     /// Adds commands to the context menu of the tree.
-    void setFieldCommands(const QList<QAction *> &commands) { m_fieldCommands = commands; }
+    void setFieldCommands(const QList<QAction *> &commands);
     /// Returns the selected field, if there is one.
     std::optional<FieldDrag> currentField() const;
     /// Like currentField(), but prefers SampleTreeModel::targetAt().
@@ -66,7 +66,7 @@ public:
     static QByteArray contentFor(const Message &message, const StepList &list, TemplateSide side);
 
 Q_SIGNALS:
-    /// The user wants `field` inserted into the step being edited.
+    /// The user wants `field` inserted at the caret of the step being edited.
     void insertRequested(const millrace::ui::FieldDrag &field);
     /// The user wants a new step for `field`.
     void stepRequested(const millrace::ui::FieldDrag &field);

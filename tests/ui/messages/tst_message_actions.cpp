@@ -124,6 +124,7 @@ private:
         click("resend");
         QVERIFY(waitForIdle());
     }
+    void focusTable();
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers);
     QString barText() const { return m_browser->messageActions()->bar()->text(); }
     QString meaning() const { return find<QLabel>("jobMeaning")->text(); }
@@ -170,6 +171,16 @@ void tst_MessageActions::clickLink(const QString &text)
     // waitForIdle() would wait for the job that the link may be meant to cancel.
     QTRY_VERIFY2_WITH_TIMEOUT(shown(), qPrintable(text), pollTimeoutMs);
     QTest::mouseClick(shown(), Qt::LeftButton);
+}
+
+// The offscreen platform activates the filter's completion popup, which a click would close.
+void tst_MessageActions::focusTable()
+{
+    if (QWidget *popup = QApplication::activePopupWidget())
+        popup->hide();
+    m_browser->activateWindow();
+    m_browser->table()->setFocus();
+    QTRY_VERIFY_WITH_TIMEOUT(m_browser->table()->hasFocus(), millrace::test::pollTimeoutMs);
 }
 
 void tst_MessageActions::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
@@ -546,7 +557,7 @@ void tst_MessageActions::deletesAllThatMatch()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
     QVERIFY(!model()->isLoading());
-    m_browser->table()->setFocus();
+    focusTable();
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
     QVERIFY2(find<QRadioButton>("which1")->text().contains(u"raw:FAM3 (1)"_s),
@@ -572,7 +583,7 @@ void tst_MessageActions::deletesOneQueueAndSaysSo()
     QVERIFY(waitForIdle());
     type(u"status:Q connector:\"To Billing\""_s);
     QVERIFY(waitForIdle());
-    m_browser->table()->setFocus();
+    focusTable();
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
     QVERIFY(waitForIdle());

@@ -383,6 +383,8 @@ void MessageBrowser::connectActions()
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
+    m_actions->action(Command::Delete)->setShortcutContext(Qt::WidgetShortcut);
+    m_table->addAction(m_actions->action(Command::Delete));
     more->setMenu(menu);
     QToolButton *reprocess = createIconButton(m_actions->action(Command::Reprocess));
     reprocess->setObjectName(u"reprocess"_s);
