@@ -6724,6 +6724,13 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::Caret</name>
+    <message>
+        <source>To insert this, first click where it should go, or drag it there.</source>
+        <translation>Zum Einfügen zuerst die Zielstelle anklicken oder den Eintrag dorthin ziehen.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::CertificateDialog</name>
     <message>
         <source>Alias</source>

@@ -19,6 +19,7 @@
 #include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/caret.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"
@@ -155,7 +156,10 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
         m_help->setField(spec);
         Q_EMIT fieldEntered();
     });
-    connect(m_help, &FieldHelp::variableChosen, m_form, &PropertyForm::insertVariable);
+    connect(m_help, &FieldHelp::variableChosen, this, [this](const QString &text) {
+        if (mayInsertAtCaret(m_form->currentField(), m_help))
+            m_form->insertVariable(text);
+    });
     connect(&document, &ChannelDocument::changed, this, &ConnectorPane::syncWithDocument);
 }
 

@@ -13,6 +13,7 @@
 #include "ui/forms/property_field.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/script_workbench.h"
+#include "ui/widgets/caret.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/saved_state.h"
 
@@ -135,7 +136,10 @@ void ConnectorTextPage::makeField(const PropertySpec &spec)
     m_field->show();
     connect(m_field, &PropertyField::edited, this, &ConnectorTextPage::commitEdit);
     connect(m_field, &PropertyField::left, m_document.get(), &ChannelDocument::endMerging);
-    connect(m_help, &FieldHelp::variableChosen, m_field, &PropertyField::insertVariable);
+    connect(m_help, &FieldHelp::variableChosen, m_field, [this](const QString &text) {
+        if (mayInsertAtCaret(m_field, m_help))
+            m_field->insertVariable(text);
+    });
 
     auto *editor = qobject_cast<ScriptEditor *>(m_field->editor());
     const bool isSource = m_connector == sourceMetaDataId;

@@ -69,8 +69,8 @@ ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent)
     addBox(rowLayout(this), m_box);
     adopt(m_box);
     connect(m_box, &QComboBox::activated, this, [this](int row) {
-        // An unknown stored value cannot be selected again.
-        if (row < int(spec().choices.size()))
+        // Closing the list on the same entry is no edit, even if the file omits the setting.
+        if (std::exchange(m_shownRow, row) != row)
             Q_EMIT edited();
     });
 }
@@ -84,6 +84,7 @@ void ChoiceField::read(const PropertyTree &properties)
         row = m_box->count() - 1;
     }
     m_box->setCurrentIndex(row);
+    m_shownRow = row;
     while (m_box->count() > int(spec().choices.size()) && m_box->count() - 1 != row)
         m_box->removeItem(m_box->count() - 1);
 }

@@ -42,6 +42,7 @@ public:
 
 private:
     QComboBox *m_box;
+    int m_shownRow = -1; ///< The row that was last read or chosen.
 };
 
 /// One toggle for each of the spec's choices.

@@ -9,6 +9,7 @@
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/caret.h"
 #include "ui/widgets/mask_switch.h"
 
 #include <QInputDialog>
@@ -377,7 +378,7 @@ void ScriptWorkbench::showReference()
         const int width = scaled(260, this);
         m_columns->setSizes({m_columns->width() - width, width});
         connect(m_reference, &ReferenceList::chosen, this, [this](const QString &code) {
-            if (!m_editor)
+            if (!mayInsertAtCaret(m_editor, m_reference))
                 return;
             m_editor->insertAtCaret(code);
             m_editor->setFocus();

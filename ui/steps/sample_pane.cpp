@@ -331,8 +331,12 @@ QWidget *SamplePane::makeTree()
     });
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &SamplePane::fieldChanged);
-    connect(m_tree, &QTreeView::activated, this,
-            [this] { Q_EMIT insertRequested(*currentField()); });
+    connect(m_tree, &QTreeView::activated, this, [this](const QModelIndex &index) {
+        // A double click on a branch only opens or closes it.
+        const QModelIndex row = m_proxy->mapToSource(index.siblingAtColumn(0));
+        if (!m_model->hasChildren(row))
+            Q_EMIT insertRequested(m_model->field(row));
+    });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &SamplePane::showTreeMenu);
     connect(m_stateLink, &LinkButton::clicked, this,
             [this] { m_menu->popup(m_stateLink->mapToGlobal(QPoint(0, m_stateLink->height()))); });

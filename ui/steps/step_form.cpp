@@ -11,6 +11,7 @@
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 
+#include <QApplication>
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
@@ -97,6 +98,10 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
     connect(m_script, &ScriptEditor::textEdited, this, &StepForm::scriptEdited);
     connect(m_script, &ScriptEditor::cursorMoved, this,
             [this](int line) { Q_EMIT lineChanged(line); });
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, const QWidget *focused) {
+        if (m_script->isAncestorOf(focused))
+            m_isScriptEntered = true;
+    });
     m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::typingPaused, this, [this] {
         flush();
@@ -130,6 +135,7 @@ void StepForm::build(StepKind kind)
     m_kind = kind;
     m_rows.clear();
     m_entered = nullptr;
+    m_isScriptEntered = m_script->hasFocus();
     auto *fields = new QWidget;
     fields->setBackgroundRole(QPalette::Base);
     m_grid = new QGridLayout(fields);
@@ -418,26 +424,36 @@ void StepForm::focusFirst()
         m_rows.front().input->setFocus();
 }
 
-bool StepForm::insertExpression(const QString &expression)
+void StepForm::goToField(const QByteArray &name)
 {
-    if (m_stack->currentWidget() == m_script) {
-        m_script->insertAtCaret(expression);
+    if (m_stack->currentWidget() == m_script && name == "script")
         m_script->setFocus();
-        return true;
-    }
-    if (m_entered && m_entered->insertExpression(expression)) {
-        m_entered->setFocus();
-        return true;
-    }
-    // Fall back to the first input that needs an expression.
     for (const Row &row : m_rows) {
-        const bool isBlank = step() && step()->value(row.input->field().path).trimmed().isEmpty();
-        if (isBlank && row.input->insertExpression(expression)) {
+        const QByteArray &path = row.input->field().path;
+        if (path != name || row.input->isHidden())
+            continue;
+        if (!row.input->isAncestorOf(QApplication::focusWidget()))
             row.input->setFocus();
-            return true;
-        }
+        m_area->ensureWidgetVisible(row.input);
     }
-    return false;
+}
+
+QWidget *StepForm::enteredEditor() const
+{
+    if (!step())
+        return nullptr;
+    if (m_stack->currentWidget() == m_script)
+        return m_isScriptEntered ? m_script : nullptr;
+    return dynamic_cast<ExpressionInput *>(m_entered);
+}
+
+void StepForm::insertExpression(const QString &expression)
+{
+    if (m_stack->currentWidget() == m_script)
+        m_script->insertAtCaret(expression);
+    else
+        static_cast<ExpressionInput *>(m_entered)->insertExpression(expression);
+    enteredEditor()->setFocus();
 }
 
 void StepForm::goToLine(int line)

@@ -50,9 +50,13 @@ public:
     ScriptEditor *scriptEditor() const { return m_script; }
     /// Moves the script editor's caret to `line`, counted from 1.
     void goToLine(int line);
-    /// Inserts `expression` at the current or most recent caret. Returns false if no input accepts
-    /// expressions.
-    bool insertExpression(const QString &expression);
+    /// Focuses the input for the step's element `name`, if there is one, and scrolls to it.
+    void goToField(const QByteArray &name);
+    /// Returns the editor of this step that last had the focus. Null if none has had it, or if that
+    /// one takes no expression.
+    QWidget *enteredEditor() const;
+    /// Inserts `expression` at the caret of enteredEditor(), which must not be null.
+    void insertExpression(const QString &expression);
     /// Sets the code templates whose functions are offered for completion.
     void setCodeTemplates(std::vector<CodeTemplate> templates);
     /// Sets the channel's validation results. The form shows those that concern its fields.
@@ -101,6 +105,7 @@ private:
     StepKind m_kind = StepKind::Unknown;
     std::vector<Row> m_rows;
     StepInput *m_entered = nullptr; ///< The input that last had the focus.
+    bool m_isScriptEntered = false; ///< Whether it has had the focus for this step.
     QStackedLayout *m_stack;
     QScrollArea *m_area;
     QGridLayout *m_grid = nullptr;

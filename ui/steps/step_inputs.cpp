@@ -241,10 +241,9 @@ void ExpressionInput::write(PropertyTree &step) const
     step.set(field().path, m_text->toPlainText().toUtf8());
 }
 
-bool ExpressionInput::insertExpression(const QString &expression)
+void ExpressionInput::insertExpression(const QString &expression)
 {
     m_text->insertPlainText(expression);
-    return true;
 }
 
 ChoiceInput::ChoiceInput(StepField stepField, QWidget *parent)

@@ -33,8 +33,6 @@ public:
     void setInvalid(bool isInvalid);
     /// Returns whether the user is in the middle of an entry.
     virtual bool isTyping() const;
-    /// Inserts JavaScript at the caret. Returns false if this input does not accept expressions.
-    virtual bool insertExpression(const QString &) { return false; }
 
 Q_SIGNALS:
     /// The user changed the value. Emitted for each keystroke.
@@ -106,7 +104,8 @@ public:
     ExpressionInput(StepField field, QWidget *parent);
     void read(const PropertyTree &step, const ChannelConfig &channel) override;
     void write(PropertyTree &step) const override;
-    bool insertExpression(const QString &expression) override;
+    /// Inserts `expression` at the caret.
+    void insertExpression(const QString &expression);
 
 private:
     ExpressionEdit *m_text;

@@ -15,6 +15,7 @@
 #include "ui/steps/step_preview.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/caret.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
@@ -190,7 +191,8 @@ void StepsPage::connectPanes()
     });
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     for (SamplePane *pane : {m_trees->inbound(), m_trees->outbound()}) {
-        connect(pane, &SamplePane::insertRequested, this, &StepsPage::insertField);
+        connect(pane, &SamplePane::insertRequested, this,
+                [this, pane](const FieldDrag &field) { insertField(field, pane->tree()); });
         connect(pane, &SamplePane::stepRequested, this,
                 [this](const FieldDrag &field) { m_steps->addForField(field); });
         connect(pane, &SamplePane::fieldChanged, this, [this, pane] {
@@ -346,13 +348,11 @@ void StepsPage::save()
     m_document->save();
 }
 
-void StepsPage::insertField(const FieldDrag &field)
+void StepsPage::insertField(const FieldDrag &field, QWidget *tree)
 {
-    const StepPath path = m_steps->current();
-    if (path.empty()
-        || !m_step->form()->insertExpression(
-            expressionIn(field, enclosingIterators(m_document->tree(), m_list, path))))
-        m_steps->addForField(field);
+    if (mayInsertAtCaret(m_step->form()->enteredEditor(), tree))
+        m_step->form()->insertExpression(expressionIn(
+            field, enclosingIterators(m_document->tree(), m_list, m_steps->current())));
 }
 
 void StepsPage::check()

@@ -73,7 +73,7 @@ private:
     void documentChanged();
     void flush();
     void showProblems();
-    void insertField(const FieldDrag &field);
+    void insertField(const FieldDrag &field, QWidget *tree);
     void check();
     void setStatusText(const QString &text);
 

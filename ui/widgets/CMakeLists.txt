@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         millrace_model
         millrace_ui_theme
     SOURCES
+        caret.cpp
         cell_delegates.cpp
         revision_text.cpp
         elided_label.cpp

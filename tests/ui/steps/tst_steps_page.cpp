@@ -669,14 +669,18 @@ private Q_SLOTS:
         tree->setFocus();
         tree->setCurrentIndex(field({1, 2, 0}, TemplateSide::Outbound));
         QVERIFY2(m_page->statusText().contains(u"PID.3.1"_s), qPrintable(m_page->statusText()));
-        QTest::keyClick(tree, Qt::Key_Return); // nothing to insert into: a step of its own
+        QTest::keyClick(tree, Qt::Key_Return); // There is nothing to insert into.
+        QCOMPARE(view()->model()->rowCount(), 0);
+        const std::unique_ptr<QMimeData> data(tree->model()->mimeData({tree->currentIndex()}));
+        QVERIFY(drop(view()->viewport(), QPoint(20, 20), *data, Qt::CopyAction));
         QCOMPARE(stepKind(element(sourceTransformer, {0}).name), StepKind::MessageBuilder);
         QCOMPARE(element(sourceTransformer, {0}).string("messageSegment"),
                  u"tmp['PID']['PID.3'][0]['PID.3.1']"_s);
         tree = treeOf(TemplateSide::Inbound);
         setTemplate(sample);
         tree->setCurrentIndex(field({1, 2, 0}));
-        QTest::keyClick(tree, Qt::Key_Return); // into the mapping, which is blank
+        find("step.mapping")->setFocus();
+        QTest::keyClick(tree, Qt::Key_Return);
         QCOMPARE(element(sourceTransformer, {0}).string("mapping"),
                  u"XMLList(msg['PID']['PID.3'][0])['PID.3.1'].toString()"_s);
     }
