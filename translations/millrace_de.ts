@@ -9118,10 +9118,6 @@
         <translation>Datentyp</translation>
     </message>
     <message>
-        <source>Changing the type resets its properties to the defaults.</source>
-        <translation>Ein anderer Typ beginnt mit seinen Standardeinstellungen.</translation>
-    </message>
-    <message>
         <source>Apply to</source>
         <translation>Übertragen auf</translation>
     </message>
@@ -9164,6 +9160,10 @@
     <message>
         <source>Response outbound</source>
         <translation>Antwort ausgehend</translation>
+    </message>
+    <message>
+        <source>Later entries of the same type change with it, unless a step or a template decides their type.</source>
+        <translation>Spätere Einträge desselben Typs ändern sich mit, sofern kein Schritt und keine Vorlage ihren Typ bestimmt.</translation>
     </message>
 </context>
 <context>
@@ -17310,6 +17310,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Imported.</source>
         <translation>Importiert.</translation>
+    </message>
+    <message>
+        <source>No steps: the outbound template replaces the message.</source>
+        <translation>Keine Schritte: Die ausgehende Vorlage ersetzt die Nachricht.</translation>
+    </message>
+    <message>
+        <source>No steps, but the message is read as %1 and written as %2.</source>
+        <translation>Keine Schritte, aber die Nachricht wird als %1 gelesen und als %2 geschrieben.</translation>
+    </message>
+    <message>
+        <source>No steps, but the data type&apos;s properties may change the message.</source>
+        <translation>Keine Schritte, aber die Eigenschaften des Datentyps können die Nachricht ändern.</translation>
     </message>
 </context>
 <context>

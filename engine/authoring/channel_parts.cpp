@@ -74,8 +74,17 @@ void alignInboundTypes(PartImport &result)
     PropertyTree properties = *source->child("outboundProperties");
     properties.name = "inboundProperties";
     for (PropertyTree &destination : result.document.child("destinationConnectors")->children) {
-        if (destination.trimmed("transformer/inboundDataType") == type)
+        const QString before = destination.trimmed("transformer/inboundDataType");
+        if (before == type)
             continue;
+        // A transformer that did nothing must not start to convert the message.
+        const PropertyTree *steps = destination.find("transformer/elements");
+        if (destination.trimmed("transformer/outboundDataType") == before
+            && destination.trimmed("transformer/outboundTemplate").isEmpty()
+            && (!steps || steps->children.empty())) {
+            destination.set("transformer/outboundDataType", type.toUtf8());
+            putChild(*destination.child("transformer"), *source->child("outboundProperties"));
+        }
         destination.set("transformer/inboundDataType", type.toUtf8());
         putChild(*destination.child("transformer"), properties);
         result.notes << u"The inbound data type of \"%1\" is now %2, to match the source."_s.arg(

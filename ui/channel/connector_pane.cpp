@@ -14,6 +14,7 @@
 #include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
+#include "ui/document/data_type_edits.h"
 #include "ui/forms/field_help.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
@@ -252,19 +253,17 @@ void ConnectorPane::rebuild()
     }
     if (connector->isSource())
         groups.push_back(incomingGroup(*connector, m_dataTypes));
-    m_form->setAfterEdit([this, type](PropertyTree &element, const PropertySpec &spec) {
-        if (type && spec.key.startsWith(propertiesPrefix)) {
-            if (PropertyTree *properties = element.child("properties")) {
-                updateOptionalElements(*type, *properties, spec.key.mid(propertiesPrefix.size()));
-                authoring::updateDependentSettings(*type, spec.key.mid(propertiesPrefix.size()),
-                                                   *properties);
-            }
+    m_form->setAfterEdit([this, type](PropertyTree &document, const PropertySpec &spec) {
+        PropertyTree *properties = connectorElement(document, m_id)->child("properties");
+        if (type && properties && spec.key.startsWith(propertiesPrefix)) {
+            const QByteArray key = spec.key.mid(propertiesPrefix.size());
+            updateOptionalElements(*type, *properties, key);
+            authoring::updateDependentSettings(*type, key, *properties);
+            recallOptionalElements(document, m_id, *type, config()->properties);
+        } else if (spec.key == dataTypeKey) {
+            completeDataTypeChange(document, {m_id}, TemplateSide::Inbound,
+                                   config()->transformer.inbound.name);
         }
-        if (spec.key != dataTypeKey)
-            return;
-        if (const DataTypeDescription *dataType = findDataType(m_dataTypes,
-                                                               element.trimmed(dataTypeKey)))
-            setDataType(*element.child("transformer"), DataSide::Inbound, *dataType);
     });
     m_form->setApplies([type](const PropertyTree &element, const PropertySpec &spec) {
         const PropertyTree *properties = element.child("properties");
@@ -370,11 +369,7 @@ void ConnectorPane::changeType(int row)
             return; // The user has moved on.
         [[maybe_unused]] const auto done = m_document.edit(
             tr("Change connector type to %1").arg(type->transportName),
-            [&](PropertyTree &document) {
-                setConnectorType(document, id, *type, before);
-                if (PropertyTree *element = connectorElement(document, id); element && port)
-                    element->set(propertiesPrefix + listenerPortKey, QByteArray::number(*port));
-            });
+            [&](PropertyTree &document) { setConnectorType(document, id, *type, before, port); });
         Q_ASSERT(done.ok());
     };
     const auto portSpec = std::ranges::find(type->properties, listenerPortKey, &PropertySpec::key);

@@ -5,6 +5,7 @@
 #include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
+#include "ui/document/data_type_edits.h"
 #include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/menu_button.h"
@@ -72,12 +73,9 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &c
     layout->addLayout(footer);
     connect(m_list, &QListWidget::currentRowChanged, this, &DataTypesDialog::showTypeSlot);
     connect(&document, &ChannelDocument::changed, this, &DataTypesDialog::syncWithDocument);
-    m_form->setAfterEdit([this](PropertyTree &transformer, const PropertySpec &spec) {
-        const bool isIn = m_shown.isInbound();
-        if (spec.key != (isIn ? "inboundDataType" : "outboundDataType"))
-            return;
-        if (const DataTypeDescription *type = findDataType(m_types, transformer.trimmed(spec.key)))
-            setDataType(transformer, isIn ? DataSide::Inbound : DataSide::Outbound, *type);
+    m_form->setAfterEdit([this](PropertyTree &tree, const PropertySpec &spec) {
+        if (spec.key == (m_shown.isInbound() ? "inboundDataType" : "outboundDataType"))
+            completeDataTypeChange(tree, m_shown.list(), m_shown.side(), typeName(m_shown));
     });
     fill();
     m_list->setCurrentRow(0);
@@ -122,12 +120,10 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
     const auto apply = [&](PropertyTree &document) {
         const PropertyTree original = *m_shown.transformerIn(document);
         for (const DataTypeSlot &slot : m_typeSlots) {
-            PropertyTree *transformer = slot.transformerIn(document);
-            if (!transformer || !isTarget(slot))
+            if (!slot.transformerIn(document) || !isTarget(slot))
                 continue;
-            if (typeName(slot) != type->name)
-                setDataType(*transformer, slot.isInbound() ? DataSide::Inbound : DataSide::Outbound,
-                            *type);
+            setTransformerDataType(document, slot.list(), slot.side(), *type);
+            PropertyTree *transformer = slot.transformerIn(document);
             for (const PropertySpec &spec : relevant(*type, m_shown)) {
                 const QByteArray from = m_shown.propertiesPrefix() + spec.key;
                 const QByteArray to = slot.propertiesPrefix() + spec.key;
@@ -159,11 +155,16 @@ QString DataTypesDialog::typeName(const DataTypeSlot &subpath) const
     return {};
 }
 
-void DataTypesDialog::select(MetaDataId connector, Part part)
+void DataTypesDialog::select(const StepList &list, TemplateSide side, const QByteArray &key)
 {
-    const auto found = std::ranges::find(m_typeSlots, DataTypeSlot{connector, part});
-    if (found != m_typeSlots.end())
-        m_list->setCurrentRow(int(found - m_typeSlots.begin()));
+    const auto found = std::ranges::find_if(m_typeSlots, [&](const DataTypeSlot &slot) {
+        return slot.connector == list.connector && slot.side() == side
+            && slot.isResponse() == (list.part == StepPart::ResponseTransformer);
+    });
+    if (found == m_typeSlots.end())
+        return;
+    m_list->setCurrentRow(int(found - m_typeSlots.begin()));
+    m_form->goTo(key);
 }
 
 void DataTypesDialog::fill()
@@ -241,11 +242,13 @@ void DataTypesDialog::showTypeSlot()
     m_shown = m_typeSlots[size_t(row)];
     m_shownType = typeName(m_shown);
     const bool isIn = m_shown.isInbound();
-    PropertySpec choice{.key = isIn ? "inboundDataType" : "outboundDataType",
-                        .kind = PropertyKind::Choice,
-                        .defaultValue = "HL7V2",
-                        .label = tr("Data type"),
-                        .help = tr("Changing the type resets its properties to the defaults.")};
+    PropertySpec choice{
+        .key = isIn ? "inboundDataType" : "outboundDataType",
+        .kind = PropertyKind::Choice,
+        .defaultValue = "HL7V2",
+        .label = tr("Data type"),
+        .help = tr("Later entries of the same type change with it, unless a step or a "
+                   "template decides their type.")};
     for (const DataTypeDescription &type : m_types)
         choice.choices.push_back({type.name.toUtf8(), type.label});
     std::vector<FormGroup> groups{{{}, FormColumn::Left, {choice}}};

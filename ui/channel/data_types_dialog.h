@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/data_types.h"
+#include "ui/document/step_edits.h"
 
 #include <QDialog>
 
@@ -31,17 +32,27 @@ public:
     DataTypesDialog(ChannelDocument &document, const ChannelList &channels,
                     QWidget *parent = nullptr);
 
-    enum class Part { In, Out, ResponseIn, ResponseOut };
-    /// Selects the entry for one data type of a connector, if it has that one.
-    void select(MetaDataId connector, Part part);
+    /// Selects the entry for one data type of `list`, if there is one, and focuses the field for
+    /// `key`, a path below the transformer.
+    void select(const StepList &list, TemplateSide side, const QByteArray &key = {});
 
 private:
+    enum class Part { In, Out, ResponseIn, ResponseOut };
     struct DataTypeSlot
     {
         MetaDataId connector = sourceMetaDataId;
         Part part = Part::In;
         bool isInbound() const { return part == Part::In || part == Part::ResponseIn; }
         bool isResponse() const { return part == Part::ResponseIn || part == Part::ResponseOut; }
+        StepList list() const
+        {
+            return {connector,
+                    isResponse() ? StepPart::ResponseTransformer : StepPart::Transformer};
+        }
+        TemplateSide side() const
+        {
+            return isInbound() ? TemplateSide::Inbound : TemplateSide::Outbound;
+        }
         QByteArray propertiesPrefix() const
         {
             return isInbound() ? "inboundProperties/" : "outboundProperties/";

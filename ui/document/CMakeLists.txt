@@ -11,8 +11,10 @@ millrace_add_module(millrace_ui_document AUTOMOC
         channel_document.cpp
         channel_documents.cpp
         channel_edits.cpp
+        data_type_edits.cpp
         iterator_indexes.cpp
         step_edits.cpp
         step_kinds.cpp
         tree_change.cpp
+        type_memory.cpp
 )

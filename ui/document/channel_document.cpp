@@ -15,15 +15,22 @@ namespace millrace::ui {
 class ChannelDocument::EditCommand : public QUndoCommand
 {
 public:
-    EditCommand(ChannelDocument &document, const QString &text, TreeChange change, QString mergeKey)
+    EditCommand(ChannelDocument &document, const QString &text, TreeChange change,
+                TypeMemory memory, QString mergeKey)
         : QUndoCommand(text), m_document(document), m_change(std::move(change)),
+          m_memoryBefore(document.m_typeMemory), m_memoryAfter(std::move(memory)),
           m_mergeKey(std::move(mergeKey)), m_round(document.m_mergeRound)
     {}
 
-    void redo() override { m_document.apply(m_change, m_change.after); }
+    void redo() override
+    {
+        m_document.m_typeMemory = m_memoryAfter;
+        m_document.apply(m_change, m_change.after);
+    }
     void undo() override
     {
         m_document.endMerging();
+        m_document.m_typeMemory = m_memoryBefore;
         m_document.apply(m_change, m_change.before);
     }
     int id() const override { return m_mergeKey.isEmpty() ? -1 : 1; }
@@ -40,6 +47,7 @@ public:
         elementAt(m_change.after,
                   {otherPath.begin() + std::ptrdiff_t(path.size()), otherPath.end()}) =
             other->m_change.after;
+        m_memoryAfter = other->m_memoryAfter;
         setObsolete(m_change.before == m_change.after); // The edits canceled out.
         return true;
     }
@@ -47,6 +55,8 @@ public:
 private:
     ChannelDocument &m_document;
     TreeChange m_change;
+    const TypeMemory m_memoryBefore;
+    TypeMemory m_memoryAfter;
     const QString m_mergeKey;
     const int m_round;
 };
@@ -70,13 +80,15 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
                                    const QString &mergeKey)
 {
     PropertyTree edited = m_channel.document;
+    m_typeMemory.attachTo(edited);
     change(edited);
+    TypeMemory memory = TypeMemory::takeFrom(edited);
     std::optional<TreeChange> made = difference(m_channel.document, edited);
     if (!made)
         return {};
     ASSIGN_OR_RETURN(ChannelConfig read, authoring::readChannel(std::move(edited)));
     m_edited = std::move(read); // Saves redo() from parsing the channel again.
-    m_undoStack.push(new EditCommand(*this, text, std::move(*made), mergeKey));
+    m_undoStack.push(new EditCommand(*this, text, std::move(*made), std::move(memory), mergeKey));
     return {};
 }
 
@@ -135,6 +147,8 @@ void ChannelDocument::save()
                       m_baseRevision = stored->revision;
                   }
                   m_saved = saved;
+                  if (m_saved == tree())
+                      m_typeMemory = {};
                   updateModified(); // There may have been edits during the save.
                   if (savesAgain && isModified())
                       save();
@@ -165,6 +179,7 @@ void ChannelDocument::compareWithStored()
     }
     m_channel = std::move(*combined);
     m_baseRevision = stored->revision;
+    m_typeMemory = {};
     m_undoStack.clear(); // Its steps would take back the other change too.
     Q_EMIT changed();
     updateModified();
@@ -179,6 +194,7 @@ void ChannelDocument::reload()
     m_stored = m_channel.document;
     m_saved = m_stored;
     m_baseRevision = m_channel.revision;
+    m_typeMemory = {};
     m_undoStack.clear();
     Q_EMIT changed();
     updateModified();

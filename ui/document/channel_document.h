@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "ui/document/type_memory.h"
 
 #include <QObject>
 #include <QUndoStack>
@@ -39,7 +40,8 @@ public:
     /// A function that modifies the channel's tree.
     using Change = std::function<void(PropertyTree &document)>;
     /// Applies `change` as one undo step labeled `text`. Consecutive steps with the same nonempty
-    /// `mergeKey` are merged, and a change without effect adds no step.
+    /// `mergeKey` are merged, and a change without effect adds no step. While it runs, the tree
+    /// also contains the TypeMemory, which lasts until the channel is saved.
     ///
     /// Fails with Invalid, leaving the document unchanged, if the result cannot be parsed as a
     /// channel.
@@ -97,6 +99,7 @@ private:
     PropertyTree m_stored; ///< The last known stored version.
     PropertyTree m_saved; ///< The baseline for isModified().
     int m_baseRevision; ///< The one that was last loaded or saved here.
+    TypeMemory m_typeMemory; ///< Belongs to the present tree, so undo restores it too.
     QUndoStack m_undoStack;
     std::optional<ChannelConfig> m_edited; ///< Passed from edit() to its undo command.
     int m_mergeRound = 0;

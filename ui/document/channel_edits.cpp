@@ -4,12 +4,17 @@
 #include "engine/base/literals.h"
 #include "engine/model/java_settings.h"
 #include "engine/settings/property_values.h"
+#include "ui/document/type_memory.h"
 
 #include <algorithm>
 
 namespace millrace::ui {
 
 namespace {
+
+// The parts of <properties> that several connector types have.
+const char *const sharedParts[] = {"sourceConnectorProperties", "destinationConnectorProperties",
+                                   "pollConnectorProperties", "listenerConnectorProperties"};
 
 std::vector<PropertyTree> *destinationElements(PropertyTree &document)
 {
@@ -79,6 +84,59 @@ QByteArray initialValue(const ConnectorTypeInfo &type, const PropertySpec &spec)
     return spec.defaultValue;
 }
 
+// Returns the default properties of `type`, with the customized ones of `old` that it shares.
+PropertyTree convertedProperties(const PropertyTree &old, const ConnectorTypeInfo &type,
+                                 const ConnectorTypeInfo *before)
+{
+    PropertyTree properties = defaultProperties(type);
+    for (const char *shared : sharedParts) {
+        PropertyTree *target = properties.child(shared);
+        const PropertyTree *kept = old.child(shared);
+        if (target && kept)
+            *target = *kept;
+    }
+    // Changing the type must not turn off TLS or authentication if both types have them.
+    for (const OptionalElement &optional : type.optionalElements) {
+        if (const PropertyTree *kept = old.find(optional.path)) {
+            made(properties, optional.path) = *kept;
+            updateOptionalElements(type, properties, optional.whenKey);
+        }
+    }
+    // Carry over only customized values, because defaults such as the response differ between
+    // types.
+    for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
+        const auto same = std::ranges::find(type.properties, spec.key, &PropertySpec::key);
+        if (same != type.properties.end() && !isOptionalSetting(type, *same)
+            && old.value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
+            properties.set(same->key, initialValue(type, *same));
+    }
+    return properties;
+}
+
+// Copies the shared settings that the user has changed between `then` and `now` to the recalled
+// `properties` of `type`. Like any change of the type, this never turns off TLS or authentication.
+void copySharedEdits(const PropertyTree &then, const PropertyTree &now,
+                     const ConnectorTypeInfo &type, PropertyTree &properties)
+{
+    for (const char *shared : sharedParts) {
+        if (then.child(shared) && now.child(shared) && properties.child(shared))
+            copyChangedChildren(*then.child(shared), *now.child(shared), *properties.child(shared));
+    }
+    for (const OptionalElement &optional : type.optionalElements) {
+        const PropertyTree *before = then.find(optional.path);
+        const PropertyTree *edited = now.find(optional.path);
+        if (!edited || (before && *before == *edited))
+            continue;
+        // A choice, such as the authentication type, has only one of its elements at a time.
+        const auto choice = std::ranges::find(type.properties, optional.whenKey,
+                                              &PropertySpec::key);
+        if (choice != type.properties.end() && choice->kind == PropertyKind::ElementChoice)
+            setPropertyValue(*choice, properties, edited->name);
+        made(properties, optional.path) = *edited;
+        updateOptionalElements(type, properties, optional.whenKey);
+    }
+}
+
 } // namespace
 
 PropertyTree defaultProperties(const ConnectorTypeInfo &type)
@@ -91,8 +149,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     }
     for (const OptionalElement &optional : type.optionalElements)
         updateOptionalElements(type, properties, optional.whenKey);
-    for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties",
-                               "pollConnectorProperties", "listenerConnectorProperties"}) {
+    for (const char *shared : sharedParts) {
         if (PropertyTree *part = properties.child(shared))
             part->attributes = {{"version", fileVersion}};
     }
@@ -116,42 +173,50 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
 }
 
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
-                      const ConnectorTypeInfo *before)
+                      const ConnectorTypeInfo *before, std::optional<int> port)
 {
     PropertyTree *connector = connectorElement(document, metaDataId);
     if (!connector)
         return;
-    PropertyTree properties = defaultProperties(type);
-    if (PropertyTree *old = connector->child("properties")) {
-        for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties",
-                                   "pollConnectorProperties", "listenerConnectorProperties"}) {
-            PropertyTree *target = properties.child(shared);
-            const PropertyTree *kept = old->child(shared);
-            if (target && kept)
-                *target = *kept;
-        }
-        // Changing the type must not turn off TLS or authentication if both types have them.
-        for (const OptionalElement &optional : type.optionalElements) {
-            if (const PropertyTree *kept = old->find(optional.path)) {
-                made(properties, optional.path) = *kept;
-                updateOptionalElements(type, properties, optional.whenKey);
-            }
-        }
-        // Carry over only customized values, because defaults such as the response differ between
-        // types.
-        for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
-            const auto same = std::find_if(
-                type.properties.begin(), type.properties.end(),
-                [&](const PropertySpec &other) { return other.key == spec.key; });
-            if (same != type.properties.end() && !isOptionalSetting(type, *same)
-                && old->value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
-                properties.set(same->key, initialValue(type, *same));
-        }
-        *old = std::move(properties);
+    const PropertyTree old = made(*connector, "properties");
+    const QByteArray oldName = connector->value("transportName").trimmed();
+    const QByteArray name = type.transportName.toUtf8();
+    const PropertyTree unedited = recall(*connector, "unedited").value_or(old);
+    std::optional<PropertyTree> properties = name == oldName ? std::nullopt
+                                                             : recall(*connector, name);
+    if (properties) {
+        copySharedEdits(unedited, old, type, *properties);
     } else {
-        connector->children.push_back(std::move(properties));
+        properties = convertedProperties(old, type, before);
+        if (port)
+            properties->set("listenerConnectorProperties/port", QByteArray::number(*port));
     }
-    connector->set("transportName", type.transportName.toUtf8());
+    remember(document, *connector, oldName, old);
+    remember(document, *connector, "unedited", *properties);
+    *connector->child("properties") = std::move(*properties);
+    connector->set("transportName", name);
+}
+
+void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
+                            const ConnectorTypeInfo &type, const PropertyTree &before)
+{
+    PropertyTree *connector = connectorElement(document, metaDataId);
+    if (!connector)
+        return;
+    for (const OptionalElement &optional : type.optionalElements) {
+        const auto keyOf = [&optional](const PropertyTree *element) {
+            return element ? QByteArray(optional.path + ' ' + element->attribute("class"))
+                           : QByteArray();
+        };
+        const PropertyTree *old = before.find(optional.path);
+        PropertyTree *now = connector->find(QByteArray("properties/" + optional.path));
+        if (keyOf(old) == keyOf(now))
+            continue;
+        if (const auto earlier = now ? recall(*connector, keyOf(now)) : std::nullopt)
+            *now = *earlier;
+        if (old)
+            remember(document, *connector, keyOf(old), *old);
+    }
 }
 
 void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type)
@@ -264,6 +329,14 @@ void setDependencies(PropertyTree &document, const std::vector<ChannelId> &ids)
 void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig &handler)
 {
     PropertyTree &element = made(document, "properties/attachmentProperties");
+    if (const QByteArray before = element.value("type").trimmed();
+        before != handler.type.toUtf8()) {
+        remember(document, document, "attachments " + before, element);
+        if (const auto earlier = recall(document, "attachments " + handler.type.toUtf8())) {
+            element = *earlier;
+            return;
+        }
+    }
     element.set("className", handler.className.toUtf8());
     element.set("type", handler.type.toUtf8());
     PropertyTree &entries = made(element, "properties");

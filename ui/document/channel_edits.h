@@ -9,19 +9,29 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 
+#include <optional>
+
 namespace millrace::ui {
 
 /// Returns the properties element of a new connector. It has the default values, except that it
 /// listens on loopback only and sends the encoded message.
 PropertyTree defaultProperties(const ConnectorTypeInfo &type);
-/// Changes the connector's type. Customized settings that both types share are kept; the others get
-/// their defaults. `before` is the current type, or null if that is unsupported.
+/// Changes the connector's type. Customized settings that both types share are kept. The others are
+/// as they were when the connector last had this type (see TypeMemory), or get their defaults.
+/// `before` is the current type, or null if that is unsupported. A listener whose settings are not
+/// recalled gets `port`, if that is set.
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
-                      const ConnectorTypeInfo *before);
+                      const ConnectorTypeInfo *before, std::optional<int> port = {});
+/// Completes an edit of a connector's settings, which were `before`. The edit may have removed or
+/// added optional elements, as by choosing another authentication type. Those that were removed
+/// are remembered, and those that return get their earlier content.
+void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
+                            const ConnectorTypeInfo &type, const PropertyTree &before);
 
 /// One side of a transformer.
 enum class DataSide { Inbound, Outbound };
 /// Sets a data type, with default settings, on a `<transformer>` or `<responseTransformer>`.
+/// For an edit by the user, see setTransformerDataType().
 void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type);
 
 /// Appends a destination that uses the source's outbound data type and the channel's resources.
@@ -37,6 +47,8 @@ void moveDestination(PropertyTree &document, MetaDataId metaDataId, int row);
 void setMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns);
 /// Replaces the list of channels that this one depends on.
 void setDependencies(PropertyTree &document, const std::vector<ChannelId> &ids);
+/// Replaces the attachment handler. If the type changes to one that the channel had before, its
+/// earlier properties are used instead; see TypeMemory.
 void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig &handler);
 
 /// Returns an unused destination name derived from `base`, such as "Destination 2".

@@ -5,6 +5,7 @@
 #include "engine/model/script_elements.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/iterator_indexes.h"
+#include "ui/document/type_memory.h"
 
 #include <QCoreApplication>
 
@@ -180,6 +181,19 @@ StepPath takeMark(PropertyTree &list)
         }
     }
     return {};
+}
+
+// The elements that all types of rules and steps have.
+const QByteArrayList commonProperties{"name", "sequenceNumber", "enabled", "operator"};
+
+bool hasSameSettings(PropertyTree first, PropertyTree second)
+{
+    for (PropertyTree *step : {&first, &second}) {
+        std::erase_if(step->children, [](const PropertyTree &child) {
+            return commonProperties.contains(child.name);
+        });
+    }
+    return first == second;
 }
 
 struct StepEditsTr
@@ -407,19 +421,50 @@ void setRuleJoin(PropertyTree &document, const StepList &list, const StepPath &p
         setOperator(*step, join == RuleJoin::Or ? "OR" : "AND");
 }
 
-void setStepKind(PropertyTree &document, const StepList &list, const StepPath &path, StepKind kind)
+void setStepKind(PropertyTree &document, const StepList &list, const StepPath &path, StepKind kind,
+                 const std::optional<QByteArray> &script)
 {
     PropertyTree *step = stepElement(document, list, path);
     if (!step || kind == StepKind::Unknown || stepKind(step->name) == kind)
         return;
+    PropertyTree old = *step;
+    takeMemory(old);
+    const std::optional<PropertyTree> unedited = recall(*step, "unedited");
     PropertyTree changed = newStep(kind, list.part);
-    for (PropertyTree &property : changed.children) {
-        const PropertyTree *old = step->child(property.name);
-        if (old && property.children.empty())
-            property = *old;
+    if (const std::optional<PropertyTree> earlier = recall(*step, changed.name)) {
+        changed = *earlier;
+        copyChangedChildren(unedited.value_or(old), old, changed);
+        for (const QByteArray &name : commonProperties) {
+            if (old.child(name))
+                changed.set(name, old.value(name));
+        }
+        const QByteArray sequence = changed.value("sequenceNumber");
+        if (PropertyTree *children = childList(changed);
+            children && sequence != earlier->value("sequenceNumber")) {
+            sort(*children);
+            number(*children, sequence + "-");
+        }
+    } else {
+        for (PropertyTree &property : changed.children) {
+            if (const PropertyTree *same = old.child(property.name);
+                same && property.children.empty())
+                property = *same;
+        }
+        if (kind == StepKind::JavaScript && script)
+            changed.set("script", *script);
     }
-    if (const PropertyTree *join = step->child("operator"))
+    if (const PropertyTree *join = old.child("operator"))
         setOperator(changed, join->text);
+    else
+        normalizeOperator(changed, true);
+
+    // A type that was only looked at is not remembered, so that a script that was generated from a
+    // Mapper is generated again after the Mapper has changed.
+    if (!unedited || recall(*step, old.name) || !hasSameSettings(*unedited, old))
+        remember(document, *step, old.name, old);
+    remember(document, *step, "unedited", changed);
+    for (PropertyTree &memory : takeMemory(*step))
+        changed.children.push_back(std::move(memory));
     *step = std::move(changed);
 }
 
@@ -465,13 +510,9 @@ Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart 
 void setMessageTemplate(PropertyTree &document, const StepList &list, TemplateSide side,
                         const QByteArray &content)
 {
-    StepList holder = list;
-    if (holder.part == StepPart::Filter)
-        holder.part = StepPart::Transformer;
-    if (!listElement(document, holder))
+    PropertyTree *transformer = transformerElement(document, list);
+    if (!transformer)
         return;
-    PropertyTree *transformer =
-        connectorElement(document, holder.connector)->child(partName(holder.part));
     const QByteArray name = side == TemplateSide::Inbound ? "inboundTemplate" : "outboundTemplate";
     PropertyTree *element = transformer->child(name);
     if (!element) {
@@ -484,32 +525,12 @@ void setMessageTemplate(PropertyTree &document, const StepList &list, TemplateSi
     element->text = content.toBase64();
 }
 
-void setTransformerDataType(PropertyTree &document, const StepList &list, TemplateSide side,
-                            const DataTypeDescription &type)
+PropertyTree *transformerElement(PropertyTree &document, const StepList &list)
 {
-    const StepList holder{list.connector,
-                          list.part == StepPart::Filter ? StepPart::Transformer : list.part};
-    if (!listElement(document, holder))
-        return;
-    PropertyTree &transformer =
-        *connectorElement(document, list.connector)->child(partName(holder.part));
-    const bool isInbound = side == TemplateSide::Inbound;
-    const QString before = transformer.trimmed(isInbound ? "inboundDataType" : "outboundDataType");
-    if (before == type.name)
-        return;
-    setDataType(transformer, isInbound ? DataSide::Inbound : DataSide::Outbound, type);
-    // Without an outbound template, the output is `msg`, which has the inbound type.
-    if (isInbound && transformer.trimmed("outboundDataType") == before
-        && transformer.trimmed("outboundTemplate").isEmpty())
-        return setTransformerDataType(document, holder, TemplateSide::Outbound, type);
-    const PropertyTree *destinations = document.child("destinationConnectors");
-    if (isInbound || list.connector != sourceMetaDataId || !destinations)
-        return;
-    for (const PropertyTree &destination : destinations->children) {
-        if (destination.trimmed("transformer/inboundDataType") == before)
-            setTransformerDataType(document, {MetaDataId(destination.number("metaDataId", 0))},
-                                   TemplateSide::Inbound, type);
-    }
+    const StepPart part = list.part == StepPart::Filter ? StepPart::Transformer : list.part;
+    return listElement(document, {list.connector, part})
+        ? connectorElement(document, list.connector)->child(partName(part))
+        : nullptr;
 }
 
 } // namespace millrace::ui

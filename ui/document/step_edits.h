@@ -13,6 +13,7 @@
 #include "ui/document/step_kinds.h"
 
 #include <compare>
+#include <optional>
 
 namespace millrace::ui {
 
@@ -73,8 +74,11 @@ void renameStep(PropertyTree &document, const StepList &list, const StepPath &pa
                 const QString &name);
 /// Sets a rule's operator. The first rule of a list has none.
 void setRuleJoin(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join);
-/// Changes a step's type, keeping its name, position and the properties that both types share.
-void setStepKind(PropertyTree &document, const StepList &list, const StepPath &path, StepKind kind);
+/// Changes a step's type, keeping its name, position and the properties that both types share. The
+/// others are as they were when the step last had this type (see TypeMemory), or get their
+/// defaults. `script` is the default for a JavaScript step.
+void setStepKind(PropertyTree &document, const StepList &list, const StepPath &path, StepKind kind,
+                 const std::optional<QByteArray> &script = {});
 
 /// Serializes the steps as an OIE XML list.
 QByteArray copySteps(const PropertyTree &document, const StepList &list,
@@ -88,9 +92,8 @@ enum class TemplateSide { Inbound, Outbound };
 /// Sets a message template. A filter shares the templates of its transformer.
 void setMessageTemplate(PropertyTree &document, const StepList &list, TemplateSide side,
                         const QByteArray &content);
-/// Sets a data type of the list's transformer. Destinations that read the source's outbound type
-/// follow it.
-void setTransformerDataType(PropertyTree &document, const StepList &list, TemplateSide side,
-                            const DataTypeDescription &type);
+/// Returns the `<transformer>` or `<responseTransformer>` that has the data types and templates of
+/// `list`, creating it if needed. Returns null if the connector cannot have it.
+PropertyTree *transformerElement(PropertyTree &document, const StepList &list);
 
 } // namespace millrace::ui

@@ -122,7 +122,7 @@ void PropertyForm::commitEdit(FormRow &row)
                 return;
             field.write(*properties);
             if (m_afterEdit)
-                m_afterEdit(*properties, field.spec());
+                m_afterEdit(document, field.spec());
         },
         u"field:%1:%2"_s.arg(m_subject, QString::fromUtf8(field.spec().key)));
     m_edited = nullptr;

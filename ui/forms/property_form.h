@@ -53,8 +53,9 @@ public:
     bool insertVariable(const QString &text);
     /// Returns the edited element, or null if it no longer exists.
     const PropertyTree *properties() const;
-    /// Updates dependent properties in the same undo step as a field's edit.
-    using AfterEdit = std::function<void(PropertyTree &properties, const PropertySpec &spec)>;
+    /// Updates dependent settings in the same undo step as a field's edit. `document` has the new
+    /// value, and the ChannelDocument still has the old one.
+    using AfterEdit = std::function<void(PropertyTree &document, const PropertySpec &spec)>;
     void setAfterEdit(AfterEdit afterEdit) { m_afterEdit = std::move(afterEdit); }
     /// Returns whether a setting has an effect with the given values.
     using Applies = std::function<bool(const PropertyTree &properties, const PropertySpec &spec)>;

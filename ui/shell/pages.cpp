@@ -340,13 +340,8 @@ Page *makeSteps(const NavigationTarget &location, const PageContext &context, QW
     QObject::connect(page, &StepsPage::dataTypesRequested, page,
                      [page, edited = document.get(),
                       &channels = context.channels](const StepList &list, TemplateSide side) {
-                         using enum DataTypesDialog::Part;
-                         const bool isInbound = side == TemplateSide::Inbound;
-                         const bool isResponse = list.part == StepPart::ResponseTransformer;
                          auto *dialog = new DataTypesDialog(*edited, channels, page);
-                         dialog->select(list.connector,
-                                        isResponse ? (isInbound ? ResponseIn : ResponseOut)
-                                                   : (isInbound ? In : Out));
+                         dialog->select(list, side);
                          dialog->open();
                      });
     return page;

@@ -5,6 +5,7 @@
 #include "engine/authoring/json_paths.h"
 #include "engine/base/literals.h"
 #include "ui/document/channel_edits.h"
+#include "ui/document/data_type_edits.h"
 #include "ui/hl7/hl7_codes.h"
 #include "ui/steps/step_text.h"
 

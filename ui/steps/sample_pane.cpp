@@ -6,6 +6,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/fhir/definitions.h"
 #include "ui/core/message_text.h"
+#include "ui/document/data_type_edits.h"
 #include "ui/messages/viewer/code_spans.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/preview/preview_input.h"

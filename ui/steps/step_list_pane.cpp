@@ -4,6 +4,7 @@
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/theme/fonts.h"
@@ -54,6 +55,41 @@ StepPath nearest(const PropertyTree &document, const StepList &list, StepPath pa
             path.pop_back();
     }
     return path;
+}
+
+// Returns whether a property that affects how messages are read or written has been changed.
+bool hasCustomFormat(const DataTypeConfig &config, const char *group)
+{
+    const std::vector<DataTypeDescription> &types = authoring::dataTypes();
+    const auto type = std::ranges::find(types, config.name, &DataTypeDescription::name);
+    return type != types.end()
+        && std::ranges::any_of(type->properties, [&](const PropertySpec &spec) {
+               return spec.key.startsWith(group)
+                   && config.properties.value(spec.key, spec.defaultValue) != spec.defaultValue;
+           });
+}
+
+// Says what happens to a message if `list` has no rules or steps.
+QString emptyListText(const ChannelConfig &channel, const StepList &list)
+{
+    if (list.part == StepPart::Filter)
+        return StepListPane::tr("No rules: every message is accepted.");
+    TransformerConfig transformer;
+    if (const ConnectorConfig *connector = channel.connector(list.connector)) {
+        transformer = list.part == StepPart::Transformer
+            ? connector->transformer
+            : connector->responseTransformer.value_or(TransformerConfig());
+    }
+    if (!transformer.outboundTemplate.trimmed().isEmpty())
+        return StepListPane::tr("No steps: the outbound template replaces the message.");
+    if (transformer.inbound.name != transformer.outbound.name) {
+        return StepListPane::tr("No steps, but the message is read as %1 and written as %2.")
+            .arg(dataTypeLabel(transformer.inbound.name), dataTypeLabel(transformer.outbound.name));
+    }
+    if (hasCustomFormat(transformer.inbound, "serializationProperties/")
+        || hasCustomFormat(transformer.outbound, "deserializationProperties/"))
+        return StepListPane::tr("No steps, but the data type's properties may change the message.");
+    return StepListPane::tr("No steps: the message passes through unchanged.");
 }
 
 } // namespace
@@ -271,8 +307,6 @@ void StepListPane::setList(const StepList &list)
     m_list = list;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
-    m_emptyText->setText(isFilter ? tr("No rules: every message is accepted.")
-                                  : tr("No steps: the message passes through unchanged."));
     m_emptyLink->setText(isFilter ? tr("Add a rule") : tr("Add a step"));
     m_emptyLink->setAccessibleName(m_emptyLink->text());
     m_join->setVisible(isFilter);
@@ -315,6 +349,8 @@ void StepListPane::refresh()
     const bool isEmpty = m_model->rowCount() == 0;
     m_title->setText(u"<b>%1</b>&nbsp; %2"_s.arg(
         m_list.part == StepPart::Filter ? tr("Rules") : tr("Steps"), grouped(m_model->rowCount())));
+    if (isEmpty)
+        m_emptyText->setText(emptyListText(m_document.channel(), m_list));
     m_emptyText->setVisible(isEmpty);
     m_emptyLink->setVisible(isEmpty);
     placeEmptyState();

@@ -206,9 +206,7 @@ void StepPane::changeKind()
     m_document.endMerging();
     [[maybe_unused]] const auto done = m_document.edit(
         tr("Change to %1").arg(stepKindName(kind)), [&](PropertyTree &tree) {
-            setStepKind(tree, m_list, m_path, kind);
-            if (kind == StepKind::JavaScript && script.ok())
-                stepElement(tree, m_list, m_path)->set("script", *script);
+            setStepKind(tree, m_list, m_path, kind, script ? std::optional(*script) : std::nullopt);
         });
 }
 

@@ -5,6 +5,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
+#include "ui/document/data_type_edits.h"
 #include "ui/steps/fhir_tree.h"
 #include "ui/steps/field_mapping.h"
 
