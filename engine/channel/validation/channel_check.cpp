@@ -198,6 +198,48 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
     }
 }
 
+// Without a step or a template, the outbound type writes what the inbound type has read. That is a
+// conversion if one side is XML, or Raw, which may hold anything. Otherwise the names of one
+// format's elements end up in the other: "a,b" as Delimited becomes "delimited|row|column1a|..." as
+// HL7.
+bool garblesMessages(const TransformerConfig &transformer)
+{
+    const QString &inbound = transformer.inbound.name;
+    const QString &outbound = transformer.outbound.name;
+    const auto mayChangeMessage = [](const ScriptElement &step) {
+        return step.enabled && !step.className.endsWith(".MapperStep")
+            && !step.className.endsWith(".DestinationSetFilterStep");
+    };
+    if (inbound == outbound || inbound == u"RAW" || outbound == u"RAW"
+        || !transformer.outboundTemplate.trimmed().isEmpty()
+        || std::ranges::any_of(transformer.steps, mayChangeMessage))
+        return false;
+    const auto isXml = [](const QString &type) { return type == u"XML" || type == u"HL7V3"; };
+    return inbound == u"JSON" || outbound == u"JSON" || (!isXml(inbound) && !isXml(outbound));
+}
+
+void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
+{
+    const auto check = [&report](const TransformerConfig &transformer,
+                                 const ProblemLocation &location, const QString &where) {
+        if (!garblesMessages(transformer))
+            return;
+        report.warning(ProblemKind::DataType, location, where,
+                       u"the inbound data type is %1 and the outbound one is %2, but no step or "
+                       "template converts the content, so it will be garbled or fail. Set the "
+                       "outbound data type to %1, or add an outbound template."_s.arg(
+                           transformer.inbound.name, transformer.outbound.name));
+    };
+    for (const ConnectorConfig *connector : runningConnectors(config)) {
+        const QString where = describeConnector(*connector);
+        check(connector->transformer, {connector->metaDataId, ProblemPart::Transformer}, where);
+        if (connector->responseTransformer)
+            check(*connector->responseTransformer,
+                  {connector->metaDataId, ProblemPart::ResponseTransformer},
+                  u"Response of "_s + where);
+    }
+}
+
 } // namespace
 
 ProblemLocation ConnectorResource::location() const
@@ -283,6 +325,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     std::vector<ChannelProblem> problems = buildChannel(config, services, map).problems;
     ProblemReport outside;
     checkExternalResources(config, services.connectors, validation, outside);
+    checkDataTypePairs(config, outside);
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation)})
