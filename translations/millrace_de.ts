@@ -12172,14 +12172,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>beenden</translation>
     </message>
     <message>
-        <source>Undo the last change</source>
-        <translation>Die letzte Änderung zurücknehmen</translation>
-    </message>
-    <message>
-        <source>Redo the last undone change</source>
-        <translation>Erneut ausführen</translation>
-    </message>
-    <message>
         <source>Problems</source>
         <translation>Probleme</translation>
     </message>
@@ -18880,6 +18872,25 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>AS4 transfers</source>
         <translation>AS4-Übertragungen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::UndoCommands</name>
+    <message>
+        <source>Undo the last change</source>
+        <translation>Die letzte Änderung zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Redo the last undone change</source>
+        <translation>Erneut ausführen</translation>
+    </message>
+    <message>
+        <source>Undone: %1</source>
+        <translation>Rückgängig gemacht: %1</translation>
+    </message>
+    <message>
+        <source>Redone: %1</source>
+        <translation>Wiederhergestellt: %1</translation>
     </message>
 </context>
 <context>

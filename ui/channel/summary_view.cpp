@@ -527,6 +527,7 @@ void SummaryView::goTo(const QString &item)
         {QLatin1String("dependencies"), m_dependencies},
         {QLatin1String("libraries"), m_libraries},
         {QLatin1String("java"), m_java},
+        {QLatin1String("metaDataColumns"), m_columns},
         {QLatin1String("resources"), m_resources}};
     for (const auto &[name, widget] : others) {
         if (item != name)

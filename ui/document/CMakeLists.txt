@@ -8,6 +8,7 @@ millrace_add_module(millrace_ui_document AUTOMOC
         millrace_settings
         Qt6::Widgets
     SOURCES
+        change_location.cpp
         channel_document.cpp
         channel_documents.cpp
         channel_edits.cpp

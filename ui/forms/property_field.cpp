@@ -11,8 +11,6 @@
 
 #include <QComboBox>
 #include <QFocusEvent>
-#include <QLineEdit>
-#include <QPlainTextEdit>
 
 #include <QLayout>
 #include <algorithm>
@@ -76,9 +74,7 @@ bool PropertyField::eventFilter(QObject *watched, QEvent *event)
         event->ignore();
         return true;
     }
-    const bool isText = qobject_cast<QLineEdit *>(watched)
-        || qobject_cast<QPlainTextEdit *>(watched);
-    return (isText && forwardUndoShortcut(event)) || QWidget::eventFilter(watched, event);
+    return forwardUndoShortcut(event) || QWidget::eventFilter(watched, event);
 }
 
 PropertyField *makePropertyField(const PropertySpec &spec,

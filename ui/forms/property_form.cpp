@@ -6,6 +6,7 @@
 #include "ui/forms/form_section.h"
 #include "ui/theme/fonts.h"
 
+#include <QApplication>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QScrollArea>
@@ -221,7 +222,8 @@ bool PropertyForm::goTo(const QByteArray &key)
                 return false;
             if (row->spec().rank == PropertyRank::Rare)
                 section->unfold();
-            row->field()->editor()->setFocus(Qt::OtherFocusReason);
+            if (!row->field()->isAncestorOf(QApplication::focusWidget()))
+                row->field()->editor()->setFocus(Qt::OtherFocusReason);
             if (auto *line = qobject_cast<QLineEdit *>(row->field()->editor()))
                 line->selectAll(); // As Tab does.
             if (QScrollArea *area = scrollAreaOf(this))

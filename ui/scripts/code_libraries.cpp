@@ -40,6 +40,20 @@ T *findById(std::vector<T> &items, const QString &id)
     return found == items.end() ? nullptr : &*found;
 }
 
+// Returns the first template or library of `after` that differs, or an empty string if it only
+// lacks the last libraries.
+QString firstChangedId(const CodeLibraries::Libraries &before,
+                       const CodeLibraries::Libraries &after)
+{
+    const auto [old, library] = std::ranges::mismatch(before, after);
+    if (library == after.end())
+        return {};
+    if (old == before.end() || old->id != library->id)
+        return library->id;
+    const auto changed = std::ranges::mismatch(old->templates, library->templates).in2;
+    return changed == library->templates.end() ? library->id : changed->id;
+}
+
 constexpr char newFunction[] = "/**\n * What it does, in a sentence.\n */\nfunction "
                                "newFunction(value) {\n    return value;\n}\n";
 
@@ -67,11 +81,17 @@ public:
           m_after(std::move(after)), m_mergeKey(std::move(mergeKey)), m_round(owner.m_round)
     {}
 
-    void redo() override { m_owner.apply(m_after); }
+    void redo() override
+    {
+        m_owner.apply(m_after);
+        if (std::exchange(m_wasApplied, true))
+            Q_EMIT m_owner.replayed(firstChangedId(m_before, m_after));
+    }
     void undo() override
     {
         m_owner.endMerging();
         m_owner.apply(m_before);
+        Q_EMIT m_owner.replayed(firstChangedId(m_after, m_before));
     }
     int id() const override { return m_mergeKey.isEmpty() ? -1 : 1; }
     bool mergeWith(const QUndoCommand *next) override
@@ -90,6 +110,7 @@ private:
     Libraries m_after;
     const QString m_mergeKey;
     const int m_round;
+    bool m_wasApplied = false;
 };
 
 CodeLibraries::CodeLibraries(ConfigurationService &configurationService, QObject *parent)

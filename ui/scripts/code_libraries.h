@@ -70,6 +70,9 @@ public:
 
 Q_SIGNALS:
     void changed();
+    /// Emitted after an undo or redo, with the library or template that it has changed, if that
+    /// still exists.
+    void replayed(const QString &id);
     void modifiedChanged();
     void saved();
     void saveFailed(const millrace::Error &error);

@@ -101,6 +101,10 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
         if (const auto next = std::exchange(m_afterSave, {}))
             next();
     });
+    connect(&m_libraries, &CodeLibraries::replayed, this, [this](const QString &id) {
+        if (!id.isEmpty() && id != currentId())
+            choose(id);
+    });
     connect(&m_libraries, &CodeLibraries::saveFailed, this, [this](const Error &error) {
         m_afterSave = {};
         failed(tr("The code templates were not saved."), error.message);

@@ -329,8 +329,15 @@ QString ConfigurationPage::exportFile(const QString &fileName) const
 
 void ConfigurationPage::change(const ConfigurationMap &map, const QString &what)
 {
-    m_undo->push(new MapChange(
-        m_model->map(), map, [this](const ConfigurationMap &shown) { showMap(shown); }, what));
+    const auto show = [this](const ConfigurationMap &shown) {
+        const auto first = int(std::ranges::mismatch(m_model->map(), shown).in2 - shown.begin());
+        showMap(shown);
+        const int row = std::min(first, m_model->rowCount() - 1);
+        if (row != m_view->currentIndex().row())
+            m_view->setCurrentIndex(m_model->index(row, ConfigurationModel::Key));
+        m_view->scrollTo(m_view->currentIndex());
+    };
+    m_undo->push(new MapChange(m_model->map(), map, show, what));
 }
 
 void ConfigurationPage::showMap(const ConfigurationMap &map)

@@ -564,8 +564,13 @@ void SettingsPage::edited()
         return;
     const auto fields = findChildren<QWidget *>();
     const int field = int(fields.indexOf(qobject_cast<QWidget *>(sender())));
-    m_undo->push(new SettingsChange(m_state, wanted, field,
-                                    [this](const State &state) { showState(state); }));
+    // The form has the new state at first. After an undo or redo, the field may be out of sight.
+    const auto show = [this, widget = fields.value(field)](const State &state) {
+        if (widget && state != formState())
+            m_scroll->ensureWidgetVisible(widget);
+        showState(state);
+    };
+    m_undo->push(new SettingsChange(m_state, wanted, field, show));
 }
 
 // Shows external changes unless there are unsaved edits.

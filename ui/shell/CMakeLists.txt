@@ -57,6 +57,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         status_line.cpp
         tags_dialog.cpp
         test_commands.cpp
+        undo_commands.cpp
         unsaved_edits.cpp
         waiting_notice.cpp
         window_menus.cpp

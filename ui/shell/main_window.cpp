@@ -27,6 +27,7 @@
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/test_commands.h"
+#include "ui/shell/undo_commands.h"
 #include "ui/shell/unsaved_edits.h"
 #include "ui/shell/waiting_notice.h"
 #include "ui/shell/window_menus.h"
@@ -59,7 +60,6 @@
 #include <QStatusBar>
 #include <QToolButton>
 #include <QTreeView>
-#include <QUndoGroup>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -439,18 +439,8 @@ void MainWindow::makePageCommands()
     };
     connect(&m_pages->history(), &NavigationHistory::changed, this, refresh);
     refresh();
-    QAction *undo = m_pages->undoGroup()->createUndoAction(this);
-    undo->setObjectName(u"edit.undo"_s);
-    undo->setToolTip(tr("Undo the last change"));
-    undo->setIcon(icon(u"undo"_s));
-    undo->setShortcut(QKeySequence(u"Ctrl+Z"_s));
-    m_registry->add(undo);
-    QAction *redo = m_pages->undoGroup()->createRedoAction(this);
-    redo->setObjectName(u"edit.redo"_s);
-    redo->setToolTip(tr("Redo the last undone change"));
-    redo->setIcon(icon(u"redo"_s));
-    redo->setShortcut(QKeySequence(u"Ctrl+Shift+Z"_s));
-    m_registry->add(redo);
+    connect(new UndoCommands(m_pages), &UndoCommands::performed, this,
+            [this](const QString &description) { m_status->showSuccess(description); });
 }
 
 void MainWindow::makePanels()

@@ -68,7 +68,6 @@ void StatusLine::setPageText(const QString &text)
     refresh();
 }
 
-// Replaces the left text for a few seconds. Unlike a message bar, this moves nothing.
 void StatusLine::showSuccess(const QString &text)
 {
     m_success = text;

@@ -17,7 +17,7 @@ namespace millrace::ui {
 class UndeliveredFeed;
 
 /// Keeps the status bar up to date. The left side shows the current page's status text or the
-/// selected channel's undeployed changes, and briefly a successful deployment; the right side shows
+/// selected channel's undeployed changes, and briefly a deployment or an undo; the right side shows
 /// workspace totals. No operation can fail. UI thread only.
 class StatusLine : public QObject
 {
@@ -31,12 +31,13 @@ public:
 
     /// Sets the current page's status text. If it is empty, the channel's status is shown.
     void setPageText(const QString &text);
+    /// Replaces the left text for a few seconds. Unlike a message bar, this moves nothing.
+    void showSuccess(const QString &text);
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &target);
 
 private:
-    void showSuccess(const QString &text);
     void refresh();
     void openFailures();
     QString channelText() const;

@@ -20,6 +20,7 @@
 #include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
 
+#include <QApplication>
 #include <QDialog>
 #include <QSettings>
 #include <QSplitter>
@@ -313,12 +314,18 @@ void StepsPage::goTo(const NavigationTarget &location)
                         location.subpath.size() > 1 ? partOf(location.subpath[1]) : m_list.part};
     if (list != m_list)
         setList(list);
-    if (location.subpath.size() < 3)
+    if (location.subpath.value(2).isEmpty())
         return;
+    const StepPath path = stepPathOf(m_document->tree(), m_list, location.subpath[2]);
+    const bool isInStep = path == m_steps->current()
+        && m_step->isAncestorOf(QApplication::focusWidget());
     m_isMoving = true;
-    m_steps->setCurrent(stepPathOf(m_document->tree(), m_list, location.subpath[2]));
+    m_steps->setCurrent(path);
     m_isMoving = false;
-    m_steps->view()->setFocus();
+    if (!isInStep)
+        m_steps->view()->setFocus();
+    if (const QString field = location.subpath.value(4); !field.isEmpty())
+        m_step->form()->goToField(field.toUtf8());
     if (const int line = location.subpath.value(3).toInt(); line > 0)
         m_preview->goToLine(line);
 }

@@ -41,8 +41,8 @@ public:
     ~StepsPage() override;
 
     /// Returns the target that opens `list`, optionally at a step and script line. Its path is
-    /// {metadata ID, "filter" | "transformer" | "response", sequence number, line}; only the first
-    /// item is required.
+    /// {metadata ID, "filter" | "transformer" | "response", sequence number, line, element name of
+    /// a field}; only the first item is required.
     static NavigationTarget targetFor(const ChannelId &channel, const StepList &list,
                                       const QString &sequenceNumber = {}, int line = 0);
 

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests what changing a type keeps, which data types follow, and where a change is shown.
+
+#include "engine/authoring/documents.h"
+#include "engine/settings/property_values.h"
+#include "tests/engine/services/folder_fixture.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/document/change_location.h"
+#include "ui/document/channel_document.h"
+#include "ui/document/channel_edits.h"
+#include "ui/document/data_type_edits.h"
+
+namespace tst_type_changes {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+
+const StepList source{sourceMetaDataId};
+const StepList lab{1};
+
+class TestTypeChanges : public QObject
+{
+    Q_OBJECT
+
+    static const ConnectorTypeInfo *connectorType(const QString &name)
+    {
+        return &*std::ranges::find(authoring::connectorTypes(), name,
+                                   &ConnectorTypeInfo::transportName);
+    }
+    void edit(const ChannelDocument::Change &change) { require(m_document->edit({}, change)); }
+    const ConnectorConfig &connector(MetaDataId id) { return *m_document->channel().connector(id); }
+    void set(MetaDataId id, const QByteArray &path, const QByteArray &value)
+    {
+        edit([&](PropertyTree &tree) { connectorElement(tree, id)->set(path, value); });
+    }
+    void changeConnector(MetaDataId id, const QString &name, std::optional<int> port = {})
+    {
+        edit([&](PropertyTree &tree) {
+            setConnectorType(tree, id, *connectorType(name),
+                             connectorType(connector(id).transportName), port);
+        });
+    }
+    void changeDataType(const StepList &list, TemplateSide side, const QString &name)
+    {
+        const auto type = std::ranges::find(authoring::dataTypes(), name,
+                                            &DataTypeDescription::name);
+        edit([&](PropertyTree &tree) { setTransformerDataType(tree, list, side, *type); });
+    }
+    void changeInbound(const QString &name) { changeDataType(source, TemplateSide::Inbound, name); }
+    // Returns the data types in the order in which a message meets them.
+    QString dataTypes(MetaDataId destination = 1)
+    {
+        QStringList names;
+        for (const TransformerConfig &each :
+             {connector(0).transformer, connector(destination).transformer,
+              *connector(destination).responseTransformer})
+            names << each.inbound.name << each.outbound.name;
+        return names.join(u' ');
+    }
+    void addStep(const StepList &list, StepKind kind, const QByteArray &key, const QByteArray &text)
+    {
+        PropertyTree added = newStep(kind, list.part);
+        added.set(key, text);
+        edit([&](PropertyTree &tree) { insertSteps(tree, list, {0}, {added}); });
+    }
+    PropertyTree step(int row) { return *stepElement(m_document->tree(), lab, {row}); }
+    void changeStep(int row, StepKind kind, const QByteArray &generated = {})
+    {
+        edit([&](PropertyTree &tree) { setStepKind(tree, lab, {row}, kind, generated); });
+    }
+    void setInStep(int row, const QByteArray &key, const QByteArray &text)
+    {
+        edit([&](PropertyTree &tree) { stepElement(tree, lab, {row})->set(key, text); });
+    }
+    QStringList dataTypeWarnings()
+    {
+        QStringList sentences;
+        for (const ChannelProblem &problem :
+             m_workspace->engine().channels().checkChannel(m_document->channel()).result()) {
+            if (problem.kind == ProblemKind::DataType && !problem.isError())
+                sentences << problem.sentence();
+        }
+        return sentences;
+    }
+    ProblemLocation locationOfUndo()
+    {
+        const ChannelConfig before = m_document->channel();
+        m_document->undoStack()->undo();
+        return locateChange(before, m_document->channel()).location;
+    }
+
+    std::unique_ptr<ui::test::Workspace> m_workspace;
+    std::unique_ptr<ChannelDocument> m_document;
+
+private Q_SLOTS:
+    void initTestCase() { m_workspace = std::make_unique<ui::test::Workspace>(); }
+    void init()
+    {
+        PropertyTree tree = sampleChannel("one", "One");
+        removeSteps(tree, source, {{0}});
+        m_document = std::make_unique<ChannelDocument>(m_workspace->engine().channels(),
+                                                       require(authoring::readChannel(tree)));
+    }
+    void cleanup() { m_document.reset(); }
+
+    void aConnectorGetsItsSettingsBackUntilItIsSaved()
+    {
+        const PropertyTree original = m_document->tree();
+        changeConnector(1, u"File Writer"_s);
+        set(1, "properties/outputPattern", "a.txt");
+        changeConnector(1, u"TCP Sender"_s);
+        changeConnector(1, u"HTTP Sender"_s);
+        QVERIFY(m_document->tree() == original);
+        changeConnector(1, u"File Writer"_s);
+        QCOMPARE(connector(1).properties.value("outputPattern"), "a.txt");
+        QVERIFY(!writeProperties(m_document->tree()).contains("hunter2"));
+
+        m_document->save();
+        QVERIFY(waitForIdle() && !m_document->isModified());
+        changeConnector(1, u"HTTP Sender"_s);
+        QCOMPARE(connector(1).properties.value("password"), "");
+    }
+
+    void sharedSettingsKeepTheirLatestValue()
+    {
+        const QByteArray port = "listenerConnectorProperties/port";
+        changeConnector(0, u"TCP Listener"_s, 7000);
+        changeConnector(0, u"File Reader"_s);
+        changeConnector(0, u"HTTP Listener"_s, 8080);
+        changeConnector(0, u"TCP Listener"_s, 8080);
+        QCOMPARE(connector(0).properties.value(port), "7000");
+        changeConnector(0, u"HTTP Listener"_s);
+        set(0, "properties/" + port, "7001");
+        changeConnector(0, u"TCP Listener"_s);
+        QCOMPARE(connector(0).properties.value(port), "7001");
+    }
+
+    void aNewDestinationInheritsNothingFromAnUndoneOne()
+    {
+        const auto add = [](PropertyTree &tree) {
+            addDestination(tree, u"New"_s, *connectorType(u"File Writer"_s));
+        };
+        edit(add);
+        const MetaDataId id = m_document->channel().destinations.back().metaDataId;
+        changeConnector(id, u"HTTP Sender"_s);
+        set(id, "properties/password", "secret");
+        changeConnector(id, u"File Writer"_s);
+        m_document->undoStack()->setIndex(0);
+        edit(add);
+        changeConnector(id, u"HTTP Sender"_s);
+        QCOMPARE(connector(id).properties.value("password"), "");
+    }
+
+    void aStepGetsItsSettingsBackWhereverItHasMoved()
+    {
+        addStep(lab, StepKind::Mapper, "variable", "second");
+        addStep(lab, StepKind::Mapper, "variable", "first");
+        const PropertyTree original = m_document->tree();
+        changeStep(0, StepKind::JavaScript);
+        changeStep(0, StepKind::Mapper);
+        QVERIFY(m_document->tree() == original);
+
+        changeStep(0, StepKind::Xslt);
+        changeStep(1, StepKind::MessageBuilder);
+        setInStep(1, "mapping", "'edited'");
+        edit([](PropertyTree &tree) { removeSteps(tree, lab, {{0}}); });
+        changeStep(0, StepKind::Mapper);
+        QCOMPARE(step(0).value("variable"), "second");
+        QCOMPARE(step(0).value("mapping"), "'edited'");
+        QCOMPARE(step(0).value("sequenceNumber"), "0");
+    }
+
+    void onlyAnUneditedScriptIsGeneratedAgain()
+    {
+        addStep(lab, StepKind::Mapper, "variable", "a");
+        changeStep(0, StepKind::JavaScript, "first");
+        changeStep(0, StepKind::Mapper);
+        changeStep(0, StepKind::JavaScript, "second");
+        QCOMPARE(step(0).value("script"), "second");
+        setInStep(0, "script", "typed");
+        for (int round = 0; round < 2; ++round) {
+            changeStep(0, StepKind::Mapper);
+            changeStep(0, StepKind::JavaScript, "third");
+            QCOMPARE(step(0).value("script"), "typed");
+        }
+    }
+
+    void anIteratorGetsItsStepsBack()
+    {
+        addStep(lab, StepKind::Iterator, "properties/target", "msg['OBX']");
+        edit([](PropertyTree &tree) {
+            insertSteps(tree, lab, {0, 0}, {newStep(StepKind::Mapper, lab.part)});
+        });
+        changeStep(0, StepKind::Mapper);
+        addStep(lab, StepKind::Mapper, "variable", "before");
+        changeStep(1, StepKind::Iterator);
+        const PropertyTree *inner = stepElement(m_document->tree(), lab, {1, 0});
+        QVERIFY(inner);
+        QCOMPARE(inner->value("sequenceNumber"), "1-0");
+    }
+
+    void anAttachmentHandlerGetsItsPropertiesBack()
+    {
+        const auto choose = [this](const AttachmentHandlerConfig &handler) {
+            edit([&](PropertyTree &tree) { setAttachmentHandler(tree, handler); });
+        };
+        choose({u"JavaScript"_s, {}, {{u"javascript.script"_s, u"return message;"_s}}});
+        choose({u"None"_s, {}, {}});
+        choose({u"JavaScript"_s, {}, {}});
+        QCOMPARE(m_document->channel().attachmentHandler.properties.value(u"javascript.script"_s),
+                 u"return message;");
+    }
+
+    void laterDataTypesFollow()
+    {
+        addStep(lab, StepKind::Mapper, "variable", "a"); // It leaves the message as it is.
+        changeInbound(u"DELIMITED"_s);
+        QCOMPARE(dataTypes(), u"DELIMITED DELIMITED DELIMITED DELIMITED DELIMITED DELIMITED");
+        MetaDataId added = 0;
+        edit([&](PropertyTree &tree) {
+            added = addDestination(tree, u"New"_s, *connectorType(u"File Writer"_s));
+        });
+        QCOMPARE(dataTypes(added), dataTypes());
+
+        const QByteArray delimiter = "serializationProperties/columnDelimiter";
+        set(0, "transformer/inboundProperties/" + delimiter, ";");
+        changeInbound(u"JSON"_s);
+        QCOMPARE(dataTypes(added), u"JSON JSON JSON JSON JSON JSON");
+        changeInbound(u"DELIMITED"_s);
+        QCOMPARE(connector(0).transformer.inbound.properties.value(delimiter), ";");
+    }
+
+    void aTemplateAStepOrTheUserDecidesADataType()
+    {
+        set(1, "transformer/outboundTemplate", "text");
+        changeInbound(u"XML"_s);
+        QCOMPARE(dataTypes(), u"XML XML XML RAW RAW RAW");
+        m_document->undoStack()->setIndex(0);
+
+        addStep(source, StepKind::JavaScript, "script", "msg = 'text';");
+        changeInbound(u"XML"_s);
+        QCOMPARE(dataTypes(), u"XML RAW RAW RAW RAW RAW");
+        m_document->undoStack()->setIndex(0);
+
+        changeDataType(lab, TemplateSide::Outbound, u"XML"_s);
+        changeInbound(u"XML"_s);
+        changeInbound(u"HL7V2"_s);
+        QCOMPARE(dataTypes(), u"HL7V2 HL7V2 HL7V2 XML XML XML");
+        m_document->undoStack()->setIndex(0);
+        changeInbound(u"JSON"_s); // The choice has been undone too.
+        QCOMPARE(dataTypes(), u"JSON JSON JSON JSON JSON JSON");
+    }
+
+    void acknowledgmentsStayValidated()
+    {
+        changeInbound(u"HL7V2"_s);
+        set(1, "properties/destinationConnectorProperties/validateResponse", "true");
+        changeInbound(u"XML"_s);
+        QCOMPARE(dataTypes(), u"XML XML XML XML HL7V2 HL7V2");
+    }
+
+    void aPairThatGarblesIsReported_data()
+    {
+        QTest::addColumn<QString>("inbound");
+        QTest::addColumn<QString>("outbound");
+        QTest::addColumn<int>("warnings");
+        QTest::newRow("delimited to HL7") << "DELIMITED" << "HL7V2" << 1;
+        QTest::newRow("HL7 to JSON") << "HL7V2" << "JSON" << 1;
+        QTest::newRow("JSON to XML") << "JSON" << "XML" << 1;
+        QTest::newRow("HL7 to XML") << "HL7V2" << "XML" << 0;
+        QTest::newRow("XML to HL7") << "XML" << "HL7V2" << 0;
+        QTest::newRow("JSON to raw") << "JSON" << "RAW" << 0;
+        QTest::newRow("the same") << "JSON" << "JSON" << 0;
+    }
+    void aPairThatGarblesIsReported()
+    {
+        QFETCH(QString, inbound);
+        QFETCH(QString, outbound);
+        QFETCH(int, warnings);
+        changeInbound(inbound);
+        changeDataType(lab, TemplateSide::Outbound, outbound);
+        QCOMPARE(dataTypeWarnings().size(), warnings);
+        addStep(lab, StepKind::Mapper, "variable", "a");
+        QCOMPARE(dataTypeWarnings().size(), warnings);
+        addStep(lab, StepKind::JavaScript, "script", "msg = convert(msg);");
+        QCOMPARE(dataTypeWarnings(), QStringList());
+    }
+
+    void changesAreLocated()
+    {
+        using enum ProblemPart;
+        const auto at = [](std::optional<MetaDataId> id, ProblemPart part, const char *item = "",
+                           const char *field = "") {
+            return ProblemLocation{id, part, QString::fromUtf8(item), 0, field};
+        };
+        set(1, "properties/username", "other");
+        QVERIFY(locationOfUndo() == at(1, Properties, "username"));
+        changeConnector(1, u"File Writer"_s);
+        QVERIFY(locationOfUndo() == at(1, Properties));
+        edit([](PropertyTree &tree) { removeDestination(tree, 1); });
+        QVERIFY(locationOfUndo() == at(1, Properties));
+        changeInbound(u"XML"_s);
+        QVERIFY(locationOfUndo() == at(0, Transformer, "", "inboundDataType"));
+        edit([](PropertyTree &tree) { tree.set("deployScript", "a();"); });
+        QVERIFY(locationOfUndo() == at({}, Scripts, "Deploy"));
+        edit([](PropertyTree &tree) { tree.set("properties/messageStorageMode", "DISABLED"); });
+        QVERIFY(locationOfUndo() == at({}, Summary, "storage"));
+
+        for (const char *name : {"c", "b", "a"})
+            addStep(lab, StepKind::Mapper, "variable", name);
+        setInStep(1, "defaultValue", "1");
+        QVERIFY(locationOfUndo() == at(1, Transformer, "1", "defaultValue"));
+        edit([](PropertyTree &tree) { removeSteps(tree, lab, {{1}}); });
+        QVERIFY(locationOfUndo() == at(1, Transformer, "1"));
+    }
+};
+
+MILLRACE_GUI_TEST(TestTypeChanges)
+
+} // namespace tst_type_changes
+
+#include "tst_type_changes.moc"
