@@ -9385,6 +9385,14 @@
         <source>There may be more changes. See Tools &gt; Revisions.</source>
         <translation>Es kann weitere Änderungen geben. Siehe Extras &gt; Revisionen.</translation>
     </message>
+    <message>
+        <source>A channel gets a new name. The messages that these scripts route to the old name will no longer reach it:</source>
+        <translation>Ein Kanal erhält einen neuen Namen. Nachrichten, die diese Skripte an den alten Namen leiten, erreichen ihn nicht mehr:</translation>
+    </message>
+    <message>
+        <source>Scripts that use the old name</source>
+        <translation>Skripte, die den alten Namen verwenden</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DestinationTable</name>

@@ -27,8 +27,14 @@ struct DeploymentReview
     std::vector<ChannelReview> imports;
     /// The changes to those, and to channels that the linked folder has changed since deployment.
     std::vector<PendingChange> changes;
+    /// One sentence for each script that routes to a name that a renamed channel is about to lose.
+    QStringList lostRoutes = {};
 
-    bool isEmpty() const { return fileDifferences.isEmpty() && imports.empty() && changes.empty(); }
+    bool isEmpty() const
+    {
+        return fileDifferences.isEmpty() && imports.empty() && changes.empty()
+            && lostRoutes.isEmpty();
+    }
 };
 
 } // namespace millrace

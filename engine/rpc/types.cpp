@@ -415,7 +415,7 @@ STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace,
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust);
 STRUCT(ScriptFile, channel, location, templateId, path);
 STRUCT(PendingChange, name, before, after);
-STRUCT(DeploymentReview, fileDifferences, imports, changes);
+STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned);
 STRUCT(UndeliveredWork, items, problem, channels);

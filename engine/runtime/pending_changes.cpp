@@ -1,13 +1,101 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/pending_changes.h"
 
+#include "engine/base/literals.h"
+#include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/workspace/channel_repository.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
+
+namespace {
+
+// The texts of scripts, by their places for display.
+using ScriptsByPlace = std::map<QString, QString>;
+
+void addSharedScripts(const WorkspaceCode &code, ScriptsByPlace &scripts)
+{
+    for (const CodeTemplate &codeTemplate : codeTemplatesOf(code.libraries)) {
+        if (codeTemplate.type != CodeTemplateType::DragAndDropCode)
+            scripts[u"Code template \"%1\""_s.arg(codeTemplate.name)] += QString::fromUtf8(
+                codeTemplate.code);
+    }
+    scripts[u"Global deploy script"_s] = code.globalScripts.deploy;
+    scripts[u"Global undeploy script"_s] = code.globalScripts.undeploy;
+    scripts[u"Global preprocessor"_s] = code.globalScripts.preprocessing;
+    scripts[u"Global postprocessor"_s] = code.globalScripts.postprocessing;
+}
+
+// Returns the places of the scripts of `version` that seem to route to the channel `name`. The name
+// may be anywhere in the script, since it is often assigned to a variable first.
+QStringList placesRoutingTo(const QString &name, const DeployedVersion &version,
+                            const ConnectorRegistry &connectors)
+{
+    ScriptsByPlace scripts;
+    for (const ChannelScript &script : scriptsOfChannel(version.channel, connectors)) {
+        scripts[u"Channel \"%1\", %2"_s.arg(version.channel.name, script.where)] +=
+            QString::fromUtf8(script.text.value_or(QByteArray()));
+    }
+    addSharedScripts(version.code, scripts);
+    static const QRegularExpression call(uR"(\brouteMessage\b)"_s);
+    const QRegularExpression literal(uR"((['"`])%1\1)"_s.arg(QRegularExpression::escape(name)));
+    QStringList places;
+    for (const auto &[place, text] : scripts) {
+        if (text.contains(call) && text.contains(literal))
+            places << place;
+    }
+    return places;
+}
+
+} // namespace
+
+QStringList PendingChanges::lostRoutes(std::vector<ChannelId> ids) const
+{
+    if (ids.empty())
+        ids = m_channels.enabledIds();
+    const auto deployedVersion = [this](const ChannelId &id) {
+        const auto recorded = m_record.versions().find(id);
+        return recorded ? *recorded : std::nullopt;
+    };
+    std::map<QString, QString> newNames;
+    for (const ChannelId &id : ids) {
+        const ChannelRepository::ConfigPtr saved = m_channels.find(id);
+        if (const auto deployed = deployedVersion(id);
+            saved && deployed && deployed->channel.name != saved->name)
+            newNames[deployed->channel.name] = saved->name;
+    }
+    if (newNames.empty())
+        return {};
+
+    QStringList sentences;
+    for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
+        const ChannelServices services = m_compiler.servicesFor(*channel, {});
+        const DeployedVersion saved{*channel, m_compiler.savedCode(channel->id)};
+        // A channel that is not part of this deployment keeps running with its old scripts.
+        const auto running = std::ranges::count(ids, channel->id) > 0
+            ? std::nullopt
+            : deployedVersion(channel->id);
+        for (const auto &[name, newName] : newNames) {
+            const QString sentence = u": routes to \"%1\", which is renamed to \"%2\"."_s.arg(
+                name, newName);
+            const QStringList places = placesRoutingTo(name, saved, services.connectors);
+            for (const QString &place : places)
+                sentences << place + sentence;
+            for (const QString &place :
+                 running ? placesRoutingTo(name, *running, services.connectors) : QStringList()) {
+                if (!places.contains(place))
+                    sentences << place + u", as deployed in \"%1\""_s.arg(channel->name) + sentence;
+            }
+        }
+    }
+    sentences.removeDuplicates(); // Channels share their code.
+    return sentences;
+}
 
 std::vector<PendingChange> PendingChanges::find(const std::vector<ChannelId> &ids) const
 {

@@ -10,8 +10,8 @@ class ChannelCompiler;
 class ChannelRepository;
 class DeploymentRecord;
 
-/// Finds what a deployment would change, for channels whose changes were not all made in the
-/// workspace. Blocks and is thread-safe. What cannot be read counts as unknown.
+/// Finds what a deployment would change, for channels that were renamed or whose changes were not
+/// all made in the workspace. Blocks and is thread-safe. What cannot be read counts as unknown.
 class PendingChanges
 {
 public:
@@ -23,6 +23,9 @@ public:
 
     /// Returns DeploymentReview::changes.
     std::vector<PendingChange> find(const std::vector<ChannelId> &ids) const;
+    /// Returns DeploymentReview::lostRoutes. Empty `ids` stand for all enabled channels. A script
+    /// counts if it calls `routeMessage()` and contains the name in quotes.
+    QStringList lostRoutes(std::vector<ChannelId> ids) const;
 
 private:
     std::vector<PendingChange> changesOf(const ChannelId &id) const;

@@ -38,7 +38,8 @@ QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vect
 {
     return m_runner.run([this, ids]() -> Result<DeploymentReview> {
         const QStringList differences = m_folder.checkBeforeDeploying(ids);
-        return DeploymentReview{differences, m_compiler.review(ids), m_changes.find(ids)};
+        return DeploymentReview{differences, m_compiler.review(ids), m_changes.find(ids),
+                                m_changes.lostRoutes(ids)};
     });
 }
 

@@ -13,6 +13,7 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QLabel>
+#include <QListWidget>
 #include <QPointer>
 #include <QPushButton>
 #include <QTreeWidget>
@@ -40,6 +41,18 @@ public:
             column->addWidget(makeText(review.error().message));
         if (differs)
             column->addWidget(makeFileDifferencesNotice(review->fileDifferences, this));
+        const bool losesRoutes = review && !review->lostRoutes.isEmpty();
+        if (losesRoutes) {
+            column->addWidget(makeText(
+                tr("A channel gets a new name. The messages that these scripts route to the old "
+                   "name will no longer reach it:")));
+            auto *routes = new QListWidget(this);
+            routes->setObjectName(u"reviewRoutes"_s);
+            routes->setAccessibleName(tr("Scripts that use the old name"));
+            routes->setWordWrap(true);
+            routes->addItems(review->lostRoutes);
+            column->addWidget(routes);
+        }
         if (hasImports) {
             column->addWidget(
                 makeText(tr("An imported channel runs with your permissions. Check what it uses "
@@ -55,7 +68,8 @@ public:
         resize(scaled(900, this),
                hasImports || hasChanges ? scaled(hasImports && hasChanges ? 600 : 480, this) : 0);
         auto *buttons = new QDialogButtonBox(this);
-        QPushButton *deploy = buttons->addButton(differs ? tr("Deploy anyway") : tr("Deploy"),
+        QPushButton *deploy = buttons->addButton(differs || losesRoutes ? tr("Deploy anyway")
+                                                                        : tr("Deploy"),
                                                  QDialogButtonBox::AcceptRole);
         deploy->setObjectName(u"reviewDeploy"_s);
         deploy->setEnabled(review.ok());
@@ -161,7 +175,8 @@ void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<Chann
         if (review
             && (review->isEmpty()
                 || (review->fileDifferences == accepted.fileDifferences
-                    && review->changes == accepted.changes))) {
+                    && review->changes == accepted.changes
+                    && review->lostRoutes == accepted.lostRoutes))) {
             deploy();
             return;
         }

@@ -42,7 +42,8 @@ Result<std::vector<ChannelId>> channelsToCheck(const CommandLine &line,
 {
     std::vector<ChannelId> ids;
     if (line.has(u"--channel"_s)) {
-        RETURN_IF_ERROR(awaitResult(services.folder.synchronize())); // It may be new or renamed.
+        if (!services.folder.status().folder.isEmpty()) // The channel may be new or renamed.
+            RETURN_IF_ERROR(awaitResult(services.folder.synchronize()));
         // An unknown channel may be one whose files cannot be read.
         if (const auto id = namedChannel(services.channels, line.value(u"--channel"_s)))
             ids.push_back(*id);
@@ -90,10 +91,12 @@ Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &se
 
 Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services)
 {
-    if (line.has(u"--ignore-files"_s) || services.folder.status().folder.isEmpty())
+    if (line.has(u"--ignore-files"_s))
         return {};
     ASSIGN_OR_RETURN(const auto ids, channelsToCheck(line, services));
     ASSIGN_OR_RETURN(const DeploymentReview review, awaitResult(services.deployment.review(ids)));
+    for (const QString &sentence : review.lostRoutes)
+        printError(u"warning: "_s + sentence);
     if (review.fileDifferences.isEmpty())
         return {};
     // One option overrides both kinds of findings, so both are reported together.

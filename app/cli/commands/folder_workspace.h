@@ -19,7 +19,8 @@ struct OpenedWorkspace
 /// `services` must be writable and subscribed to everything. Main thread only.
 Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services);
 /// Like checkLinkedFolder(), but also fails for each queue whose messages the deployment would give
-/// to a destination of another name, or leave behind.
+/// to a destination of another name, or leave behind. Warns of scripts that route to the old name
+/// of a renamed channel.
 Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services);
 /// Opens the workspace read-only, after checkLinkedFolder(). Main thread only.
 Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine);
