@@ -21,6 +21,7 @@ millrace_add_module(millrace_base
         ordered_tasks.cpp
         path_map.cpp
         private_files.cpp
+        regular_file.cpp
         renderer.cpp
         secret_key.cpp
         side_thread.cpp

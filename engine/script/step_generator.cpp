@@ -2,11 +2,11 @@
 #include "engine/script/step_generator.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/regular_file.h"
 #include "engine/model/script_elements.h"
 #include "engine/script/analysis/script_check.h"
 #include "engine/script/member_path.h"
 
-#include <QFile>
 #include <QList>
 #include <QRegularExpression>
 
@@ -97,14 +97,14 @@ Result<QByteArray> fileText(const ScriptElement &element)
     // A mapped path has been replaced by now.
     if (const Result<QString> local = PathMap().toLocal(path); !local)
         return Error{ErrorCode::NotFound, local.error().message};
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly)) {
-        return Error{file.exists() ? ErrorCode::Io : ErrorCode::NotFound,
-                     u"the script file %1 cannot be read: %2"_s.arg(path, file.errorString())};
+    constexpr qint64 maxScriptBytes = 16 << 20;
+    Result<QByteArray> text = readRegularFile(path, maxScriptBytes);
+    if (!text) {
+        return Error{text.error().code,
+                     u"the script file %1 cannot be read: %2"_s.arg(path, text.error().message)};
     }
-    QByteArray text = file.readAll();
-    if (text.startsWith("\xEF\xBB\xBF"))
-        text.remove(0, 3);
+    if (text->startsWith("\xEF\xBB\xBF"))
+        text->remove(0, 3);
     return text;
 }
 

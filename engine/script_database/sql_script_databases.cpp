@@ -2,6 +2,7 @@
 #include "engine/script_database/sql_script_databases.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/regular_file.h"
 #include "engine/db/external/jdbc_driver.h"
 #include "engine/model/decimal_value.h"
 #include "engine/model/jdbc_paths.h"
@@ -240,6 +241,8 @@ private:
 OpenedDatabase openBuiltIn(JdbcUrl url, const ScriptDatabases::Address &address,
                            const std::stop_token &abandoned)
 {
+    for (const auto &[name, value] : url.properties)
+        RETURN_IF_ERROR(isJdbcFileProperty(name) ? refuseSpecialFile(value) : Result<void>());
     // The drivers read certificates and keys only by path. These files exist only in memory.
     std::list<QFile> files;
     for (const auto &[name, content] : address.files) {

@@ -2,6 +2,7 @@
 #include "engine/xml/libxml.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/regular_file.h"
 #include "engine/xml/xml_tokenizer.h"
 
 #include <QDir>
@@ -36,12 +37,17 @@ thread_local const FileFilter::Test *currentFileTest = nullptr;
 
 xmlParserInput *loadFilteredFile(const char *url, const char *id, xmlParserCtxt *context)
 {
+    const QUrl location(QString::fromUtf8(url));
+    const QByteArray path = QDir::current().absoluteFilePath(location.path()).toUtf8();
+    if ((location.isRelative() || location.isLocalFile())
+        && !refuseSpecialFile(QString::fromUtf8(path))) {
+        ErrorCapture::print(nullptr, "%s is not a regular file\n", path.constData());
+        return nullptr;
+    }
     if (!currentFileTest || !*currentFileTest)
         return xmlNoNetExternalEntityLoader(url, id, context);
     // Open exactly the path that was tested. The default loader also consults catalogs, which a
     // document can supply, and libxml2 retries a name with its percent signs decoded.
-    const QUrl location(QString::fromUtf8(url));
-    const QByteArray path = QDir::current().absoluteFilePath(location.path()).toUtf8();
     if (!(location.isRelative() || location.isLocalFile()) || !path.startsWith('/')
         || path.contains('%') || !(*currentFileTest)(path)) {
         ErrorCapture::print(nullptr, "access to %s is denied\n", path.constData());

@@ -2,6 +2,7 @@
 #include "engine/connectors/file/remote_location.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/regular_file.h"
 #include "engine/connectors/file/local_file.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/shared_properties.h"
@@ -9,6 +10,7 @@
 #include "engine/net/files/file_system.h"
 #include "engine/net/files/ssh_session.h"
 
+#include <QFile>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -189,6 +191,7 @@ Result<void> completeProtocol(FileProtocol &protocol, const ConnectorLimits &lim
             ASSIGN_OR_RETURN(const QByteArray local, limits.pathMap().toLocal(*path));
             *path = local;
             RETURN_IF_ERROR(path->isEmpty() ? Result<void>() : limits.checkPath(*path));
+            RETURN_IF_ERROR(refuseSpecialFile(QFile::decodeName(*path)));
         }
         if (sftp->knownHostsFile.isEmpty())
             sftp->knownHostsFile = limits.knownHostsFile;
