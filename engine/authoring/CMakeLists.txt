@@ -22,6 +22,7 @@ millrace_add_module(millrace_authoring
         document_changes.cpp
         document_fields.cpp
         documents.cpp
+        export_file.cpp
         fhir_output.cpp
         field_comparison.cpp
         handovers.cpp

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
+#include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/migration/migration.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -31,9 +32,9 @@ Result<PropertyTree> readElement(const QByteArray &xml)
 
 Result<PropertyTree> readExport(const QByteArray &xml, QStringList &report)
 {
-    Result<PropertyTree> root = readXml(xml);
-    if (root)
-        report << migrateExport(*root);
+    ASSIGN_OR_RETURN(PropertyTree root, readXml(xml));
+    RETURN_IF_ERROR(refuseFileReferences(root));
+    report << migrateExport(root);
     return root;
 }
 

@@ -10,6 +10,7 @@ millrace_add_module(millrace_channel_xml
         channel_writer.cpp
         combined_edits.cpp
         document_parts.cpp
+        file_references.cpp
         message_xml.cpp
         migration/format_change.cpp
         migration/migration.cpp

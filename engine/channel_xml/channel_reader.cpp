@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
+#include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/migration/migration.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
@@ -583,12 +584,14 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
 
 Result<ReadChannel> readChannel(PropertyTree document)
 {
+    RETURN_IF_ERROR(refuseFileReferences(document));
     return ChannelReader().read(std::move(document));
 }
 
 Result<ImportFile> readChannels(const QByteArray &xml)
 {
     ASSIGN_OR_RETURN(PropertyTree root, readXml(xml));
+    RETURN_IF_ERROR(refuseFileReferences(root));
     const QStringList report = migrateExport(root);
     Result<ImportFile> file = FileReader().read(root);
     if (file)

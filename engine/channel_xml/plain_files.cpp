@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/elements.h"
+#include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/script_elements.h"
 
@@ -17,11 +18,14 @@ namespace millrace {
 
 namespace {
 
-// A document's own attributes with this prefix get a trailing underscore in the files.
-constexpr char ownAttributePrefix[] = "millrace";
-constexpr char fileAttribute[] = "millraceFile";
 // How the Base64 of a template is broken into lines: "between" them or "after" each.
 constexpr char breaksAttribute[] = "millraceBreaks";
+
+// A document's own attributes with such a name get a trailing underscore in the files.
+bool isReservedAttribute(const QByteArray &name)
+{
+    return name.startsWith("millrace") || name.startsWith(mirthSyncFileAttribute);
+}
 
 QByteArray wrappedBase64(const QByteArray &content, const QByteArray &breaks)
 {
@@ -123,7 +127,7 @@ private:
     static void escapeAttributes(PropertyTree &element)
     {
         for (auto &attribute : element.attributes) {
-            if (attribute.first.startsWith(ownAttributePrefix))
+            if (isReservedAttribute(attribute.first))
                 attribute.first += '_';
         }
         for (PropertyTree &child : element.children)
@@ -289,9 +293,17 @@ Result<QByteArray> readWithoutConflict(const QString &path, const FileSource &re
     return checked ? content : checked.error();
 }
 
-Result<QByteArray> referencedText(const PropertyTree &element, const QString &mainFile,
-                                  const FileSource &read)
+// Returns the file that `element` refers to, relative to the folder of `mainFile`.
+Result<QString> referencedPath(const PropertyTree &element, const QString &mainFile)
 {
+    if (QString name = QString::fromUtf8(element.attribute(mirthSyncFileAttribute));
+        !name.isEmpty()) {
+        if (!name.endsWith(u".js"))
+            return invalid(u"%1: \"%2\" is not a .js file"_s.arg(mainFile, name));
+        // mirthSync encodes slashes like this, so a name cannot leave its folder.
+        name.replace(u'/', u"%2F"_s).replace(u'\\', u"%5C"_s);
+        return QString(mainFile.left(mainFile.lastIndexOf(u'.')) + u'/' + name);
+    }
     static const QRegularExpression allowed(
         uR"(\A(?!tests/)(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt|xsd|json)\z)"_s);
     const QString path = QString::fromUtf8(element.attribute(fileAttribute));
@@ -299,6 +311,13 @@ Result<QByteArray> referencedText(const PropertyTree &element, const QString &ma
         return invalid(
             u"%1: \"%2\" is not a .js or .txt file of this folder"_s.arg(mainFile, path));
     }
+    return path;
+}
+
+Result<QByteArray> referencedText(const PropertyTree &element, const QString &mainFile,
+                                  const FileSource &read)
+{
+    ASSIGN_OR_RETURN(const QString path, referencedPath(element, mainFile));
     if (!element.children.empty() || !element.text.trimmed().isEmpty())
         return invalid(u"%1: the element that refers to %2 must be empty"_s.arg(mainFile, path));
     const Result<QByteArray> content = readWithoutConflict(path, read);
@@ -316,15 +335,18 @@ Result<QByteArray> referencedText(const PropertyTree &element, const QString &ma
 Result<void> insertReferencedFiles(PropertyTree &element, const QString &mainFile,
                                    const FileSource &read)
 {
-    if (!element.attribute(fileAttribute).isEmpty()) {
+    const auto isReference = [](const auto &attribute) {
+        return attribute.first == fileAttribute || attribute.first == mirthSyncFileAttribute;
+    };
+    if (std::ranges::any_of(element.attributes, isReference)) {
         ASSIGN_OR_RETURN(const QByteArray text, referencedText(element, mainFile, read));
         element.text = text;
     }
-    std::erase_if(element.attributes, [](const auto &attribute) {
-        return attribute.first == fileAttribute || attribute.first == breaksAttribute;
+    std::erase_if(element.attributes, [&](const auto &attribute) {
+        return isReference(attribute) || attribute.first == breaksAttribute;
     });
     for (auto &attribute : element.attributes) {
-        if (attribute.first.startsWith(ownAttributePrefix) && attribute.first.endsWith('_'))
+        if (isReservedAttribute(attribute.first) && attribute.first.endsWith('_'))
             attribute.first.chop(1);
     }
     for (PropertyTree &child : element.children)

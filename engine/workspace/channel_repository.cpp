@@ -5,8 +5,10 @@
 #include "engine/base/log.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
+#include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/channel_xml/xml_tree.h"
 #include "engine/store/separate_settings.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
@@ -30,6 +32,24 @@ std::optional<ChannelConfig> copyOfChannel(const ChannelRepository::ConfigPtr &c
     return channel ? std::optional(*channel) : std::nullopt;
 }
 
+// Earlier versions imported a channel without the scripts that it referred to. It must not run, but
+// its messages must stay accessible, and a linked folder must not take it for deleted.
+Result<ImportFile> readStoredChannel(const StoredChannel &row)
+{
+    Result<ImportFile> file = readChannels(row.xml);
+    if (file)
+        return file;
+    Result<PropertyTree> document = readXml(row.xml);
+    if (!document || refuseFileReferences(*document))
+        return file;
+    Log::error("engine",
+               u"The channel was imported without its scripts, and is disabled. Import it again"_s,
+               {{"channel", row.name}});
+    removeFileReferences(*document);
+    document->set("exportData/metadata/enabled", "false");
+    return readChannels(writeProperties(*document));
+}
+
 } // namespace
 
 Error noSuchChannel(const ChannelId &id)
@@ -42,7 +62,7 @@ Result<void> ChannelRepository::load()
     ASSIGN_OR_RETURN(const auto stored, m_store.channels());
     ASSIGN_OR_RETURN(const auto modified, separateSettings(m_store, modifiedCategory));
     for (const StoredChannel &row : stored) {
-        auto file = readChannels(row.xml);
+        auto file = readStoredChannel(row);
         if (!file || file->channels.size() != 1) {
             const QString reason = file ? u"It holds %1 channels"_s.arg(file->channels.size())
                                         : file.error().message;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
+#include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/server_configuration.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/messages/prune_scheduler.h"
@@ -102,6 +103,17 @@ void assignLibraries(ImportFile &file, const std::vector<CodeTemplateLibrary> &k
     }
 }
 
+// The files of a linked folder have placeholders, which must not overwrite the secrets.
+ChannelConfig withSecretsOf(const ChannelRepository::ConfigPtr &saved, const ChannelConfig &config)
+{
+    if (!saved || std::ranges::none_of(findSecrets(config.document), &ChannelSecret::isMissing))
+        return config;
+    PropertyTree document = config.document;
+    restoreSecrets(document, saved->document);
+    const Result<ReadChannel> read = readChannel(std::move(document));
+    return read ? read->channel : config;
+}
+
 // Code is identified by its text, because a file can claim any ID and revision.
 QString codeDigest(const CodeTemplate &codeTemplate)
 {
@@ -182,7 +194,8 @@ Result<ImportOutcome> WorkspaceFiles::importXml(const QByteArray &xml,
             outcome.resources << resource->name;
     }
     succeeded(importSettings(file, screen));
-    for (const ChannelConfig &config : file.channels) {
+    for (const ChannelConfig &inFile : file.channels) {
+        const ChannelConfig config = withSecretsOf(m_channels.find(inFile.id), inFile);
         const auto saved = isTrusted ? m_channels.save(config)
                                      : importUntrustedChannel(config, screen);
         if (succeeded(saved)) {

@@ -2,6 +2,7 @@
 #include "ui/channel/channel_page.h"
 
 #include "engine/authoring/channel_parts.h"
+#include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/destination_table.h"
@@ -305,11 +306,11 @@ void ChannelPage::importConnector(const QString &fileName)
     const auto fail = [this](const QString &reason) {
         m_bar->show(MessageBar::Kind::Error, tr("The file was not imported."), reason);
     };
-    QFile file(fileName);
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(file.errorString());
+    const Result<QByteArray> xml = authoring::readExportFile(fileName);
+    if (!xml)
+        return fail(xml.error().message);
     m_document->flush();
-    const auto added = authoring::importChannelPart(m_document->channel(), file.readAll(), {});
+    const auto added = authoring::importChannelPart(m_document->channel(), *xml, {});
     if (!added)
         return fail(added.error().message);
     if (!added->isConnector)

@@ -2,13 +2,13 @@
 #include "ui/commands/importer.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/authoring/export_file.h"
 #include "engine/authoring/outline.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/review/import_review_dialog.h"
 
-#include <QFile>
 #include <QFileInfo>
 #include <QStringDecoder>
 #include <QtConcurrentRun>
@@ -46,12 +46,11 @@ void Importer::importFiles(const QStringList &fileNames)
     Import import;
     for (const QString &fileName : fileNames) {
         const QString shortName = QFileInfo(fileName).fileName();
-        QFile file(fileName);
-        if (file.open(QIODevice::ReadOnly)) {
+        if (const Result<QByteArray> xml = authoring::readExportFile(fileName)) {
             import.names << shortName;
-            import.files.push_back({file.readAll(), {}});
+            import.files.push_back({*xml, {}});
         } else {
-            import.outcome.problems << u"%1: %2"_s.arg(shortName, file.errorString());
+            import.outcome.problems << u"%1: %2"_s.arg(shortName, xml.error().message);
         }
     }
     whenReady(this, QtConcurrent::run([import] { return examined(import); }),

@@ -2,6 +2,7 @@
 #include "ui/scripts/code_templates_page.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/script_text.h"
@@ -436,15 +437,14 @@ void CodeTemplatesPage::chooseImport()
 
 void CodeTemplatesPage::importFile(const QString &path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return failed(tr("The file was not imported."), file.errorString());
-    const QByteArray xml = file.readAll();
-    const Result<std::vector<CodeTemplate>> templates = authoring::readCodeTemplates(xml);
+    const Result<QByteArray> xml = authoring::readExportFile(path);
+    if (!xml)
+        return failed(tr("The file was not imported."), xml.error().message);
+    const Result<std::vector<CodeTemplate>> templates = authoring::readCodeTemplates(*xml);
     if (!templates)
         failed(tr("The file was not imported."), templates.error().message);
     else if (templates->empty())
-        importLibraries(QFileInfo(path).fileName(), xml);
+        importLibraries(QFileInfo(path).fileName(), *xml);
     else
         askAboutDuplicates(QFileInfo(path).fileName(), *templates);
 }

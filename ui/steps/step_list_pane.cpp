@@ -3,6 +3,7 @@
 
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
@@ -520,15 +521,12 @@ void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
 
 void StepListPane::importFile(const QString &fileName)
 {
-    QFile file(fileName);
     const QString failure = tr("%1 was not imported.").arg(QFileInfo(fileName).fileName());
-    if (!file.open(QIODevice::ReadOnly)) {
-        m_notice->show(MessageBar::Kind::Error, failure, file.errorString());
-        return;
-    }
-    const QByteArray xml = file.readAll();
-    if (!adoptTransformer(xml))
-        takeXml(xml, insertionPath(), tr("Import steps"), failure);
+    const Result<QByteArray> xml = authoring::readExportFile(fileName);
+    if (!xml)
+        m_notice->show(MessageBar::Kind::Error, failure, xml.error().message);
+    else if (!adoptTransformer(*xml))
+        takeXml(*xml, insertionPath(), tr("Import steps"), failure);
 }
 
 // An empty transformer also takes the file's data types and templates, which its steps rely on.

@@ -4,12 +4,14 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/terminal.h"
 #include "engine/api/channel_service.h"
+#include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/log_format.h"
 #include "engine/base/thread_name.h"
 
 #include <QDateTime>
 #include <QFile>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -131,6 +133,14 @@ Result<QByteArray> readInput(const QString &name)
     if (!opened)
         return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(name, file.errorString())};
     return file.readAll();
+}
+
+Result<QByteArray> readExportInput(const QString &name)
+{
+    if (name == QLatin1String("-") || !QFileInfo(name).isReadable())
+        return readInput(name);
+    const Result<QByteArray> xml = authoring::readExportFile(name);
+    return xml ? xml : Error{xml.error().code, u"%1: %2"_s.arg(name, xml.error().message)};
 }
 
 } // namespace millrace::commands

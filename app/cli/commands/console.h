@@ -40,5 +40,7 @@ ExitCode exitCodeOf(const Result<void> &result);
 QStringList importWarnings(const ImportOutcome &outcome);
 /// Reads a whole file, or stdin for "-". Fails with Io.
 Result<QByteArray> readInput(const QString &name);
+/// Like readInput(), for a channel or other configuration. See authoring::readExportFile().
+Result<QByteArray> readExportInput(const QString &name);
 
 } // namespace millrace::commands

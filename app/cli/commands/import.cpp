@@ -152,7 +152,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     }
     std::vector<File> files;
     for (const QString &name : line.files) {
-        auto xml = readInput(name);
+        auto xml = readExportInput(name);
         if (!xml)
             return failed(xml.error());
         const auto prepared = authoring::prepareImport(name, *xml);

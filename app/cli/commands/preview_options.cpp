@@ -38,7 +38,7 @@ Result<ChannelConfig> channelToPreview(const CommandLine &line, const EngineServ
         return id ? services.channels.channelConfig(*id) : id.error();
     }
     const QString path = line.value(u"--channel-file"_s);
-    ASSIGN_OR_RETURN(const QByteArray xml, readInput(path));
+    ASSIGN_OR_RETURN(const QByteArray xml, readExportInput(path));
     Result<ChannelConfig> channel = authoring::readChannelFile(xml);
     if (!channel)
         return Error{channel.error().code, u"%1: %2"_s.arg(path, channel.error().message)};

@@ -36,7 +36,7 @@ const QString metricsOption = u"--metrics"_s;
 // Returns the imported channels, or prints the error and returns std::nullopt.
 std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &name)
 {
-    const auto xml = readInput(name);
+    const auto xml = readExportInput(name);
     if (!xml) {
         printError(xml.error().message);
         return std::nullopt;

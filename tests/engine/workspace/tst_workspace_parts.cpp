@@ -112,6 +112,7 @@ private Q_SLOTS:
     void reportsAndPreservesUnreadableParts_data();
     void reportsAndPreservesUnreadableParts();
     void reportsAndPreservesUnreadableChannel();
+    void disablesAChannelThatWasStoredWithoutItsScripts();
     void aDamagedEncryptionKeyIsNotReplaced();
 
 private:
@@ -801,6 +802,17 @@ void tst_WorkspaceParts::reportsAndPreservesUnreadableChannel()
     QVERIFY(stored);
     QCOMPARE(stored->size(), size_t(2));
     QCOMPARE(stored->front().xml, broken);
+}
+
+void tst_WorkspaceParts::disablesAChannelThatWasStoredWithoutItsScripts()
+{
+    const QByteArray xml =
+        channelXml("one", "msg").replace("</channel>", "<code millraceFile=\"a.js\"/></channel>");
+    QVERIFY(openStore()->configuration().saveChannel({u"one"_s, u"one"_s, 1, xml}));
+    open(u"data"_s);
+    const Result<ChannelConfig> channel = m_engine->channels().channelConfig(u"one"_s);
+    QVERIFY(channel);
+    QVERIFY(!channel->enabled);
 }
 
 // A new one could not decrypt what the old one encrypted.

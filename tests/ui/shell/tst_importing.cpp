@@ -50,6 +50,23 @@ private Q_SLOTS:
         QCOMPARE(folderOf(id), u"/new"_s);
     }
 
+    void readsTheScriptsBesideAFile()
+    {
+        ExampleWindow window;
+        PropertyTree channel = *authoring::readElement(fileWriter(u"Lab"_s, u"/out"_s));
+        channel.set("deployScript", "");
+        channel.child("deployScript")->attributes = {{"millraceFile", "deploy.js"}};
+        const auto imported = [&] {
+            return window.engine().channels().channelConfig(channel.trimmed("id"));
+        };
+        QVERIFY(open(window, writeProperties(channel)));
+        QVERIFY(!imported());
+        window.workspace().file(u"deploy.js"_s, "start();");
+        QVERIFY(open(window, writeProperties(channel)));
+        QVERIFY(imported());
+        QCOMPARE(imported()->scripts.deploy, u"start();"_s);
+    }
+
     void mapsWindowsPathsAfterAnImportAndAtTheField()
     {
         ExampleWindow window;

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Reads the files that users import. The files of a linked folder and of a mirthSync repository
+/// refer to their scripts, which only a program that knows the path can resolve. See
+/// docs/reference/channel_files.md. The functions block and are thread-safe.
+
+#include "engine/base/result.h"
+
+#include <QByteArray>
+
+namespace millrace::authoring {
+
+/// Returns the content of the file at `path`, with the scripts and templates that it refers to
+/// inserted. A file without references is returned unchanged, even if it is not XML.
+///
+/// Fails with Io if the file cannot be read, and with Invalid if a file that it refers to is
+/// missing, unreadable, too large or outside its folder. The caller adds `path` to the error.
+Result<QByteArray> readExportFile(const QString &path);
+
+} // namespace millrace::authoring
