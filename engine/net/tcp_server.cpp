@@ -12,6 +12,20 @@
 
 namespace millrace {
 
+namespace {
+
+// A peer that closes one connection and opens the next may be seen to do it in the other order.
+constexpr std::chrono::milliseconds timeToClose{250};
+
+// Returns whether the peer has closed or reset the connection, even if some input is still unread.
+bool hasPeerClosed(TcpConnection &connection)
+{
+    pollfd closed{connection.socket().descriptor(), POLLRDHUP, 0};
+    return !connection.wasReplaced() && ::poll(&closed, 1, 0) == 1;
+}
+
+} // namespace
+
 Result<void> TcpServer::start(Socket listening, TcpServerOptions options)
 {
     m_options = std::move(options);
@@ -86,13 +100,21 @@ void TcpServer::admit(Socket socket)
     const auto refuse = [&](const QString &why) {
         m_options.failed(connection->peer(), {ErrorCode::Io, why + u"; closed"_s});
     };
-    const auto deadline = connection->connectedAt() + TcpConnection::maxStall;
+    const bool refusesWhenFull = m_options.whenFull == TcpServerOptions::WhenFull::Close;
     std::unique_lock lock(m_mutex);
     for (Room room = makeRoom(); room != Room::Free; room = makeRoom()) {
-        if (m_stop.isRaised())
+        if (m_stop.isRaised()) {
+            lock.unlock();
+            if (refusesWhenFull)
+                refuse(u"the listener stopped while connections were waiting at its limit"_s);
             return;
-        if (m_options.whenFull == TcpServerOptions::WhenFull::Close
-            && (room == Room::None || TcpConnection::Clock::now() > deadline)) {
+        }
+        const auto deadline = connection->connectedAt()
+            + (room == Room::None ? timeToClose : TcpConnection::maxStall);
+        // A connection whose peer has closed ends as soon as its messages are processed. The new
+        // peer may have sent its message and closed too, and would never learn of a refusal.
+        if (refusesWhenFull && TcpConnection::Clock::now() > deadline
+            && std::ranges::none_of(m_connections, hasPeerClosed)) {
             lock.unlock();
             return refuse(
                 u"the limit of %1 connections was reached"_s.arg(m_options.maxConnections));

@@ -9,6 +9,7 @@
 #include "tests/support/wait.h"
 
 #include <latch>
+#include <list>
 
 namespace tst_tcp_listener {
 
@@ -230,6 +231,35 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(listener.connector->connectionCount(), 1, pollTimeoutMs);
         MllpClient four(listener.port);
         QCOMPARE(four.ask("4"), QByteArray("4"));
+    }
+
+    void aConnectionWaitsForThoseWhosePeersHaveClosed()
+    {
+        constexpr size_t messages = 30;
+        std::latch allAreSent(1);
+        Listener listener({"maxConnections=2"});
+        listener.answer = [&](const RawMessage &message) {
+            allAreSent.wait();
+            return Listener::echo(message);
+        };
+        std::list<MllpClient> clients;
+        for (size_t i = 0; i < messages; ++i) {
+            clients.emplace_back(listener.port).send(QByteArray::number(i));
+            clients.back().finishSending();
+        }
+        // Longer than a connection waits for peers that have not closed. A slow machine makes this
+        // check weaker, but cannot make it fail.
+        QTest::qSleep(500);
+        allAreSent.count_down();
+        for (size_t i = 0; MllpClient & client : clients)
+            QCOMPARE(client.receive(), QByteArray::number(i++));
+    }
+
+    void aClientCanReconnectAfterEachReply()
+    {
+        Listener listener({"maxConnections=1"});
+        for (int i = 0; i < 200; ++i)
+            QCOMPARE(MllpClient(listener.port).ask("x"), QByteArray("x"));
     }
 
     void manyShortConnectionsLeakNothing()
