@@ -214,8 +214,10 @@ private:
 
     ChannelConnectorContext &addContext(const ConnectorConfig &config)
     {
+        ConnectorLimits limits = m_services.connectors.limits();
+        limits.message = m_compiled.budget;
         return *m_compiled.connectorContexts.emplace_back(std::make_unique<ChannelConnectorContext>(
-            m_compiled.config, config, m_services.connectors.limits(), m_java.jvm));
+            m_compiled.config, config, std::move(limits), m_java.jvm));
     }
 
     // Validates a connector's properties and compiles its scripts into `context`.

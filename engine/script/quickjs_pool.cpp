@@ -321,8 +321,8 @@ Result<ScriptId, CompileError> QuickJsPool::compileScript(const QString &name,
     return isEmptyScript(script) ? ScriptId() : compile(name, script, context);
 }
 
-// Scripts that do not belong to a message, such as a JavaScript Reader's, are limited only by the
-// script timeout.
+// Scripts that neither a message nor a peer starts, such as a JavaScript Reader's, are limited only
+// by the script timeout.
 std::chrono::milliseconds QuickJsPool::processorTimeOf(ScriptStage stage) const
 {
     const bool isTimed = stage != ScriptStage::Lifecycle && stage != ScriptStage::Reader;
@@ -723,7 +723,7 @@ ScriptOutcome<bool> QuickJsPool::runRowUpdate(ScriptId id, ScriptContext &contex
 ScriptOutcome<ScriptVerdict> QuickJsPool::runAuthenticator(ScriptId id, ScriptContext &context)
 {
     return run<ScriptVerdict>(
-        id, context, ScriptStage::Reader, "js-connector",
+        id, context, ScriptStage::Authenticator, "js-connector",
         [](ScriptRealm &realm, const CompiledScript *,
            JSValueConst functions) -> std::optional<ScriptVerdict> {
             Host &host = realm.host();

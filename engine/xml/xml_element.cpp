@@ -80,12 +80,13 @@ void appendElementTree(QByteArray &xml, const XmlElement &element,
 
 } // namespace
 
-Result<XmlElement> XmlElement::parse(const QByteArray &xml)
+Result<XmlElement> XmlElement::parse(const QByteArray &xml,
+                                     const std::optional<BudgetLimits> &limits)
 {
-    // Requests are parsed before they are messages, and so before they have a budget.
     Result<XmlElement> root = Error{};
-    const Result<void> done = withinBudget({.memorySetting = "XML tree limit"}, xml.size(), {},
-                                           [&] { root = readElementTree(xml); });
+    const Result<void> done = withinBudget(
+        limits.value_or(BudgetLimits{.memorySetting = "XML tree limit"}), limits ? 0 : xml.size(),
+        {}, [&] { root = readElementTree(xml); });
     if (!done)
         return done.error();
     return root;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/budget.h"
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -36,8 +37,10 @@ struct XmlElement
     QByteArray tail = {}; ///< The text between this element and the next tag.
 
     /// Parses UTF-8 by the rules of XmlReader. Fails with Invalid, or with Exhausted if the tree is
-    /// too deep or out of proportion to `xml`.
-    static Result<XmlElement> parse(const QByteArray &xml);
+    /// too deep or too large. Its elements and attributes must fit into `limits`, however long
+    /// `xml` is, or without those, be in proportion to `xml`. Texts do not count.
+    static Result<XmlElement> parse(const QByteArray &xml,
+                                    const std::optional<BudgetLimits> &limits = {});
 
     /// Returns the first child with this local name, or null.
     const XmlElement *child(QByteArrayView local) const;

@@ -52,8 +52,15 @@ Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTa
     const TemplateScope scope{&message, sharedMaps()};
     const bool isCredential = target == TemplateTarget::UserName
         || target == TemplateTarget::Password;
-    const Result<RenderedText> rendered = isCredential ? text.traceCredential(scope)
-                                                       : text.trace(scope);
+    Result<RenderedText> rendered = Error{};
+    const auto trace = [&] {
+        rendered = isCredential ? text.traceCredential(scope) : text.trace(scope);
+    };
+    // The source map comes from a peer, who may not even be authenticated yet.
+    if (Budget::current())
+        trace();
+    else
+        RETURN_IF_ERROR(withinBudget(m_limits.message, 0, {}, trace));
     if (!rendered)
         return rendered.error();
     RETURN_IF_ERROR(rendered->check(target));

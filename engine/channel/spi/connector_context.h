@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/budget.h"
 #include "engine/base/path_map.h"
 #include "engine/base/result.h"
 #include "engine/channel/spi/dispatch_result.h"
@@ -41,6 +42,8 @@ struct ConnectorLimits
     std::function<PathMap()> pathMap = &noPathMap;
     /// The memory that all listeners share. Null if there is no limit.
     InFlightBudget *inFlight = nullptr;
+    /// The limits of a message. They also apply to what a source does before it has one.
+    BudgetLimits message = {};
 
     /// The default of pathMap.
     static PathMap noPathMap() { return {}; }
@@ -152,7 +155,8 @@ public:
     /// maps of `message`, then in the shared maps. Returns null if it is not found.
     Value variable(const ConnectorMessage &message, const QString &name) const;
     /// Renders a source's template with `sourceMap` and the shared maps. Fails if the template
-    /// does, if the result is not safe to use as `target`, or if a credential stays unresolved.
+    /// does or exceeds the limits of a message, if the result is not safe to use as `target`, or if
+    /// a credential stays unresolved.
     Result<QByteArray> render(const TemplateText &text, TemplateTarget target,
                               const ValueMap &sourceMap = {}) const;
 

@@ -93,10 +93,11 @@ QByteArray schema()
     return QByteArray(schemaText).replace("@NAMESPACE@", serviceNamespace);
 }
 
-Result<QByteArray, SoapFault> readRequest(SoapVersion version, const MimePart &request)
+Result<QByteArray, SoapFault> readRequest(SoapVersion version, const MimePart &request,
+                                          const BudgetLimits &limits)
 {
     using Kind = SoapFault::Kind;
-    const Result<SoapEnvelope> envelope = SoapEnvelope::read(request);
+    const Result<SoapEnvelope> envelope = SoapEnvelope::read(request, limits);
     if (!envelope)
         return SoapFault(Kind::Sender, envelope.error().message);
     if (envelope->version() != version)

@@ -14,8 +14,10 @@ namespace millrace::default_service {
 QByteArray wsdl(SoapVersion version, const QByteArray &address);
 /// Returns the XML Schema of the request and the response.
 QByteArray schema();
-/// Returns the message in `request`. Fails if the body has content that this would not include.
-Result<QByteArray, SoapFault> readRequest(SoapVersion version, const MimePart &request);
+/// Returns the message in `request`. Fails if the body has content that this would not include,
+/// or if the elements of the envelope exceed `limits`.
+Result<QByteArray, SoapFault> readRequest(SoapVersion version, const MimePart &request,
+                                          const BudgetLimits &limits);
 /// Returns the envelope that carries `response` to the client.
 QByteArray reply(SoapVersion version, const std::optional<Response> &response);
 

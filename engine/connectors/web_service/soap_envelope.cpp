@@ -50,10 +50,10 @@ struct XopParts
     }
 };
 
-Result<SoapEnvelope> parseSoapPart(const MimePart &part)
+Result<SoapEnvelope> parseSoapPart(const MimePart &part, const std::optional<BudgetLimits> &limits)
 {
     ASSIGN_OR_RETURN(const QByteArray xml, xmlBodyText(part));
-    return SoapEnvelope::parse(xml);
+    return SoapEnvelope::parse(xml, limits);
 }
 
 } // namespace
@@ -75,9 +75,10 @@ Result<QByteArray> xmlBodyText(const MimePart &entity)
     return xmlToUtf8(entity.body, u"the document"_s, type.parameters.value("charset"));
 }
 
-Result<SoapEnvelope> SoapEnvelope::parse(const QByteArray &xml)
+Result<SoapEnvelope> SoapEnvelope::parse(const QByteArray &xml,
+                                         const std::optional<BudgetLimits> &limits)
 {
-    ASSIGN_OR_RETURN(XmlElement element, XmlElement::parse(xml));
+    ASSIGN_OR_RETURN(XmlElement element, XmlElement::parse(xml, limits));
     const QByteArray uri = element.name.uri;
     if (element.name.local != "Envelope"
         || (uri != soapNamespace(SoapVersion::Soap11) && uri != soapNamespace(SoapVersion::Soap12)))
@@ -91,11 +92,12 @@ Result<SoapEnvelope> SoapEnvelope::parse(const QByteArray &xml)
     return SoapEnvelope(std::move(element));
 }
 
-Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity)
+Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity,
+                                        const std::optional<BudgetLimits> &limits)
 {
     const auto type = HttpContentType::of(entity.headers);
     if (type.mimeType != "multipart/related")
-        return parseSoapPart(entity);
+        return parseSoapPart(entity, limits);
     ASSIGN_OR_RETURN(const MimeMultipart multipart,
                      readMultipart(entity.body, type.parameters.value("boundary")));
 
@@ -112,7 +114,7 @@ Result<SoapEnvelope> SoapEnvelope::read(const MimePart &entity)
     }
     if (!rootPart)
         return Error{ErrorCode::Invalid, u"the part with the envelope is missing"_s};
-    Result<SoapEnvelope> envelope = parseSoapPart(*rootPart);
+    Result<SoapEnvelope> envelope = parseSoapPart(*rootPart, limits);
     if (!envelope)
         return envelope;
     RETURN_IF_ERROR(xop.includeIn(envelope->m_root));

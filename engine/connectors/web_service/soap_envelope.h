@@ -27,11 +27,13 @@ Result<QByteArray> xmlBodyText(const MimePart &entity);
 class SoapEnvelope
 {
 public:
-    /// Parses UTF-8. Fails with Invalid or Exhausted.
-    static Result<SoapEnvelope> parse(const QByteArray &xml);
+    /// Parses UTF-8. Fails with Invalid or Exhausted. `limits` are for XmlElement::parse().
+    static Result<SoapEnvelope> parse(const QByteArray &xml,
+                                      const std::optional<BudgetLimits> &limits = {});
     /// Parses an HTTP body, which may be multipart. Parts that the envelope includes through XOP
     /// become Base64 text. Fails with Invalid or Exhausted.
-    static Result<SoapEnvelope> read(const MimePart &entity);
+    static Result<SoapEnvelope> read(const MimePart &entity,
+                                     const std::optional<BudgetLimits> &limits = {});
 
     SoapVersion version() const;
     const XmlElement &root() const { return m_root; }

@@ -127,7 +127,8 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
         exchange.refuse(body.error());
         return;
     }
-    auto content = default_service::readRequest(m_version, {request.headers, *body});
+    auto content = default_service::readRequest(m_version, {request.headers, *body},
+                                                context().limits().message);
     if (!content) {
         report(request.peer, content.error());
         (void)exchange.respond(

@@ -30,6 +30,7 @@ enum class ScriptStage {
     Writer,
     Lifecycle,
     Reader,
+    Authenticator,
     Batch,
     AttachmentHandler
 };
