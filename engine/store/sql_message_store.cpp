@@ -310,6 +310,15 @@ Result<void> keepWriteAheadLogIfDamaged(const SqlStoreOptions &options)
     return recoverForReader(options, **lock);
 }
 
+// Recovery notes the loss, so that a command that only reads reports it too.
+Result<void> recoverIfJournalIsLost(const SqlStoreOptions &options)
+{
+    if (!isJournalLost(options.database))
+        return {};
+    const auto lock = FolderLock::take(workspaceFolderOf(options));
+    return lock ? recoverForReader(options, **lock) : Result<void>();
+}
+
 } // namespace
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
@@ -319,6 +328,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
     const ContentCodec &codec = inspected.codec;
     const bool isWritable = options.access == DatabaseAccess::ReadWrite;
     RETURN_IF_ERROR(isWritable ? Result<void>() : awaitJournal(options));
+    RETURN_IF_ERROR(isWritable ? Result<void>() : recoverIfJournalIsLost(options));
 
     WriterOptions pool;
     pool.database = options.database;

@@ -37,8 +37,8 @@ ReservedFiles::ReservedFiles(const QString &dataDir, const QString &keyFile)
     const QDir folder(dataDir);
     for (const QString &name :
          {u"millrace.db"_s, u"millrace.db-wal"_s, u"millrace.db-shm"_s, u"millrace.db-journal"_s,
-          u"millrace.db-redo"_s, u"millrace.lock"_s, u"millrace.log"_s, u"millrace.attempts"_s,
-          u"database"_s, u"known_hosts"_s})
+          u"millrace.db-redo"_s, u"millrace.db-busy"_s, u"millrace.lock"_s, u"millrace.log"_s,
+          u"millrace.attempts"_s, u"database"_s, u"known_hosts"_s})
         add(folder.filePath(name));
     add(folder.filePath(KeyLocation::defaultFileName));
     add(folder.filePath(KeyLocation::keyringMarkerName));

@@ -9,6 +9,7 @@
 #include "engine/db/vfs_file.h"
 #include "engine/db/writer_pool.h"
 #include "engine/store/batch_handler.h"
+#include "engine/store/journal/log_damage.h"
 
 #include <algorithm>
 #include <atomic>
@@ -103,7 +104,7 @@ Journal::Suspension::~Suspension()
 
 Journal::Journal(const QString &database, qint64 position, WriterPool &writers,
                  int busyAfterMessages)
-    : m_path(journalPath(database)), m_writers(writers), m_busyAfterMessages(busyAfterMessages),
+    : m_database(database), m_writers(writers), m_busyAfterMessages(busyAfterMessages),
       m_end(position), m_committedEnd(position), m_appliedEnd(position), m_syncedEnd(position),
       m_durableEnd(position), m_deferredEnd(position), m_removedEnd(position),
       m_erasedEnd(position), m_thread(&Journal::run, this)
@@ -453,7 +454,8 @@ void Journal::wakeSleepers(Lock &lock)
 Result<void> Journal::write(const Entries &entries)
 {
     if (!m_file) {
-        ASSIGN_OR_RETURN(auto opened, VfsFile::open(m_path));
+        ASSIGN_OR_RETURN(auto opened, VfsFile::open(journalPath(m_database)));
+        RETURN_IF_ERROR(VfsFile::open(journalMarkerPath(m_database)));
         m_file = std::move(opened);
     }
     for (auto entry = entries.begin(); entry != entries.end();) {
@@ -520,7 +522,8 @@ Result<void> Journal::apply(SqlConnection &connection)
     if (m_oldestNeeded && m_appliedEnd == m_end && isUnwanted) {
         MILLRACE_CHECK(!m_isSyncing && m_unapplied.empty() && m_merged.empty());
         m_file.reset();
-        (void)VfsFile::remove(m_path); // If it stays, its records are all behind the position.
+        (void)removeJournalFiles(
+            m_database); // If it stays, its records are all behind the position.
         m_oldestNeeded.reset();
         m_hasFileFailed = false;
     }

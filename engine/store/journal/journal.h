@@ -130,7 +130,7 @@ private:
     void merge(const Entries &entries);
     void run();
 
-    const QString m_path;
+    const QString m_database;
     WriterPool &m_writers;
     const int m_busyAfterMessages;
 

@@ -3,7 +3,6 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/db/vfs_file.h"
 #include "engine/store/batch_handler.h"
 #include "engine/store/journal/log_damage.h"
 
@@ -252,6 +251,9 @@ Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serve
         return tail.error();
     if (tail->isDamaged)
         RETURN_IF_ERROR(keepDamagedLog(connection.name(), journalPath(connection.name())));
+    const bool isLost = connection.isSqlite() && isJournalLost(connection.name());
+    if (isLost) // The marker is all the evidence that is left.
+        RETURN_IF_ERROR(keepDamagedLog(connection.name(), journalMarkerPath(connection.name())));
     records->insert(records->end(), tail->records.begin(), tail->records.end());
     if (!records->empty()) {
         auto batches = batchesOf(connection, *records, serverId, codec);
@@ -263,8 +265,8 @@ Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serve
                              connection.name(), applied.error().message)};
     }
     // Records may follow a torn one, and must never be taken for the successors of a new one.
-    const Result<void> removed = hasFile ? VfsFile::remove(journalPath(connection.name()))
-                                         : Result<void>();
+    const Result<void> removed = hasFile || isLost ? removeJournalFiles(connection.name())
+                                                   : Result<void>();
     return removed ? Result<qint64>(tail->end) : removed.error();
 }
 

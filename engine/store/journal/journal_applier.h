@@ -28,7 +28,8 @@ Result<std::set<ChannelId>> applyJournaled(SqlConnection &connection,
                                            std::span<JournaledBatch> batches, qint64 position);
 
 /// Tries the rejected batches again, applies the journal that a crash has left, and deletes its
-/// file, keeping a copy if it is damaged. Returns the position at which the journal continues.
+/// file, keeping evidence if it is damaged or lost. Returns the position at which the journal
+/// continues.
 Result<qint64> recoverJournal(SqlConnection &connection, const QByteArray &serverId,
                               const ContentCodec &codec);
 

@@ -4,6 +4,8 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
+#include "engine/db/vfs_file.h"
+#include "engine/store/journal/journal_record.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -98,6 +100,23 @@ bool isWriteAheadLogDamaged(const QString &database)
     return false;
 }
 
+QString journalMarkerPath(const QString &database)
+{
+    return journalPath(database).section(u'-', 0, -2) + u"-busy"_s;
+}
+
+bool isJournalLost(const QString &database)
+{
+    return !SqlConnection::isAddress(database) && !QFileInfo::exists(journalPath(database))
+        && QFileInfo::exists(journalMarkerPath(database));
+}
+
+Result<void> removeJournalFiles(const QString &database)
+{
+    RETURN_IF_ERROR(VfsFile::remove(journalMarkerPath(database)));
+    return VfsFile::remove(journalPath(database));
+}
+
 QString damagedLogsFolder(const QString &database)
 {
     return database + u"-damaged"_s;
@@ -128,8 +147,9 @@ QStringList describeDamagedLogs(const QString &database)
     QStringList texts;
     for (const QFileInfo &copy : QDir(damagedLogsFolder(database)).entryInfoList(QDir::Files)) {
         texts +=
-            u"A log of the database was damaged after a crash, so acknowledged messages may be "
-            "missing. Compare the last messages before %1 with the records of their senders, "
+            u"A log of the database was damaged or deleted after a crash, so acknowledged messages "
+            "may be missing. Compare the last messages before %1 with the records of their "
+            "senders, "
             "then remove the copy of the log, %2"_s.arg(
                 copy.lastModified().toUTC().toString(Qt::ISODate), copy.filePath());
     }

@@ -21,6 +21,15 @@ QString writeAheadLogPath(const QString &database);
 /// while nobody writes to the database. A log that cannot be read is left for SQLite to report.
 bool isWriteAheadLogDamaged(const QString &database);
 
+/// Returns the path of an empty file that is created after the journal's file and deleted before
+/// it. The journal comes and goes with the load, so only this shows that it should be there.
+QString journalMarkerPath(const QString &database);
+/// Returns whether the journal's file has been deleted by someone else. The answer is reliable only
+/// while nobody writes to the database.
+bool isJournalLost(const QString &database);
+/// Durably deletes the marker and then the journal's file, if they exist. Fails with Io.
+Result<void> removeJournalFiles(const QString &database);
+
 /// Returns the folder to which keepDamagedLog() copies the logs of `database`.
 QString damagedLogsFolder(const QString &database);
 /// Durably copies the file `log`, without replacing an earlier, different copy. Fails with Io.

@@ -418,6 +418,37 @@ private Q_SLOTS:
         QCOMPARE(events.front().name, u"Messages may be lost"_s);
     }
 
+    void aDeletedJournalIsReported()
+    {
+        PowerLossVfs disk;
+        Workspace workspace;
+        const auto lossesIn = [](Workspace &opened, DatabaseAccess access) {
+            opened.open(0, access);
+            return describeDamagedLogs(opened.database).size();
+        };
+        {
+            const BusyWriter busy(*workspace.store);
+            QVERIFY_OK(workspace.commit(batchesOf(1)));
+            for (const auto access : {DatabaseAccess::ReadWrite, DatabaseAccess::ReadOnly}) {
+                Workspace intact(disk, workspace, Lost::Nothing);
+                QCOMPARE(lossesIn(intact, access), 0);
+                Workspace crashed(disk, workspace, Lost::Nothing);
+                QVERIFY(QFile::remove(journalPath(crashed.database)));
+                QCOMPARE(lossesIn(crashed, access), 1);
+                const auto events = need(crashed.store->eventStore().events({EventLevel::Error}));
+                QCOMPARE(events.size(), 1u);
+                QCOMPARE(events.front().name, u"Messages may be lost"_s);
+                QVERIFY(QDir(damagedLogsFolder(crashed.database)).removeRecursively());
+                QCOMPARE(lossesIn(crashed, access), 0);
+            }
+        }
+        // The store itself deletes the journal here, and when it is idle.
+        QCOMPARE(need(workspace.store->removeMessages({channelA, {1}})).messages, 1);
+        Workspace idle(disk, workspace, Lost::Nothing);
+        QVERIFY(!QFile::exists(journalPath(idle.database)));
+        QCOMPARE(lossesIn(idle, DatabaseAccess::ReadWrite), 0);
+    }
+
     void readOnlyAccessRecoversOrWaits()
     {
         PowerLossVfs disk;
