@@ -4,7 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
-#include "engine/script/script_array.h"
+#include "engine/model/script_array.h"
+#include "engine/model/stored_object.h"
 
 #include <algorithm>
 
@@ -14,6 +15,10 @@ namespace {
 
 const ValueObject *membersOfMap(const Value &value)
 {
+    if (const StoredObject *stored = StoredObject::in(value))
+        return membersOfMap(stored->content());
+    if (const LiveObject *live = LiveObject::in(value))
+        return membersOfMap(live->data());
     if (const auto *object = value.get<std::shared_ptr<const ValueObject>>())
         return object->get();
     if (const MultiMap *map = MultiMap::in(value))
@@ -52,7 +57,7 @@ HttpHeaders nameValues(const PropertyTree *table)
 HttpHeaders nameValues(const Value &map)
 {
     HttpHeaders pairs;
-    const ValueObject *members = membersOfMap(LiveObject::dataOf(map));
+    const ValueObject *members = membersOfMap(map);
     if (!members)
         return pairs;
     for (const auto &[name, member] : *members) {

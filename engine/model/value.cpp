@@ -6,7 +6,9 @@
 #include "engine/model/live_object.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
+#include "engine/model/script_array.h"
 #include "engine/model/sql_date_value.h"
+#include "engine/model/stored_object.h"
 #include "engine/text/java_double.h"
 #include "engine/text/json_text.h"
 #include "engine/text/json_tokenizer.h"
@@ -51,7 +53,7 @@ QJsonObject responseObject(const Response &response)
 // Boolean or null.
 const QLatin1String tagInteger("i"), tagLong("l"), tagBytes("b"), tagDate("d"), tagResponse("r"),
     tagList("a"), tagObject("o"), tagNumber("n"), tagHeaders("h"), tagParameters("p"),
-    tagDecimal("m"), tagSqlDate("t");
+    tagDecimal("m"), tagSqlDate("t"), tagScriptObject("s");
 
 void appendTagged(QByteArray &out, const Value &value);
 
@@ -63,8 +65,36 @@ void appendObjectOfOne(QByteArray &out, QLatin1String tag, const AppendContent &
     out += '}';
 }
 
+// Returns the ValueList of a ScriptArray, the ValueObject of a ScriptRecord, the text of another
+// live object that has nothing else, or null.
+const Value *contentOfScriptObject(const Value &value)
+{
+    const StoredObject *stored = StoredObject::in(value);
+    const Value &data = stored ? stored->content() : LiveObject::dataOf(value);
+    const auto *object = data.get<std::shared_ptr<const ScriptObject>>();
+    if (!object)
+        return data.get<QString>() && LiveObject::in(value) ? &data : nullptr;
+    if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
+        return &array->items();
+    const auto *record = dynamic_cast<const ScriptRecord *>(object->get());
+    return record ? &record->members() : nullptr;
+}
+
+// Reverses contentOfScriptObject().
+Value storedObjectWith(const Value &content)
+{
+    using Object = std::shared_ptr<const ScriptObject>;
+    if (const ValueList *items = content.list())
+        return StoredObject::of(Object(std::make_shared<ScriptArray>(*items)));
+    if (const auto *members = content.get<std::shared_ptr<const ValueObject>>())
+        return StoredObject::of(Object(std::make_shared<ScriptRecord>(**members)));
+    return StoredObject::of(content);
+}
+
 void appendTagged(QByteArray &out, const Value &value)
 {
+    if (const Value *content = contentOfScriptObject(value))
+        return appendObjectOfOne(out, tagScriptObject, [&] { appendTagged(out, *content); });
     if (const LiveObject *object = LiveObject::in(value))
         return appendTagged(out, object->data());
     if (const MultiMap *map = MultiMap::in(value)) {
@@ -122,7 +152,7 @@ void appendTagged(QByteArray &out, const Value &value)
                     out += '}';
                 });
             },
-            // As in OIE, script objects are stored as JSON text and XML as markup.
+            // As in OIE, XML is stored as markup.
             [&](const auto &) { appendJsonString(out, QStringView(value.toText())); },
         },
         value.variant());
@@ -148,7 +178,7 @@ QByteArray withMapsAsArrays(const QByteArray &stored)
                 open.push_back(Holds::Values);
             else if (open.back() != Holds::Tag)
                 open.push_back(open.back() == Holds::Other ? Holds::Other : Holds::Tag);
-            else if (tag == tagHeaders || tag == tagParameters)
+            else if (tag == tagHeaders || tag == tagParameters || tag == tagScriptObject)
                 open.push_back(Holds::Tag);
             else
                 open.push_back(tag == tagObject ? Holds::MapEntries : Holds::Other);
@@ -198,6 +228,8 @@ Value fromTagged(const QJsonValue &json)
             if (response)
                 return *response;
         }
+        if (tag == tagScriptObject)
+            return storedObjectWith(fromTagged(content));
         if (tag == tagHeaders)
             return MultiMap::fromEntries(MultiMap::Kind::Headers, fromTagged(content));
         if (tag == tagParameters)

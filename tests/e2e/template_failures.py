@@ -294,5 +294,32 @@ def a_static_page_that_is_no_template_is_served(box):
     assert "it is served unchanged" in log_of(box)
 
 
+@check
+def a_queued_message_is_not_sent_with_the_text_of_its_template_after_a_restart(box):
+    step = """$c('d', java.time.LocalDate.of(2026, 1, 2)); $c('s', 'text');
+        $c('o', {z: 'Zoe', a: [1, {b: 'c'}]}); $c('list', ['x', 'y']);"""
+    templates = {
+        "method": "${d.getYear()}",
+        "property": "$!{d.year}",
+        "text": "${d} ${d.toString().substring(0, 4)} ${s.getYear()}",
+        "data": "${o.z} ${o.a[1].b} $!{o.none}#foreach($x in $list)$x#end",
+    }
+    queue = QUEUED | {"regenerateTemplate": True}
+    box.serve(*(box.channel(n, None, writer(box, t, **queue), step) for n, t in templates.items()))
+    for name in templates:
+        box.run("stop", "--channel", name, "--destination", "1")
+        box.send(name, b"x")
+    box.serve()
+    for name in templates:
+        box.run("start", "--channel", name, "--destination", "1")
+    for name in "method", "property":
+        box.wait_for(name, error=1, queued=0)
+        assert "keeps only the text of this object" in str(box.engine.messages(name))
+        assert not (box.folder / f"{name}.out").exists()
+    for name, text in ("text", "2026-01-02 2026 ${s.getYear()}"), ("data", "Zoe c xy"):
+        box.wait_for(name, sent=1)
+        expect((box.folder / f"{name}.out").read_text(), text)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

@@ -8,9 +8,11 @@
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
 #include "engine/model/response_xml.h"
+#include "engine/model/script_array.h"
 #include "engine/model/sql_date_value.h"
+#include "engine/model/stored_object.h"
 #include "engine/script/callable_object.h"
-#include "engine/script/script_array.h"
+#include "engine/template/template_methods.h"
 #include "engine/template/template_tools.h"
 #include "engine/text/java_hash_order.h"
 
@@ -100,6 +102,29 @@ public:
 
 private:
     const Value m_data;
+};
+
+// The text that the database has kept of an object. It has the methods of a string.
+class TextOfObject final : public TemplateObject
+{
+public:
+    explicit TextOfObject(const QString &text) : m_text(text) {}
+
+    QByteArray className() const override { return m_text.className(); }
+    QByteArray text() const override { return m_text.text(); }
+    TemplateValue data() const override { return m_text; }
+    TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
+    {
+        const TemplateCall result = callMethod(m_text, method, arguments);
+        if (result.outcome != TemplateCall::Outcome::NoSuchMethod)
+            return result;
+        return TemplateCall::unsupported(
+            u"the message was read back from the database, which keeps only the text of this "
+            "object. Put the result into the map instead, and reprocess the message"_s);
+    }
+
+private:
+    const TemplateValue m_text;
 };
 
 // A Java object other than a collection, whose methods run in a script runtime.
@@ -525,6 +550,11 @@ struct ToTemplate
 
 TemplateValue templateValueOf(const Value &value, const Value &data)
 {
+    if (const StoredObject *stored = StoredObject::in(value)) {
+        if (const QString *text = stored->content().get<QString>())
+            return std::shared_ptr<TemplateObject>(std::make_shared<TextOfObject>(*text));
+        return toTemplateValue(stored->content());
+    }
     if (const std::shared_ptr<TemplateObject> object = JavaObject::of(value, data))
         return object;
     return std::visit(ToTemplate(), data.variant());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/raw_messages.h"
 
+#include "engine/model/script_array.h"
 #include "engine/script/host/values.h"
-#include "engine/script/script_array.h"
 #include "engine/script/sharing/map_values.h"
 
 namespace millrace {

@@ -6,13 +6,14 @@
 #include "engine/model/decimal_value.h"
 #include "engine/model/multi_map.h"
 #include "engine/model/response.h"
+#include "engine/model/script_array.h"
 #include "engine/model/sql_date_value.h"
+#include "engine/model/stored_object.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/response_object.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/native_guard.h"
-#include "engine/script/script_array.h"
 #include "engine/script/script_realm.h"
 
 #include <QScopeGuard>
@@ -121,6 +122,8 @@ JSValue plainObjectOf(Host &host, const Value &members)
 JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
 {
     JSContext *context = host.context();
+    if (const auto *stored = dynamic_cast<const StoredObject *>(&object))
+        return valueToScript(host, stored->data());
     if (const auto *date = dynamic_cast<const DateObject *>(&object))
         return JS_NewDate(context, date->time());
     if (const auto *pattern = dynamic_cast<const PatternObject *>(&object)) {

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/model/live_object.h"
+#include "engine/model/stored_object.h"
 #include "engine/script/callable_object.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
@@ -193,6 +194,8 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
 
 JSValue mapValueToScript(Host &host, const Value &value, const QString &key)
 {
+    if (const StoredObject *stored = StoredObject::in(value))
+        return mapValueToScript(host, stored->data(), key);
     if (const std::optional<size_t> id = boxIdentity(value, key)) {
         JavaBoxTable &boxes = ObjectExchange::current().boxes();
         js::Owned box(host.context(), boxes.find(host.context(), *id, value));

@@ -2,8 +2,8 @@
 #include "engine/script/sharing/unshared_data.h"
 
 #include "engine/model/live_object.h"
+#include "engine/model/script_array.h"
 #include "engine/script/e4x/e4x_runtime.h"
-#include "engine/script/script_array.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 namespace millrace {
 
 /// A JavaScript array held in a variable map. Unlike a plain list Value, which represents a Java
-/// list, it is stored as JSON text, as in OIE. Later scripts and templates still see an array.
+/// list, it is JSON text to scripts once it has been stored, as in OIE. See StoredObject.
 ///
 /// Immutable and thread-safe. Cannot fail.
 class ScriptArray final : public ScriptObject
