@@ -126,6 +126,9 @@ def are_refused_at_use(box):
         b"new java.io.File('C:/a').getAbsoluteFile().mkdirs()",
         b"java.nio.file.Files.createDirectories(java.nio.file.Paths.get('C:/a').toAbsolutePath())",
         b"FileUtil.read('//nas/lab/a')",
+        b"new java.io.File('//nas/lab/a').mkdirs()",
+        b"java.nio.file.Files.createDirectories(java.nio.file.Paths.get('//nas/lab/a'))",
+        b"org.apache.commons.io.FileUtils.touch(new java.io.File('//nas/lab/a/b'))",
         b"java.lang.Runtime.getRuntime().exec('C:/a.exe')",
         b"DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite:C:a.db', '', '')",
     ]
@@ -135,6 +138,7 @@ def are_refused_at_use(box):
         failed = message["connectorMessages"][1 if script == b"1" else 0]
         assert failed["status"] == "ERROR" and "is a Windows path" in str(failed), failed
     expect(list(box.folder.glob("C:*")), [])
+    assert not os.path.exists("/nas")
 
 
 @check
@@ -191,6 +195,7 @@ def are_mapped_or_refused_on_the_jvm(box):
     )
     scripts = [
         rb"new java.io.File(drive + '\\', 'a\\b').mkdirs()",
+        rb"new java.io.FileOutputStream(new java.io.File(drive + '/a', 'g')).close()",
         rb"new java.io.FileWriter(drive + '\\a\\c', true).close()",
         rb"java.io.RandomAccessFile(new java.lang.String(drive + '/a/d'), 'rw').close()",
         rb"java.nio.file.Files.createDirectories(java.nio.file.Paths.get(drive, 'a', 'e'))",
@@ -203,8 +208,30 @@ def are_mapped_or_refused_on_the_jvm(box):
         ["is a Windows path; change" in str(message) for message in box.engine.messages("jvm")],
         [False, True] * len(scripts),
     )
-    expect(sorted(os.listdir("c/a")), list("bcdef"))
+    expect(sorted(os.listdir("c/a")), list("bcdefg"))
     expect(list(box.folder.glob("?:*")), [])
+
+
+@check
+def do_not_exist_for_a_script_that_asks(box):
+    os.chdir(box.folder)
+    step = """var path = String(msg), file = new java.io.File(path), Files = java.nio.file.Files;
+        msg = [file.exists(), file.isDirectory(), new java.io.File(file, '.').canRead(),
+            Files.exists(java.nio.file.Paths.get(path)), Files.isDirectory(file.toPath()),
+            !Files.notExists(file.toPath()), file.getPath()].join();"""
+    box.serve(
+        box.channel("built-in", step=step),
+        box.channel("jvm", step="new java.util.concurrent.Phaser();" + step),
+    )
+    answers = {"C:/mirth": "false,", r"\\nas\lab": "false,", str(box.folder): "true,"}
+    for channel in "built-in", "jvm":
+        for path in answers:
+            box.send(channel, path.encode())
+        sources = [message["connectorMessages"][0] for message in box.engine.messages(channel)]
+        expect(
+            [source["content"].get("encoded", {"text": source})["text"] for source in sources],
+            [answer * 6 + path for path, answer in answers.items()],
+        )
 
 
 if __name__ == "__main__":

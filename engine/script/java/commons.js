@@ -202,7 +202,7 @@ const readFile = (file) => {
 };
 const makeParents = (path) => {
     const parent = path.slice(0, path.lastIndexOf('/'));
-    if (parent !== '' && native.fileInfo(parent) === null) {
+    if (parent !== '' && native.mappedPath(path) !== null && native.fileInfo(parent) === null) {
         makeParents(parent);
         ioError(native.makeFolder(parent), parent);
     }

@@ -177,9 +177,14 @@ void append(JSContext *context, JSValueConst array, uint32_t index, JSValue valu
 }
 
 // fileInfo(path): [kind, size, modified, readable, writable, executable], or null if not found.
+// A Windows path that is not mapped is not found, since scripts ask for one to tell the system.
 JSValue fileInfo(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto path = NativeArguments(context, argc, argv).path(0);
+    const NativeArguments arguments(context, argc, argv);
+    const auto given = arguments.cString(0);
+    if (given && !Host::of(context).environment().access.pathMap().toLocal(*given))
+        return JS_NULL;
+    const auto path = given ? arguments.path(0) : std::nullopt;
     if (!path)
         return JS_EXCEPTION;
     struct stat info{};

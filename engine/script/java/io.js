@@ -151,7 +151,10 @@ class File {
     }
     getAbsolutePath() { return absolute(this.#path); }
     getAbsoluteFile() { return new File(absolute(this.#path)); }
-    getCanonicalPath() { return native.canonicalPath(absolute(this.#path)); }
+    getCanonicalPath() {
+        return native.mappedPath(this.#path) === null ? this.#path
+                                                      : native.canonicalPath(absolute(this.#path));
+    }
     getCanonicalFile() { return new File(this.getCanonicalPath()); }
     isAbsolute() { return this.#path.startsWith('/'); }
     exists() { return this.#info() !== null; }
@@ -197,7 +200,8 @@ class File {
         if (this.exists())
             return false;
         const parent = this.getParentFile();
-        if (parent !== null)
+        // The parents of //nas/lab end in the local folder /nas, which must not be created.
+        if (parent !== null && native.mappedPath(this.#path) !== null)
             parent.mkdirs();
         return this.mkdir();
     }
@@ -211,8 +215,8 @@ class File {
             ? handle >= 0
             : fail('java.io.IOException', native.errorText(-handle));
     }
-    getFreeSpace() { return native.freeSpace(this.#path); }
-    getUsableSpace() { return native.freeSpace(this.#path); }
+    getFreeSpace() { return this.exists() ? native.freeSpace(this.#path) : 0; }
+    getUsableSpace() { return this.getFreeSpace(); }
     toPath() { return java.use('java.nio.file.Paths').get(this.#path); }
     toURI() {
         return java.use('java.net.URI')('file:' + absolute(this.#path)

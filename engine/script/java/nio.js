@@ -291,7 +291,7 @@ class Files {
     }
     static createDirectories(path) {
         const parent = path.getParent();
-        if (parent !== null && !Files.exists(parent))
+        if (parent !== null && native.mappedPath(textOf(path)) !== null && !Files.exists(parent))
             Files.createDirectories(parent);
         if (!Files.isDirectory(path))
             Files.createDirectory(path);

@@ -95,6 +95,8 @@ const encode = (value, copiedBytes = []) => {
         copiedBytes.push(value);
         return value;
     }
+    if (isUnmappedFile(value))
+        refuseUnmapped(String(value));
     const copy = isXml(value) ? undefined : jvmCopy(value);
     if (copy !== undefined)
         return handleOf(copy);
@@ -164,23 +166,43 @@ const pathMembers =
     java.util.Formatter java.util.jar.JarFile java.util.zip.ZipFile`.split(/\s+/));
 const isText = (value) => typeof value === 'string' || value instanceof String || isXml(value)
     || (isJava(value) && kindOfJava(value) === 'String');
-// Returns the arguments for the constructor or method `member`, with a Windows path mapped.
-const withLocalPath = (member, args) => {
+// The answers of java.nio.file.Files about a Windows path that is not mapped.
+const answersForUnmapped = new Map([
+    ...'exists isDirectory isRegularFile isSymbolicLink isReadable isWritable isExecutable'
+        .split(' ')
+        .map((name) => ['java.nio.file.Files.' + name, false]),
+    ['java.nio.file.Files.notExists', true]
+]);
+const isUnmappedFile = (value) => Object(value) === value && !hasHandle(value)
+    && (value[javaTag] === 'java.io.File' || value[javaTag] === 'java.nio.file.Path')
+    && native.mappedPath(String(value)) === null;
+const refuseUnmapped = (path) => {
+    throw kit.javaExceptionOf(
+        jdk('io.IOException')(path + ' is a Windows path; change it, or map it ' +
+                              'to a local folder with the workspace setting pathMappings'));
+};
+// Passes the arguments for the constructor or method `member` to `call`, with a Windows path
+// mapped. For one that is not mapped, the script gets a built-in File or Path instead of the JVM's.
+// That says that it does not exist, and fails when it is used or passed to Java.
+const callWithLocalPath = (member, args, call) => {
+    if (answersForUnmapped.has(member) && isUnmappedFile(args[0]))
+        return answersForUnmapped.get(member);
     const joins = joiningMembers.has(member);
     if (!(joins || pathMembers.has(member)))
-        return args;
+        return call(args);
     if (member === 'java.io.File' && args[0] === null && args.length === 2)
-        return withLocalPath(member, args.slice(1));
-    if (!isText(args[0]) || native.mappedPath(String(args[0])) === String(args[0]))
-        return args;
+        return callWithLocalPath(member, args.slice(1), call);
+    if (!(isText(args[0]) || isUnmappedFile(args[0]))
+        || native.mappedPath(String(args[0])) === String(args[0]))
+        return call(args);
     const path = joins ? args.flat().map(String).join('/') : String(args[0]);
     const local = native.mappedPath(path);
-    if (local === null) {
-        throw kit.javaExceptionOf(
-            jdk('io.IOException')(path + ' is a Windows path; change it, or map it ' +
-                                  'to a local folder with the workspace setting pathMappings'));
-    }
-    return joins ? [local] : [local, ...args.slice(1)];
+    if (local !== null)
+        return call(joins ? [local] : [local, ...args.slice(1)]);
+    if (!joins)
+        refuseUnmapped(path);
+    const file = kit.java().use('java.io.File')(path);
+    return member.startsWith('java.nio.') ? file.toPath() : file;
 };
 const invoke = (target, name, args) => {
     const makesPath = name === 'getPath' && args.length > 0
@@ -188,8 +210,9 @@ const invoke = (target, name, args) => {
     const type = typeof target === 'function' && classNames.get(target);
     const member = makesPath ? 'java.nio.file.Paths.get' : type && type + '.' + name;
     const copiedBytes = [];
-    return send(['invoke', handleOf(target) ?? encode(target, copiedBytes), name],
-                member ? withLocalPath(member, args) : args, copiedBytes);
+    const request = ['invoke', handleOf(target) ?? encode(target, copiedBytes), name];
+    return member ? callWithLocalPath(member, args, (local) => send(request, local, copiedBytes))
+                  : send(request, args, copiedBytes);
 };
 
 const callerOf = (name) => function(...args) { return invoke(this, name, args); };
@@ -279,11 +302,13 @@ class JavaObject {
     defineProperty() { return false; }
     preventExtensions() { return false; }
     apply(target, self, args) {
-        return send(['call', this.handle, handleOf(self) ?? null],
-                    withLocalPath(classNames.get(this.self), args), []);
+        return callWithLocalPath(
+            classNames.get(this.self), args,
+            (local) => send(['call', this.handle, handleOf(self) ?? null], local, []));
     }
     construct(target, args) {
-        return send(['construct', this.handle], withLocalPath(classNames.get(this.self), args), []);
+        return callWithLocalPath(classNames.get(this.self), args,
+                                 (local) => send(['construct', this.handle], local, []));
     }
 }
 // The handle refers to its proxy weakly, so that both are freed without the cycle collector.
