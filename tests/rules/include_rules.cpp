@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <map>
 
 namespace millrace::rules {
 
@@ -148,6 +149,36 @@ const std::vector<Module> modules = {
      uiQtModules + QStringList{"QtNetwork"}},
 };
 
+// The layers within engine/script/, lowest first. The top folder has two of them: the headers
+// below, which are the module's interface and its helpers, and at the very top the classes that put
+// the folders together, such as QuickJsPool and ScriptRealm.
+const QString scriptModule = "engine/script/";
+const QStringList lowestScriptHeaders = {
+    "callable_object.h",  "java_classes.h",    "native_guard.h", "script_access.h",
+    "script_array.h",     "script_context.h",  "script_heap.h",  "script_pool.h",
+    "script_reference.h", "script_services.h", "shared_map.h",   "step_generator.h",
+    "tether.h",           "text_reader.h"};
+const QStringList scriptLayers = {"e4x/",  "analysis/", "portability/", "sharing/",
+                                  "java/", "host/",     "jvm/",         "trace/"};
+
+// The cycles that remain: the headers that each folder includes from a higher layer. Add none. Move
+// what is needed down instead.
+const std::map<QString, QStringList> scriptCycles = {
+    {"e4x/", {"java/java_box.h"}},
+    {"analysis/", {"script_failure.h"}},
+    {"sharing/",
+     {"java/java_box.h", "host/host.h", "host/java_errors.h", "host/js.h", "host/map_object.h",
+      "host/response_object.h", "host/values.h", "script_realm.h"}},
+    {"java/",
+     {"host/access.h", "host/host.h", "host/java_errors.h", "host/js.h", "host/natives.h",
+      "host/unsupported_calls.h", "host/values.h", "host/xslt.h"}},
+    {"host/",
+     {"jvm/jvm_bridge.h", "trace/tracing.h", "script_failure.h", "script_program.h",
+      "script_realm.h"}},
+    {"jvm/", {"script_realm.h"}},
+    {"trace/", {"script_failure.h"}},
+};
+
 // Headers that only one module may see: each has one owner in the design.
 struct Owned
 {
@@ -209,6 +240,31 @@ QString connectorFolder(const QString &path)
     return folder.match(path).captured();
 }
 
+// Returns "host/" for "host/js.h", and an empty string for a file in the top folder.
+QString firstFolder(const QString &path)
+{
+    return path.left(path.indexOf('/') + 1);
+}
+
+// Both paths are relative to engine/script/.
+QString scriptLayerBreach(const QString &from, const QString &header)
+{
+    const auto layerOf = [](const QString &path) -> qsizetype {
+        if (path.contains('/'))
+            return scriptLayers.indexOf(firstFolder(path));
+        return lowestScriptHeaders.contains(path) ? -1 : scriptLayers.size();
+    };
+    for (const QString &folder : {firstFolder(from), firstFolder(header)}) {
+        if (!folder.isEmpty() && !scriptLayers.contains(folder))
+            return scriptModule + folder + " is missing from scriptLayers";
+    }
+    const auto known = scriptCycles.find(firstFolder(from));
+    if (layerOf(header) <= layerOf(from)
+        || (known != scriptCycles.end() && known->second.contains(header)))
+        return {};
+    return "it is in a higher layer of " + scriptModule;
+}
+
 QString projectIncludeBreach(const Module &module, const QString &from, const QString &header)
 {
     const QString stem = from.section('/', -1).section('.', 0, 0);
@@ -226,6 +282,8 @@ QString projectIncludeBreach(const Module &module, const QString &from, const QS
     }
     if (from.startsWith("engine/connectors/") && header.startsWith("engine/connectors/"))
         return {}; // Also for a connector that has a row of its own.
+    if (from.startsWith(scriptModule) && header.startsWith(scriptModule))
+        return scriptLayerBreach(from.mid(scriptModule.size()), header.mid(scriptModule.size()));
     const Module *included = moduleOf(header);
     const bool isBelow = included && included < &module;
     if (header.startsWith(module.path) || (isBelow && startsWithAny(header, module.mayInclude)))
@@ -305,6 +363,22 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
         }
     }
     return found;
+}
+
+QStringList resolvedScriptCycles(const std::vector<SourceFile> &files)
+{
+    QStringList resolved;
+    for (const auto &cycles : scriptCycles) {
+        for (const QString &header : cycles.second) {
+            const auto includesIt = [&](const SourceFile &file) {
+                return file.path.startsWith(scriptModule + cycles.first)
+                    && file.text.contains("#include \"" + scriptModule + header + '"');
+            };
+            if (std::ranges::none_of(files, includesIt))
+                resolved << cycles.first + " no longer includes " + header;
+        }
+    }
+    return resolved;
 }
 
 } // namespace millrace::rules

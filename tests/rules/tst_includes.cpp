@@ -64,6 +64,7 @@ class IncludesTest : public QObject
 
 private Q_SLOTS:
     void sourcesKeepTheRule();
+    void listedCyclesStillExist();
     void typesAreDefinedOnce();
     void findsDuplicateTypes();
     void installedQtIsUnderstood();
@@ -79,6 +80,13 @@ void IncludesTest::sourcesKeepTheRule()
     QVERIFY2(files.size() > 30, "the sources were not found");
     const QStringList found = breaches(files, installedQtModule);
     QVERIFY2(found.isEmpty(), qPrintable('\n' + found.join('\n')));
+}
+
+void IncludesTest::listedCyclesStillExist()
+{
+    QVERIFY(resolvedScriptCycles({}).contains("e4x/ no longer includes java/java_box.h"));
+    const QStringList found = resolvedScriptCycles(readTree(MILLRACE_SOURCE_DIR));
+    QVERIFY2(found.isEmpty(), qPrintable("Remove from scriptCycles:\n" + found.join('\n')));
 }
 
 void IncludesTest::typesAreDefinedOnce()
@@ -142,6 +150,18 @@ void IncludesTest::checkerReportsViolations_data()
     row("not from the top", "engine/store/a.cpp", "#include \"a.h\"", "by its path from the top");
     row("out of the tree", "engine/store/a.cpp", "#include \"../store/a.h\"", "may not include it");
     row("own moc file", "engine/services/a.cpp", "#include \"a.moc\"", "");
+    const auto scriptRow = [&row](const char *name, const QString &from, const QString &header,
+                                  const QString &breach) {
+        row(name, "engine/script/" + from, "#include \"engine/script/" + header + '"', breach);
+    };
+    scriptRow("script layer below", "host/a.cpp", "e4x/lexer.h", "");
+    scriptRow("script layer above", "e4x/a.cpp", "host/host.h", "higher layer");
+    scriptRow("listed script cycle", "java/a.cpp", "host/js.h", "");
+    scriptRow("script cycle by a new header", "java/a.cpp", "host/map_object.h", "higher layer");
+    scriptRow("script helper", "e4x/a.cpp", "native_guard.h", "");
+    scriptRow("script pool from a folder", "trace/a.cpp", "quickjs_pool.h", "higher layer");
+    scriptRow("script interface and a folder", "script_pool.h", "e4x/lexer.h", "higher layer");
+    scriptRow("new script folder", "new/a.cpp", "tether.h", "missing from scriptLayers");
     row("sql in the store", "engine/store/a.cpp", "#include <QSqlQuery>", "");
     row("sql in the channel", "engine/channel/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
     row("sql by module name", "ui/shell/a.cpp", "#include <QtSql/QSqlQuery>", "may not use QtSql");
