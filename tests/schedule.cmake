@@ -20,7 +20,8 @@ set(MILLRACE_QUICK_TESTS
     # The program and the rules
     cases_adt_mllp_basic cases_db_writer_sql cases_document_writer cases_http_listener_request
     cases_smtp_sender cases_ws_sender index_command operations
-    tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules)
+    tst_citations tst_command_line tst_connector_names tst_includes tst_privacy_rules
+    tst_root_documents)
 
 # These keep several cores busy. They count as three jobs, and are otherwise treated as long tests.
 set(MILLRACE_HEAVY_TESTS accounting)

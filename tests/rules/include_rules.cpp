@@ -365,6 +365,14 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
     return found;
 }
 
+QStringList moduleFolders()
+{
+    QStringList folders;
+    for (const Module &module : modules)
+        folders << module.path;
+    return folders;
+}
+
 QStringList resolvedScriptCycles(const std::vector<SourceFile> &files)
 {
     QStringList resolved;

@@ -26,6 +26,9 @@ using QtModuleOf = std::function<QString(const QString &header)>;
 /// Returns one "path:line: description" entry per violation, in file order.
 QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtModuleOf);
 
+/// Returns the folders that have a rule, such as "engine/store/", lowest layer first.
+QStringList moduleFolders();
+
 /// Returns the permitted cycles within engine/script/ that `files` no longer have.
 QStringList resolvedScriptCycles(const std::vector<SourceFile> &files);
 

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks the parts of DECISIONS.md and ARCHITECTURE.md that go out of date as the project grows.
+
+#include "tests/rules/include_rules.h"
+#include "tests/support/test_main.h"
+
+#include <QFile>
+#include <QMap>
+#include <QRegularExpression>
+#include <QTest>
+
+namespace tst_root_documents {
+
+QString readDocument(const QString &name)
+{
+    QFile file(MILLRACE_SOURCE_DIR "/" + name);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+// Each decision needs a number of its own, which the index lists once, in the row of its topic.
+QStringList decisionProblems(const QString &text)
+{
+    static const QRegularExpression indexRow(R"(^\| \[(.+)\]\(#.*\) \| (.*) \|$)");
+    static const QRegularExpression numbered(R"(^### (\d+)\. )");
+    QStringList problems;
+    QMap<QString, QString> indexed, written; // Topics by number.
+    QString topic;
+    for (const QString &line : text.split('\n')) {
+        if (const auto row = indexRow.match(line); row.hasMatch()) {
+            for (const QString &number : row.captured(2).split(", ")) {
+                if (indexed.contains(number))
+                    problems << number + " is in the index twice";
+                indexed.insert(number, row.captured(1));
+            }
+        } else if (line.startsWith("## ")) {
+            topic = line.mid(3);
+        } else if (const auto entry = numbered.match(line); entry.hasMatch()) {
+            const QString number = entry.captured(1);
+            if (written.contains(number))
+                problems << number + " names two decisions";
+            else if (indexed.value(number) != topic)
+                problems << number + " is not in the index under " + topic;
+            written.insert(number, topic);
+        } else if (line.startsWith("### ")) {
+            problems << line.mid(4) + " has no number";
+        }
+    }
+    for (const QString &number : indexed.keys()) {
+        if (!written.contains(number))
+            problems << number + " is only in the index";
+    }
+    return problems;
+}
+
+// Returns those of `folders` that `text` does not name. A name counts in a code span, or as a word
+// of a diagram, but not in prose, where "text" or "start" may mean anything. A folder within a
+// module, such as ui/messages/viewer/, is covered by that module.
+QStringList unnamedModules(const QString &text, const QStringList &folders)
+{
+    static const QRegularExpression code("```.*?```|`.*?`",
+                                         QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression separator("[^\\w]+");
+    QStringList names;
+    for (const QRegularExpressionMatch &match : code.globalMatch(text))
+        names += match.captured().split(separator);
+    QStringList unnamed;
+    for (const QString &folder : folders) {
+        const QStringList parts = folder.split('/', Qt::SkipEmptyParts);
+        if (!names.contains(parts.value(1, parts.first())))
+            unnamed << folder;
+    }
+    return unnamed;
+}
+
+class RootDocumentsTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void decisionsAreUniqueAndIndexed()
+    {
+        const QString text = readDocument("DECISIONS.md");
+        QVERIFY(text.contains("\n### 1. "));
+        const QStringList problems = decisionProblems(text);
+        QVERIFY2(problems.isEmpty(), qPrintable('\n' + problems.join('\n')));
+    }
+
+    void reportsDecisionProblems()
+    {
+        const auto check = [](const QString &index, const QString &more) {
+            return decisionProblems("| [A](#a) | " + index + " |\n## A\n### 1. One\n" + more)
+                .join("; ");
+        };
+        QCOMPARE(check("1, 2", "### 2. Two"), "");
+        QCOMPARE(check("1", "### 1. Two"), "1 names two decisions");
+        QCOMPARE(check("1", "### 2. Two"), "2 is not in the index under A");
+        QCOMPARE(check("1, 2", "## B\n### 2. Two"), "2 is not in the index under B");
+        QCOMPARE(check("1, 2", ""), "2 is only in the index");
+        QCOMPARE(check("1, 1", ""), "1 is in the index twice");
+        QCOMPARE(check("1", "### Two"), "Two has no number");
+    }
+
+    void architectureNamesEveryModule()
+    {
+        const QStringList folders = millrace::rules::moduleFolders();
+        QVERIFY(folders.contains("engine/store/"));
+        const QStringList unnamed = unnamedModules(readDocument("ARCHITECTURE.md"), folders);
+        QVERIFY2(unnamed.isEmpty(), qPrintable('\n' + unnamed.join('\n')));
+    }
+
+    void reportsUnnamedModules()
+    {
+        QCOMPARE(unnamedModules(
+                     "```\napp/ shell\n```\nThe `store` has text in `channel_xml`.",
+                     {"app/", "ui/shell/", "engine/store/", "engine/text/", "engine/channel/"}),
+                 QStringList({"engine/text/", "engine/channel/"}));
+    }
+};
+
+MILLRACE_TEST(RootDocumentsTest)
+
+} // namespace tst_root_documents
+
+#include "tst_root_documents.moc"
