@@ -62,10 +62,21 @@ millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
         server/engine_process.cpp
         server/service_notifier.cpp
 )
-target_compile_definitions(millrace_commands PRIVATE MILLRACE_VERSION="${PROJECT_VERSION}")
+
+# Every build looks up the commit. A new one recompiles only version.cpp.
+set(generated "${PROJECT_BINARY_DIR}/generated")
+add_custom_target(millrace_write_version
+    COMMAND "${CMAKE_COMMAND}" "-Dsource=${PROJECT_SOURCE_DIR}" "-Doutput=${generated}"
+        "-Dversion=${PROJECT_VERSION}" "-Dprerelease=${MILLRACE_PRERELEASE}"
+        -P "${PROJECT_SOURCE_DIR}/packaging/cmake/write_version.cmake"
+    BYPRODUCTS "${generated}/version.cpp" "${generated}/package_version"
+    COMMENT "Looking up the commit"
+    VERBATIM)
+add_library(millrace_version OBJECT "${generated}/version.cpp")
+add_dependencies(millrace_version millrace_write_version)
 
 add_executable(millrace-server server/server_main.cpp)
-target_link_libraries(millrace-server PRIVATE millrace_commands)
+target_link_libraries(millrace-server PRIVATE millrace_commands millrace_version)
 
 millrace_use_precompiled_header(ui)
 millrace_add_module(millrace_app AUTOMOC
@@ -80,6 +91,6 @@ millrace_add_module(millrace_app AUTOMOC
 )
 
 add_executable(millrace desktop/main.cpp)
-target_link_libraries(millrace PRIVATE millrace_app)
+target_link_libraries(millrace PRIVATE millrace_app millrace_version)
 
 add_subdirectory(render)

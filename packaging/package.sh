@@ -22,7 +22,7 @@ fi
 cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }
 
 # The dependencies differ between releases, so the version names the release.
-version=$(cached CMAKE_PROJECT_VERSION)+$(. /etc/os-release && echo "$ID${VERSION_ID:-}")
+version=$(cat "$build/generated/package_version")+$(. /etc/os-release && echo "$ID${VERSION_ID:-}")
 work=build/debian/millrace
 rm -rf build/debian
 mkdir -p "$work"

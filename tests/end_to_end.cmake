@@ -85,6 +85,7 @@ add_e2e_test(stored_data --flips 100)
 add_e2e_test(template_failures)
 add_e2e_test(undelivered)
 add_e2e_test(untrusted_imports)
+add_e2e_test(version)
 add_e2e_test(windows_paths)
 set_tests_properties(failover PROPERTIES SKIP_RETURN_CODE 77)
 

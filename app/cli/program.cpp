@@ -25,12 +25,12 @@ ExitCode runCommand(const CommandLine &line)
 
 } // namespace
 
-int runProgram(int argc, char **argv, DefaultCommand defaultCommand,
+int runProgram(int argc, char **argv, const char *version, DefaultCommand defaultCommand,
                std::shared_ptr<Keyring> keyring)
 {
     // Set the names first, because the default data directory is derived from them.
     QCoreApplication::setApplicationName(u"millrace"_s);
-    QCoreApplication::setApplicationVersion(QStringLiteral(MILLRACE_VERSION));
+    QCoreApplication::setApplicationVersion(QString::fromLatin1(version));
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
         arguments << QString::fromLocal8Bit(argv[i]);

@@ -9,8 +9,9 @@ namespace millrace {
 using DefaultCommand = int (*)(int argc, char **argv, const CommandLine &line);
 
 /// Parses the arguments of main(), runs the command and returns the process exit code.
+/// `version` becomes the application's version.
 /// Commands look for the workspace key in `keyring`, if there is one.
-int runProgram(int argc, char **argv, DefaultCommand defaultCommand,
+int runProgram(int argc, char **argv, const char *version, DefaultCommand defaultCommand,
                std::shared_ptr<Keyring> keyring = {});
 
 } // namespace millrace

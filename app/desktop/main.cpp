@@ -2,9 +2,10 @@
 #include "app/cli/program.h"
 #include "app/desktop/application.h"
 #include "app/desktop/desktop_keyring.h"
+#include "app/version.h"
 
 int main(int argc, char **argv)
 {
-    return millrace::runProgram(argc, argv, millrace::runUi,
+    return millrace::runProgram(argc, argv, millrace::programVersion(), millrace::runUi,
                                 std::make_shared<millrace::DesktopKeyring>());
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/console.h"
 #include "app/cli/program.h"
+#include "app/version.h"
 #include "engine/base/large_blocks.h"
 #include "engine/base/literals.h"
 
@@ -9,7 +10,7 @@ using namespace millrace;
 int main(int argc, char **argv)
 {
     pinMmapThreshold();
-    return runProgram(argc, argv, [](int, char **, const CommandLine &) {
+    return runProgram(argc, argv, programVersion(), [](int, char **, const CommandLine &) {
         commands::printError(u"millrace-server has no UI and needs a command, such as serve"_s);
         commands::printError(u"see: millrace-server help"_s);
         return int(ExitCode::Usage);
