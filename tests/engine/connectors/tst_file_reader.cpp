@@ -4,6 +4,7 @@
 #include "engine/connectors/file/file_reader.h"
 #include "tests/engine/connectors/connector_fixture.h"
 #include "tests/support/test_main.h"
+#include "tests/support/unprivileged_user.h"
 #include "tests/support/wait.h"
 
 #include <QDateTime>
@@ -512,10 +513,9 @@ private Q_SLOTS:
 
     void aFileWithoutPermission()
     {
+        const UnprivilegedUser user(m_dir->path());
         write("in/a.txt", "secret");
         QVERIFY(QFile::setPermissions(path("in/a.txt"), QFileDevice::Permissions()));
-        if (::access(path("in/a.txt").toUtf8().constData(), R_OK) == 0)
-            QSKIP("this user may read everything");
         readOnce({"errorReadingAction=MOVE", "errorMoveToDirectory=" + path("errors").toUtf8()});
         QVERIFY(QFile::exists(path("errors/a.txt")));
         QVERIFY(m_received->messages().empty());
@@ -626,12 +626,11 @@ private Q_SLOTS:
 
     void aFileThatCannotBeExamined()
     {
+        const UnprivilegedUser user(m_dir->path());
         write("in/a.txt", "x");
         QVERIFY(QFile::setPermissions(path("in"), QFileDevice::ReadOwner));
         const auto restore = qScopeGuard(
             [this] { ::chmod(path("in").toUtf8().constData(), 0700); });
-        if (QFile::exists(path("in/a.txt")))
-            QSKIP("this user may read everything");
         start({"fileSizeMinimum=1"});
         QVERIFY(m_host->waitFor(ConnectionState::Failure, path("in/a.txt") + u": it is listed"_s));
     }

@@ -8,6 +8,7 @@
 #include "engine/store/workspace_database.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/test_main.h"
+#include "tests/support/unprivileged_user.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -61,15 +62,6 @@ extern "C" const char *__tsan_default_options()
 }
 
 namespace {
-
-bool canWriteEverywhere() // as root: file permissions mean nothing then
-{
-    QTemporaryDir folder;
-    QFile::setPermissions(folder.path(), QFile::ReadOwner | QFile::ExeOwner);
-    const bool can = QFileInfo(folder.path()).isWritable();
-    QFile::setPermissions(folder.path(), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
-    return can;
-}
 
 // The process that gets killed: prints each id whose durable commit returned.
 int commitUntilKilled(const QString &path)
@@ -211,8 +203,7 @@ void TestWorkspace::folderThatCannotBeWrittenIsRefused()
     QVERIFY(!missing);
     QCOMPARE(missing.error().code, ErrorCode::Io);
     QVERIFY(missing.error().message.contains(u"no/such/folder"_s));
-    if (canWriteEverywhere())
-        return;
+    const UnprivilegedUser user(m_folder->path());
     makeDatabaseWithOneMessage();
     QFile::setPermissions(path(), QFile::ReadOwner);
     const auto readOnlyFile = open();
@@ -273,10 +264,10 @@ void TestWorkspace::readOnlyWithoutAWriter()
 
 void TestWorkspace::readOnlyInAFolderThatCannotBeWritten()
 {
-    if (canWriteEverywhere())
-        QSKIP("needs a user whom permissions bind");
+    const UnprivilegedUser user(m_folder->path());
     makeDatabaseWithOneMessage();
     QFile::setPermissions(m_folder->path(), QFile::ReadOwner | QFile::ExeOwner);
+    QVERIFY(!QFileInfo(m_folder->path()).isWritable());
     {
         auto store = open(DatabaseAccess::ReadOnly);
         QVERIFY_OK(store);
