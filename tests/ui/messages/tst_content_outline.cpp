@@ -168,8 +168,14 @@ private Q_SLOTS:
 
     void limitsIndentation()
     {
-        QVERIFY(authoring::indentJson(QByteArray(10'000, '[')).size() < 2'000'000);
-        QVERIFY(authoring::indentXml(QByteArray("<a>").repeated(10'000)).size() < 2'000'000);
+        const auto indented = [](const QByteArray &opening) {
+            QByteArrayList lines;
+            for (int depth = 0; depth < 10'000; ++depth)
+                lines << QByteArray(2 * std::min(depth, 64), ' ') + opening;
+            return lines.join('\n');
+        };
+        QCOMPARE(authoring::indentJson(QByteArray(10'000, '[')), indented("["));
+        QCOMPARE(authoring::indentXml(QByteArray("<a>").repeated(10'000)), indented("<a>"));
     }
 
     void keepsRangesWithinArbitraryContent()
