@@ -54,91 +54,91 @@ private Q_SLOTS:
     void ends_data()
     {
         QTest::addColumn<QByteArray>("script");
-        QTest::addColumn<QList<int>>("kinds"); // any of them
-        const auto row = [](const char *name, const char *script,
-                            std::initializer_list<Kind> kinds) {
-            QList<int> numbers;
-            for (const Kind kind : kinds)
-                numbers << int(kind);
-            QTest::newRow(name) << QByteArray(script) << numbers;
+        QTest::addColumn<int>("kind");
+        QTest::addColumn<QString>("reason"); // A part of the error message.
+        const auto row = [](const char *name, const char *script, Kind kind, const char *reason) {
+            QTest::newRow(name) << QByteArray(script) << int(kind) << QString::fromUtf8(reason);
         };
-        row("endless loop", "while (true);", {Kind::TimedOut});
+        const char *const timeout = "Script timeout";
+        const char *const memory = "Script memory limit";
+        row("endless loop", "while (true);", Kind::TimedOut, timeout);
         row("endless loop in try",
             "while (true) { try { while (true); } catch (e) {} finally { continue; } }",
-            {Kind::TimedOut});
-        row("endless regular expression", "/^(a+)+$/.test('a'.repeat(60) + 'b');",
-            {Kind::TimedOut});
+            Kind::TimedOut, timeout);
+        row("endless regular expression", "/^(a+)+$/.test('a'.repeat(60) + 'b');", Kind::TimedOut,
+            timeout);
         row("endless regular expression in try",
-            "for (;;) try { /(x+x+)+y/.exec('x'.repeat(80)); } catch (e) {}", {Kind::TimedOut});
-        row("endless sort", "[1, 2, 3].sort(function () { for (;;); });", {Kind::TimedOut});
+            "for (;;) try { /(x+x+)+y/.exec('x'.repeat(80)); } catch (e) {}", Kind::TimedOut,
+            timeout);
+        row("endless sort", "[1, 2, 3].sort(function () { for (;;); });", Kind::TimedOut, timeout);
         row("endless promises", "function next() { Promise.resolve().then(next); } next();",
-            {Kind::TimedOut});
+            Kind::TimedOut, timeout);
         row("endless generator", "function* g() { for (;;) yield 1; } for (var x of g());",
-            {Kind::TimedOut});
+            Kind::TimedOut, timeout);
         row("endless toString",
             "msg = {toString: function () { for (;;); }}; channelMap.put('k', String(msg));",
-            {Kind::TimedOut});
-        row("endless sleep", "java.lang.Thread.sleep(1e9);", {Kind::TimedOut});
+            Kind::TimedOut, timeout);
+        row("endless sleep", "java.lang.Thread.sleep(1e9);", Kind::TimedOut, timeout);
         row("ten gigabytes of text",
             "var all = []; for (var i = 0; i < 10240; i++) all.push(String.fromCharCode(65 + i % "
             "26).repeat(1 << 20));",
-            {Kind::OutOfMemory});
+            Kind::OutOfMemory, memory);
+        // The script catches each refused allocation, so only its timeout ends it.
         row("ten gigabytes of text in try",
             "var all = []; for (;;) { try { all.push('x'.repeat(1 << 24) + all.length); } catch "
             "(e) {} }",
-            {Kind::OutOfMemory, Kind::TimedOut});
-        row("one long text", "var s = 'x'; for (;;) s += s;", {Kind::OutOfMemory, Kind::Threw});
-        row("a huge array", "var a = new Array(5e8).fill(1);",
-            {Kind::OutOfMemory, Kind::TimedOut, Kind::Threw});
-        row("many objects", "var a = []; for (;;) a.push({a: [1, 2, 3]});",
-            {Kind::OutOfMemory, Kind::TimedOut});
+            Kind::TimedOut, timeout);
+        row("one long text", "var s = 'x'; for (;;) s += s;", Kind::Threw, "string too long");
+        row("a huge array", "var a = new Array(5e8).fill(1);", Kind::OutOfMemory, memory);
+        row("many objects", "var a = []; for (;;) a.push({a: [1, 2, 3]});", Kind::OutOfMemory,
+            memory);
         row("much XML", "var x = <a/>; for (;;) x.appendChild(<b c='d'>{'t'.repeat(1000)}</b>);",
-            {Kind::OutOfMemory, Kind::TimedOut});
+            Kind::OutOfMemory, memory);
         row("much evaluated",
             "for (var i = 0;; i++) eval('(function () { return <a b=\"' + i + '\">' + "
             "'t'.repeat(1000) + '</a>; })');",
-            {Kind::TimedOut});
-        row("a long text evaluated", "eval('x = <a>{b}</a>;'.repeat(1e6));",
-            {Kind::SyntaxError, Kind::Threw});
-        row("deep recursion", "function f() { return f() + 1; } f();", {Kind::Threw});
+            Kind::TimedOut, timeout);
+        // Text of this length is evaluated as plain JavaScript, without E4X.
+        row("a long text evaluated", "eval('x = <a>{b}</a>;'.repeat(1e6));", Kind::SyntaxError,
+            "unexpected token");
+        row("deep recursion", "function f() { return f() + 1; } f();", Kind::Threw,
+            "stack overflow");
         // Each overflow builds a stack trace, so QuickJS polls for an interruption only after
         // seconds.
         row("deep recursion in try",
-            "function f() { try { return f() + 1; } finally { f(); } } f();",
-            {Kind::Threw, Kind::TimedOut, Kind::Abandoned});
-        row("deep recursion by getters", "var o = {get a() { return this.a; }}; o.a;",
-            {Kind::Threw});
-        row("deep XML", "new XML('<a>'.repeat(300000) + '</a>'.repeat(300000));",
-            {Kind::Threw, Kind::SyntaxError, Kind::OutOfMemory});
+            "function f() { try { return f() + 1; } finally { f(); } } f();", Kind::TimedOut,
+            timeout);
+        row("deep recursion by getters", "var o = {get a() { return this.a; }}; o.a;", Kind::Threw,
+            "stack overflow");
+        row("deep XML", "new XML('<a>'.repeat(300000) + '</a>'.repeat(300000));", Kind::Threw,
+            "nested deeper than");
         row("deep JSON", "JSON.parse('['.repeat(1000000) + ']'.repeat(1000000));",
-            {Kind::Threw, Kind::SyntaxError, Kind::OutOfMemory});
+            Kind::SyntaxError, "stack overflow");
         row("a getter that throws",
             "Object.defineProperty(this, 'x', {get: function () { throw new Error('no'); }}); x;",
-            {Kind::Threw});
+            Kind::Threw, "Error: no");
         row("what is thrown cannot be printed", "throw {toString: function () { throw 1; }};",
-            {Kind::Threw});
+            Kind::Threw, "cannot be printed");
         row("an endless toString is thrown", "throw {toString: function () { for (;;); }};",
-            {Kind::TimedOut, Kind::Threw});
+            Kind::TimedOut, timeout);
     }
     void ends()
     {
         QFETCH(QByteArray, script);
-        QFETCH(QList<int>, kinds);
-        // On a busy machine, filling the memory takes longer than the timeout and its grace period.
+        QFETCH(int, kind);
+        QFETCH(QString, reason);
+        // On a busy machine, a timeout would race the limit that the script is meant to reach.
         ScriptLimits chosen = limits();
-        if (!kinds.contains(int(Kind::TimedOut)))
+        if (kind != int(Kind::TimedOut))
             chosen.timeout = {};
-        else if (kinds.contains(int(Kind::OutOfMemory)))
-            kinds << int(Kind::Abandoned);
         ScriptFixture f(chosen);
         const auto outcome = f.transform(
             {u"Source"_s, {}, {ScriptFixture::step(script, u"hostile"_s)}, CodeContext::None}, "x");
         QVERIFY(outcome.failure);
-        QVERIFY2(
-            kinds.contains(int(outcome.failure->kind)),
-            qPrintable(
-                u"kind %1: %2"_s.arg(int(outcome.failure->kind)).arg(outcome.failure->message)));
-        QVERIFY(!outcome.failure->message.isEmpty());
+        QVERIFY2(outcome.failure->message.contains(reason), qPrintable(outcome.failure->message));
+        // A script that notices its timeout more than a second late has been abandoned by then.
+        if (kind != int(Kind::TimedOut) || outcome.failure->kind != Kind::Abandoned)
+            QCOMPARE(int(outcome.failure->kind), kind);
         QCOMPARE(f.transformed({"msg = 'the next ' + [1, 2].map(String).join();"}, "x"),
                  u"the next 1,2"_s);
         QTRY_VERIFY_WITH_TIMEOUT(AbandonedThread::all().empty(), 120'000);
@@ -159,6 +159,8 @@ private Q_SLOTS:
              CodeContext::None},
             "x");
         QVERIFY(endless.failure);
+        QVERIFY2(endless.failure->message.contains(u"Script timeout"),
+                 qPrintable(endless.failure->message));
         QCOMPARE(f.transformed({"msg = 'next';"}, "x"), u"next"_s);
     }
 
@@ -166,18 +168,21 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("message");
         QTest::addColumn<MessageForm>("form");
-        QTest::newRow("XML") << QByteArray("<a>").repeated(200000)
-                + QByteArray("</a>").repeated(200000)
-                             << MessageForm::Xml;
+        QTest::addColumn<QString>("error");
+        QTest::newRow("XML")
+            << QByteArray("<a>").repeated(200000) + QByteArray("</a>").repeated(200000)
+            << MessageForm::Xml
+            << u"TypeError: XML: line 1, column 3001: nested deeper than 1000 elements"_s;
         QTest::newRow("JSON") << QByteArray("[").repeated(500000) + QByteArray("]").repeated(500000)
-                              << MessageForm::Json;
+                              << MessageForm::Json << u"SyntaxError: stack overflow"_s;
     }
     void deepMessages()
     {
         QFETCH(QByteArray, message);
         QFETCH(MessageForm, form);
+        QFETCH(QString, error);
         ScriptFixture f(limits());
-        QVERIFY(f.transformed({"msg = '' + msg;"}, message, form).startsWith(QLatin1Char('<')));
+        QCOMPARE(f.transformerError({"msg = '' + msg;"}, message, form), error);
         QCOMPARE(f.transformed({"msg = 'next';"}, "x"), u"next"_s);
     }
 
@@ -189,7 +194,8 @@ private Q_SLOTS:
               QByteArray("[").repeated(200000) + QByteArray("]").repeated(200000),
               QByteArray("<a>").repeated(100000),
               QByteArray("{").repeated(200000) + QByteArray("}").repeated(200000)}) {
-            QVERIFY(f.transformed({source}, "x").startsWith(QLatin1Char('<')));
+            QCOMPARE(f.transformerError({source}, "x"),
+                     u"Source, step 1, line 1: the script is nested too deeply"_s);
         }
         QCOMPARE(f.transformed({"msg = 'next';"}, "x"), u"next"_s);
     }

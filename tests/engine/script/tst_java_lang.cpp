@@ -209,9 +209,11 @@ private Q_SLOTS:
     {
         ScriptFixture f;
         std::thread halt([&] { f.pool->requestStop(); });
-        const QString result = f.returned("java.lang.Thread.sleep(600000); return 'slept';");
+        const QString result = f.writerError("java.lang.Thread.sleep(600000); return 'slept';");
         halt.join();
-        QVERIFY2(result.startsWith(QLatin1Char('<')), qPrintable(result));
+        // The halt may come before the script has started.
+        QVERIFY2(result == u"The script was stopped" || result == u"Scripts are stopped",
+                 qPrintable(result));
     }
 
     void aProcessEndsWithTheTimeLimit()

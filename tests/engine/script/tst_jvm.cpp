@@ -255,8 +255,12 @@ private Q_SLOTS:
     void endlessRecursionThroughJavaIsAnError()
     {
         JvmFixture f;
-        QVERIFY(f.returned("(function again() { java.util.Optional.of(1).map(again); })()")
-                    .startsWith(u'<'));
+        const QString error = f.writerError(
+            "(function again() { java.util.Optional.of(1).map(again); })()");
+        // The stack may run out in the script or in the call from Java.
+        QVERIFY2(error == u"InternalError: stack overflow"
+                     || error.endsWith(u"out of memory or stack"),
+                 qPrintable(error));
         QCOMPARE(f.returned("return new java.util.BitSet().toString()"), u"{}"_s);
     }
 

@@ -173,9 +173,12 @@ private Q_SLOTS:
     void redeclarationIsStillAnError()
     {
         ScriptFixture f;
-        QVERIFY(f.returned("a; let a = 1; let a = 2; return 1").startsWith(u'<'));
-        QVERIFY(f.returned("a; let a = 1; var a = 2; return 1").startsWith(u'<'));
-        QVERIFY(f.transformed({"a; let a;", "a; let a;"}, "x").startsWith(u'<'));
+        QCOMPARE(f.writerError("a; let a = 1; let a = 2; return 1"),
+                 u"Destination 1 'Lab', line 1: invalid redefinition of lexical identifier"_s);
+        QCOMPARE(f.writerError("a; let a = 1; var a = 2; return 1"),
+                 u"Destination 1 'Lab', line 1: invalid redefinition of lexical identifier"_s);
+        QCOMPARE(f.transformerError({"a; let a;", "a; let a;"}, "x"),
+                 u"Source, step 2, line 1: invalid redefinition of lexical identifier"_s);
     }
 
     void stepsShareDeclarations()

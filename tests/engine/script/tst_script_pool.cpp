@@ -489,9 +489,9 @@ private Q_SLOTS:
                 {"function f() { return f() + 1; } try { f(); } catch (e) { msg = 'caught'; }"},
                 "x"),
             u"caught"_s);
-        QVERIFY(
-            f.transformed({"msg = 'fine';"}, QByteArray("<a>").repeated(100000), MessageForm::Xml)
-                .startsWith(QLatin1Char('<')));
+        QCOMPARE(f.transformerError({"msg = 'fine';"}, QByteArray("<a>").repeated(100000),
+                                    MessageForm::Xml),
+                 u"TypeError: XML: line 1, column 3001: nested deeper than 1000 elements"_s);
         QCOMPARE(f.transformed({"var a = []; for (var i = 0; i < 100000; ++i) a = [a]; "
                                 "channelMap.put('deep', a);"},
                                "x"),

@@ -558,7 +558,9 @@ private Q_SLOTS:
         limits = {};
         limits.access.deny(AccessKind::Files);
         QCOMPARE(Neighbor(f).returned("return $g('o').read();"), u"true"_s);
-        QVERIFY(Neighbor(f, limits).returned("return $g('o').read();").startsWith(u'<'));
+        QCOMPARE(
+            Neighbor(f, limits).writerError("return $g('o').read();"),
+            u"JavaException: java.lang.SecurityException: Scripts of this workspace may not use files (/)"_s);
         QCOMPARE(f.returned("return $g('o').n;"), u"1"_s);
     }
 

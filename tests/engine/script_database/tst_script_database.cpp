@@ -391,9 +391,9 @@ private Q_SLOTS:
         QVERIFY(text.contains(QLatin1String("com.ibm.db2.jcc.DB2Driver"))
                 && text.contains(QLatin1String("jdbc:db2")));
         ScriptFixture none;
-        QVERIFY(none.returned("return DatabaseConnectionFactory.createDatabaseConnection('', "
-                              "'jdbc:sqlite:');")
-                    .startsWith(QLatin1Char('<')));
+        QCOMPARE(none.writerError("return DatabaseConnectionFactory.createDatabaseConnection('', "
+                                  "'jdbc:sqlite:');"),
+                 u"TypeError: databases are not available in this context"_s);
     }
 
     void propertiesAreHonoredOrRefused()
