@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <QCursor>
+#include <QTimer>
 #include <QToolTip>
 #include <QWidget>
 
@@ -31,12 +32,15 @@ bool mayInsertAtCaret(const QWidget *editor, QWidget *list)
 {
     if (editor && isCaretOnScreen(editor))
         return true;
-    const bool isPointedAt = list->rect().contains(list->mapFromGlobal(QCursor::pos()));
-    QToolTip::showText(isPointedAt ? QCursor::pos() : list->mapToGlobal(list->rect().center()),
-                       QCoreApplication::translate(
-                           "millrace::ui::Caret",
-                           "To insert this, first click where it should go, or drag it there."),
-                       list);
+    // Releasing the mouse button after the double click would hide the tooltip at once.
+    QTimer::singleShot(300, list, [list] {
+        const bool isPointedAt = list->rect().contains(list->mapFromGlobal(QCursor::pos()));
+        QToolTip::showText(isPointedAt ? QCursor::pos() : list->mapToGlobal(list->rect().center()),
+                           QCoreApplication::translate(
+                               "millrace::ui::Caret",
+                               "To insert this, first click where it should go, or drag it there."),
+                           list);
+    });
     return false;
 }
 
