@@ -225,10 +225,9 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
         if (!garblesMessages(transformer))
             return;
         report.warning(ProblemKind::DataType, location, where,
-                       u"the inbound data type is %1 and the outbound one is %2, but no step or "
-                       "template converts the content, so it will be garbled or fail. Set the "
-                       "outbound data type to %1, or add an outbound template."_s.arg(
-                           transformer.inbound.name, transformer.outbound.name));
+                       u"no step or template converts %1 to %2, so the content will be wrong. "
+                       "Change the outbound data type."_s.arg(transformer.inbound.name,
+                                                              transformer.outbound.name));
     };
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const QString where = describeConnector(*connector);
