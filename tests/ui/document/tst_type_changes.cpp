@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what changing a type keeps, which data types follow, and where a change is shown.
 
+#include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/settings/property_values.h"
 #include "tests/engine/services/folder_fixture.h"
@@ -251,6 +252,17 @@ private Q_SLOTS:
         m_document->undoStack()->setIndex(0);
         changeInbound(u"JSON"_s); // The choice has been undone too.
         QCOMPARE(dataTypes(), u"JSON JSON JSON JSON JSON JSON");
+    }
+
+    void anImportedDestinationStillPassesTheMessageThrough()
+    {
+        const QByteArray exported = writeProperties(
+            *m_document->tree().find("destinationConnectors/connector"));
+        changeInbound(u"XML"_s);
+        const auto imported = require(
+            authoring::importChannelPart(m_document->channel(), exported, {}));
+        edit([&](PropertyTree &tree) { tree = imported.document; });
+        QCOMPARE(dataTypes(imported.connector), u"XML XML XML XML RAW RAW");
     }
 
     void acknowledgmentsStayValidated()
