@@ -1,32 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/content_removal.h"
 
-#include <algorithm>
-
 namespace millrace {
 
-bool defersContentRemoval(const CompiledChannel &compiled)
+void removeOnCompletion(const ChannelConfig &channel, MessageId messageId, WriteBatch &batch)
 {
-    return std::any_of(compiled.destinations.begin(), compiled.destinations.end(),
-                       [](const auto &destination) { return destination->queue() != nullptr; });
-}
-
-void submitRemoval(const CompiledChannel &compiled, const ProcessingContext &processing,
-                   PendingCommits &pending)
-{
-    const ChannelConfig &config = compiled.config;
-    WriteBatch batch(config.id, compiled.storage, Transaction::Removal);
-    if (config.removeContentOnCompletion) {
-        batch.removeContent(processing.messageId,
-                            config.removeOnlyFilteredOnCompletion
+    if (channel.removeContentOnCompletion) {
+        batch.removeContent(messageId,
+                            channel.removeOnlyFilteredOnCompletion
                                 ? WriteBatch::RemovalScope::FilteredOnly
                                 : WriteBatch::RemovalScope::All,
                             WriteBatch::RemovalCondition::Complete);
     }
-    if (config.removeAttachmentsOnCompletion)
-        batch.removeAttachments(processing.messageId, WriteBatch::RemovalCondition::Complete);
-    if (!batch.isEmpty())
-        pending.submit(std::move(batch), processing.durability);
+    if (channel.removeAttachmentsOnCompletion)
+        batch.removeAttachments(messageId, WriteBatch::RemovalCondition::Complete);
 }
 
 } // namespace millrace

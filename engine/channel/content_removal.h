@@ -2,19 +2,20 @@
 #pragma once
 
 /// \file
-/// "Remove content on completion" for channels with a destination queue. Either the processing
-/// thread or a queue thread may finish a message, so each requests the removal after its own
-/// commit, and the store checks in the same transaction that the message is complete. Thread-safe.
+/// "Remove content on completion" and "Remove attachments on completion".
+///
+/// No thread knows whether it completes a message: a queue may finish another destination at the
+/// same time, and a repair runs only some of the destinations. So each batch that could be the last
+/// one asks for the removal, and the store checks all rows of the message in that transaction.
+/// The functions are thread-safe.
 
-#include "engine/channel/compiled_channel.h"
-#include "engine/channel/processing_context.h"
+#include "engine/model/channel_config.h"
+#include "engine/store/write_batch.h"
 
 namespace millrace {
 
-/// Returns whether content is removed by submitRemoval() instead of in the message's final commit.
-bool defersContentRemoval(const CompiledChannel &compiled);
-/// Submits the removal if the channel is configured for it. Store errors surface through `pending`.
-void submitRemoval(const CompiledChannel &compiled, const ProcessingContext &processing,
-                   PendingCommits &pending);
+/// Adds the removals that `channel` is configured for. They take effect only if the message is
+/// complete after the earlier changes in `batch`, so call this last.
+void removeOnCompletion(const ChannelConfig &channel, MessageId messageId, WriteBatch &batch);
 
 } // namespace millrace

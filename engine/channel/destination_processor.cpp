@@ -106,6 +106,7 @@ DestinationQueue::Outcome storeStatusOnly(const CompiledChannel &compiled,
 {
     WriteBatch status(compiled.config.id, compiled.storage, Transaction::Queued);
     status.updateStatus(message, MessageStatus::Queued);
+    removeOnCompletion(compiled.config, message.messageId, status);
     for (StoreOutage::Waiter waiter(*compiled.storeOutage);;) {
         const Result<void> stored = PendingCommits(compiled, processing.stop)
                                         .commitSeparately(status, processing.durability);
@@ -149,8 +150,11 @@ DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
         m_compiled.budget, inputBytesOf(m_message), m_processing.stop,
         [&] { processed.emplace(stage == Stage::Chain ? processInChain() : processInQueue()); });
     if (done) {
-        if (processed->last)
+        if (processed->last) {
             storeWarnings(*processed->last);
+            if (m_processing.mayBeProcessed && isCompleted(m_message.status))
+                removeOnCompletion(m_compiled.config, m_message.messageId, *processed->last);
+        }
         return std::move(*processed);
     }
     if (isInterrupted())
@@ -749,6 +753,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
                      .defersSync = compiled.storage.durable});
     processing.messageId = message.messageId;
     processing.stop = std::move(halted);
+    processing.mayBeProcessed = true;
     processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
     PendingCommits pending(compiled, processing.stop);
     // One sync before the send covers both this message and the result of the previous one.
@@ -758,8 +763,6 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
         DestinationProcessor(compiled, destination, message, processing, pending).retry();
     if (processed.last)
         pending.submit(std::move(*processed.last), processing.durability);
-    if (isCompleted(message.status))
-        submitRemoval(compiled, processing, pending);
     const auto settled = pending.waitUntilWritten();
     if (processed.outcome == DestinationProcessor::Outcome::Lost
         || (!settled && processing.stop.stop_requested()))

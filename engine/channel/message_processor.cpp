@@ -162,11 +162,11 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
 Result<void> MessageProcessor::finishPending(const Message &processed)
 {
     takeStored(processed);
+    m_processing.mayBeProcessed = true;
     resumeChains({}); // The chains have ended, so no further destination is started.
     runChains();
     m_finished = std::all_of(m_runs.begin(), m_runs.end(),
                              [](const ChainRun &run) { return run.complete; });
-    submitRemoval(m_compiled, m_processing, m_pending); // This may have completed the message.
     RETURN_IF_ERROR(m_pending.waitForAll());
     return checkFinished();
 }
@@ -664,30 +664,14 @@ void MessageProcessor::finish()
     if (isIntact)
         batch.storeMaps(m_source);
     batch.markProcessed(m_source.messageId);
-
-    const ChannelConfig &config = m_compiled.config;
-    const auto destinations = destinationMessages();
-    const bool completed = isCompleted(m_source.status)
-        && std::all_of(destinations.begin(), destinations.end(),
-                       [](const ConnectorMessage *m) { return isCompleted(m->status); });
-    // The Metadata and Disabled modes have no content to remove.
-    if (completed && m_compiled.storage.storeRaw && !defersContentRemoval(m_compiled)) {
-        if (config.removeContentOnCompletion) {
-            batch.removeContent(m_source.messageId,
-                                config.removeOnlyFilteredOnCompletion
-                                    ? WriteBatch::RemovalScope::FilteredOnly
-                                    : WriteBatch::RemovalScope::All);
-            m_contentRemoved = !config.removeOnlyFilteredOnCompletion
-                || m_source.status == MessageStatus::Filtered;
-        }
-        if (config.removeAttachmentsOnCompletion)
-            batch.removeAttachments(m_source.messageId);
-    }
+    // Disabled mode never writes a batch, but the position has to be stored in that mode too.
+    const bool storesPositionApart = m_batchPosition && !m_compiled.storage.enabled;
+    if (m_batchPosition && !storesPositionApart)
+        batch.storeBatchPosition(*m_batchPosition);
+    removeOnCompletion(m_compiled.config, m_source.messageId, batch);
     m_pending.submit(std::move(batch), m_processing.durability);
-    if (defersContentRemoval(m_compiled))
-        submitRemoval(m_compiled, m_processing, m_pending);
-    if (m_batchPosition) {
-        WriteBatch position(config.id, StorageSettings{}); // Stored in Disabled mode too.
+    if (storesPositionApart) {
+        WriteBatch position(m_compiled.config.id, StorageSettings{});
         position.storeBatchPosition(*m_batchPosition);
         m_pending.submit(std::move(position), m_processing.durability);
     }
@@ -744,13 +728,12 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
             m_source.addWarning(warning);
         storeNewWarnings(batch, known);
     }
-    if (m_response && !m_contentRemoved && m_compiled.storage.storeSourceResponse)
+    if (m_response && m_compiled.storage.storeSourceResponse) {
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());
+        // The message may be complete already, and then this content must not stay either.
+        removeOnCompletion(m_compiled.config, m_source.messageId, batch);
+    }
     m_pending.submit(std::move(batch), m_processing.durability);
-    // A queue thread may already have completed the message, so the response just stored must be
-    // removed too.
-    if (defersContentRemoval(m_compiled) || !m_compiled.sourceSettings.respondAfterProcessing)
-        submitRemoval(m_compiled, m_processing, m_pending);
     return m_pending;
 }
 

@@ -112,7 +112,6 @@ private:
     std::vector<ConnectorMessage> m_ended; ///< Destinations that had finished before resuming.
     std::optional<Response> m_response;
     bool m_finished = false; ///< Whether T4 has been submitted.
-    bool m_contentRemoved = false;
     QString m_abandonment; ///< See ScriptContext::abandonment.
 };
 

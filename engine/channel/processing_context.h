@@ -21,6 +21,9 @@ struct ProcessingContext
     Durability durability = Durability::Durable; ///< For all commits after the first.
     /// For the files that connectors and scripts write, here and in the channels routed to.
     Durability outputDurability = Durability::Durable;
+    /// Set if the postprocessor does not follow, so a destination's result can complete the
+    /// message.
+    bool mayBeProcessed = false;
 };
 
 } // namespace millrace

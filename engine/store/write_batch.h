@@ -42,7 +42,6 @@ enum class Transaction {
     Destination, ///< Stores a destination's result.
     Finish, ///< Stores the postprocessor's result.
     Delivery, ///< Records the response returned to the sender.
-    Removal, ///< Removes content on completion.
     QueuedPending, ///< Like Pending, for a queued message.
     Queued, ///< Like Destination, for a queued message.
 };

@@ -21,7 +21,6 @@ QString transactionName(Transaction transaction)
     case Transaction::Destination: return u"T3b"_s;
     case Transaction::Finish: return u"T4"_s;
     case Transaction::Delivery: return u"T5"_s;
-    case Transaction::Removal: return u"T6"_s;
     case Transaction::QueuedPending: return u"Tq pending"_s;
     case Transaction::Queued: return u"Tq"_s;
     case Transaction::Other: break;
@@ -115,6 +114,8 @@ void configure(PipelineHarness &harness, const Shape &shape, World &world)
     harness.config.scripts.preprocessing =
         u"if (String(message).indexOf(':%1') > 0) throw 'no'; return message;"_s.arg(failingNumber);
     harness.config.removeContentOnCompletion = harness.config.removeOnlyFilteredOnCompletion = true;
+    if (shape.removesAllContent)
+        harness.config.removeOnlyFilteredOnCompletion = false;
     for (MetaDataId id = 1; id <= 2; ++id) {
         ConnectorConfig &destination = harness.addDestination(
             u"destination %1"_s.arg(id),

@@ -34,6 +34,7 @@ struct Shape
     /// If set, the messages come through the Channel Writer of another channel.
     enum class Router { None, Direct, SourceQueue, DestinationQueue };
     Router router = Router::None;
+    bool removesAllContent = false; ///< On completion; otherwise only what was filtered.
 };
 
 /// The deliveries and acknowledgments that peers have seen.

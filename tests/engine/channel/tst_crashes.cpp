@@ -233,6 +233,8 @@ class TestCrashes : public QObject
 private Q_SLOTS:
     void everyPoint_data();
     void everyPoint();
+    void contentIsRemovedWithTheLastStatus_data();
+    void contentIsRemovedWithTheLastStatus();
     void cleanupTestCase();
 
 private:
@@ -338,6 +340,51 @@ void TestCrashes::everyPoint()
     QCOMPARE(total.unfinished, 0);
     QCOMPARE(total.miscounted, 0);
     QCOMPARE(total.duplicatesTooMany, 0);
+}
+
+void TestCrashes::contentIsRemovedWithTheLastStatus_data()
+{
+    QTest::addColumn<Shape>("shape");
+    QTest::newRow("no queue") << Shape{};
+    QTest::newRow("queue on failure") << Shape{.queue = QueueMode::OnFailure};
+    QTest::newRow("source queue, always queue, response transformer")
+        << Shape{true, QueueMode::Always, ResponseTransformer::Yes};
+    QTest::newRow("journal, always queue, 2 chains")
+        << Shape{false, QueueMode::Always, ResponseTransformer::No, 2, true};
+}
+
+// The disk is examined as the crash left it, since recovery never visits a complete message.
+void TestCrashes::contentIsRemovedWithTheLastStatus()
+{
+    QFETCH(Shape, shape);
+    shape.removesAllContent = true;
+    PowerLossVfs disk;
+    const QTemporaryDir folder;
+    World world({}, &disk, folder.path());
+    world.wanted = {1, 2};
+    {
+        PipelineHarness harness({}, folder.path(), shape.isJournaled ? 0 : messageCount);
+        configure(harness, shape, world);
+        harness.useStore(
+            [&world](MessageStore &real) { return std::make_unique<WatchedStore>(real, world); });
+        QVERIFY(harness.deploy());
+        work(harness.channel(), world);
+        QVERIFY(harness.waitForQueues());
+        world.at(u"end"_s);
+    }
+    int completeCount = 0;
+    for (const Moment &moment : world.moments()) {
+        PipelineHarness harness({}, moment.disk->path());
+        for (const Message &message : storedMessages(harness)) {
+            const auto &rows = message.connectorMessages;
+            const bool isComplete = message.processed
+                && std::ranges::all_of(rows, isCompleted, &ConnectorMessage::status);
+            completeCount += isComplete;
+            QVERIFY2(rows.front().raw.has_value() != isComplete, qPrintable(describe(moment)));
+            QVERIFY2(!isComplete || !rows.front().response, qPrintable(describe(moment)));
+        }
+    }
+    QVERIFY(completeCount > 0);
 }
 
 void TestCrashes::cleanupTestCase()

@@ -207,6 +207,7 @@ private Q_SLOTS:
     void orderPerKeyWithSeveralThreads();
     void removesContentOnCompletion_data();
     void removesContentOnCompletion();
+    void aPartialRepairKeepsTheContentForTheOtherDestination();
     void aStorageModeThatKeepsTooLittleIsRefused_data();
     void aStorageModeThatKeepsTooLittleIsRefused();
 };
@@ -541,7 +542,6 @@ void TestDestinationQueue::pendingIsCommittedBeforeTheResponseTransformer()
     QCOMPARE(h.row(1).channelMap.value(u"done"_s).toText(), u"yes"_s);
     QCOMPARE(store.count(Transaction::QueuedPending), 1);
     QCOMPARE(store.count(Transaction::Queued), 1);
-    QCOMPARE(store.count(Transaction::Removal), 0); // nothing is to be removed
 }
 
 void TestDestinationQueue::aResponseTransformerMayQueue()
@@ -1109,7 +1109,38 @@ void TestDestinationQueue::removesContentOnCompletion()
     QCOMPARE(h.row(1, 1).sent.has_value(), !isComplete || onlyFiltered);
     QCOMPARE(h.row(1, 2).channelMap.contains(u"k"_s),
              false); // Filtered content is removed either way.
-    QVERIFY(store.count(Transaction::Removal) > 0);
+    QCOMPARE(store.count(Transaction::Other), 0); // The removal has no commit of its own.
+}
+
+void TestDestinationQueue::aPartialRepairKeepsTheContentForTheOtherDestination()
+{
+    Peer first, second;
+    first.isUp = second.isUp = false;
+    QueueHarness h;
+    h.config.removeContentOnCompletion = true;
+    h.addDestination(u"first"_s, first.send());
+    h.addDestination(u"second"_s, second.send());
+    QVERIFY(h.deploy());
+    h.process("x");
+    const auto repairInPlace = [&h](MetaDataId destination) {
+        RawMessage raw;
+        raw.content = h.row(1, 0).raw->data;
+        raw.destinationIds = {{destination}};
+        raw.reprocessing = Reprocessing{1, Reprocessing::Target::Overwrite};
+        return h.channel().dispatch(std::move(raw), Channel::Admission::Forced).ok();
+    };
+
+    first.isUp = true;
+    QVERIFY(repairInPlace(1));
+    QCOMPARE(h.row(1, 1).status, MessageStatus::Sent);
+    QVERIFY(h.row(1, 0).raw);
+    QVERIFY(h.row(1, 2).processingError.contains(u"unreachable"_s));
+
+    second.isUp = true;
+    QVERIFY(repairInPlace(2));
+    QCOMPARE(second.got(), std::vector<QByteArray>{"x"});
+    QVERIFY(!h.row(1, 0).raw);
+    QVERIFY(!h.row(1, 1).sent);
 }
 
 void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused_data()
