@@ -251,7 +251,11 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_inputError = raw.error;
     if (!m_inputError.isEmpty())
         publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);
-    return extractAttachments(raw);
+    RETURN_IF_ERROR(extractAttachments(raw));
+    if (!overwrites || !m_compiled.storage.enabled)
+        return {};
+    return keepAttachmentIds(m_compiled, *id, raw.destinationIds, m_attachments,
+                             m_source.raw->data);
 }
 
 // T1: message row, source connector message, source map, raw.

@@ -317,4 +317,41 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
     return others;
 }
 
+Result<void> keepAttachmentIds(const CompiledChannel &compiled, MessageId messageId,
+                               const std::optional<std::vector<MetaDataId>> &replaced,
+                               std::vector<Attachment> &attachments, QByteArray &raw)
+{
+    const std::unique_ptr<MessageReader> reader = compiled.store->openReader();
+    ASSIGN_OR_RETURN(const Message stored, reader->load(compiled.config.id, messageId));
+    const auto isNeeded = [&](const QByteArray &id) {
+        return replaced && std::ranges::any_of(stored.connectorMessages, [&](const auto &row) {
+                   return !row.isSource() && std::ranges::count(*replaced, row.metaDataId) == 0
+                       && ((row.sent && row.sent->data.contains(id))
+                           || (row.encoded && row.encoded->data.contains(id)));
+               });
+    };
+    // An ID that a script has chosen stays, because other scripts may ask for it.
+    const auto hasNewId = [&stored](const Attachment &attachment) {
+        const auto token = findAttachmentToken(localAttachmentToken(attachment.id));
+        return token && token->hasGeneratedId()
+            && std::ranges::count(stored.attachments, attachment.id, &AttachmentInfo::id) == 0;
+    };
+    for (const AttachmentInfo &info : stored.attachments) {
+        if (std::ranges::count(attachments, info.id, &Attachment::id) > 0)
+            continue;
+        ASSIGN_OR_RETURN(Attachment old,
+                         reader->attachment(compiled.config.id, messageId, info.id));
+        const auto same = std::ranges::find_if(attachments, [&](const Attachment &each) {
+            return each.content == old.content && hasNewId(each);
+        });
+        if (same != attachments.end()) {
+            raw.replace(localAttachmentToken(same->id), localAttachmentToken(old.id));
+            same->id = old.id;
+        } else if (isNeeded(old.id.toUtf8())) {
+            attachments.push_back(std::move(old));
+        }
+    }
+    return {};
+}
+
 } // namespace millrace

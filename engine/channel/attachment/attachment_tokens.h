@@ -83,4 +83,14 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
                                                    MessageId messageId, const ValueMap &sourceMap,
                                                    QByteArray &raw);
 
+/// Keeps the tokens of a message valid while it is reprocessed in place, which replaces all of its
+/// attachments. Such tokens may wait in the queue of a destination that does not run again.
+///
+/// `attachments` and `raw` are the result of the attachment handler. Each attachment that equals a
+/// stored one gets that one's ID, in both. Other stored attachments are added if a destination
+/// outside `replaced` (unset means all) refers to them. Fails with the store's error.
+Result<void> keepAttachmentIds(const CompiledChannel &compiled, MessageId messageId,
+                               const std::optional<std::vector<MetaDataId>> &replaced,
+                               std::vector<Attachment> &attachments, QByteArray &raw);
+
 } // namespace millrace

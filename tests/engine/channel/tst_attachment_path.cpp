@@ -38,6 +38,8 @@ private Q_SLOTS:
     void scriptsPutBack();
     void reprocessingKeepsAttachments_data();
     void reprocessingKeepsAttachments();
+    void aRepairInPlaceKeepsWhatAQueuedCopyNeeds_data();
+    void aRepairInPlaceKeepsWhatAQueuedCopyNeeds();
     void removedOnCompletion_data();
     void removedOnCompletion();
     void binaryMessage();
@@ -369,11 +371,59 @@ void TestAttachmentPath::reprocessingKeepsAttachments()
     const Message again = h->load(overwrites ? 1 : 2);
     QCOMPARE(again.attachments.size(), 2u);
     const QByteArray token = again.connectorMessages[0].raw->data;
-    QVERIFY(token.startsWith("${ATTACH:")
-            && !token.contains(firstId.toUtf8())); // The handler extracted it again.
+    QVERIFY(token.startsWith("${ATTACH:"));
+    QCOMPARE(token.contains(firstId.toUtf8()), overwrites); // A copy has its own IDs.
     const auto reader = h->store().openReader();
     QCOMPARE(reader->attachment(h->config.id, again.messageId, u"beside"_s)->content,
              QByteArray("no token names it"));
+}
+
+void TestAttachmentPath::aRepairInPlaceKeepsWhatAQueuedCopyNeeds_data()
+{
+    QTest::addColumn<QString>("newPattern");
+    QTest::addColumn<size_t>("attachments");
+    QTest::newRow("the same handler") << u"-(\\w+)-"_s << size_t(2);
+    QTest::newRow("a handler that extracts something else") << u"^(a)"_s << size_t(3);
+}
+
+void TestAttachmentPath::aRepairInPlaceKeepsWhatAQueuedCopyNeeds()
+{
+    QFETCH(const QString, newPattern);
+    QFETCH(const size_t, attachments);
+    const QByteArray content = "a-document-b-document-c";
+    h->config.attachmentHandler = {u"Regex"_s, {}, {{u"regex.pattern"_s, u"-(\\w+)-"_s}}};
+    const auto arrived = std::make_shared<std::array<QByteArray, 2>>();
+    const Send send = [arrived](const OutgoingMessage &message, std::stop_token) {
+        arrived->at(size_t(message.message->metaDataId - 1)) = message.value("template");
+        return PipelineHarness::sent();
+    };
+    h->addDestination(u"queued"_s, send)
+        .properties.set("destinationConnectorProperties/queueEnabled", "true");
+    h->addDestination(u"direct"_s, send);
+    deploy();
+    QVERIFY(h->channel().stopConnector(1));
+    h->process(content);
+
+    h->config.attachmentHandler.properties.insert(u"regex.pattern"_s, newPattern);
+    // Without its queue, the first destination leaves its message QUEUED.
+    h->config.destinations[0].properties.set("destinationConnectorProperties/queueEnabled",
+                                             "false");
+    deploy();
+    for (int repairs = 0; repairs < 2; ++repairs) {
+        RawMessage raw;
+        raw.content = h->load(1).connectorMessages[0].raw->data;
+        raw.destinationIds = {{2}};
+        raw.reprocessing = Reprocessing{1, Reprocessing::Target::Overwrite};
+        arrived->at(1).clear();
+        QVERIFY(h->channel().dispatch(std::move(raw), Channel::Admission::Forced));
+        QCOMPARE(arrived->at(1), content);
+        QCOMPARE(h->load(1).attachments.size(), attachments);
+    }
+
+    h->config.destinations[0].properties.set("destinationConnectorProperties/queueEnabled", "true");
+    deploy();
+    QVERIFY(h->waitForQueues());
+    QCOMPARE(arrived->at(0), content);
 }
 
 void TestAttachmentPath::removedOnCompletion_data()
