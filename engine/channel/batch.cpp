@@ -115,7 +115,7 @@ qint64 heldBytesOf(const RawMessage &message)
 bool repliesEarly(const CompiledChannel &compiled, const StreamOptions &options)
 {
     return options.earlyReply.send && compiled.sourceSettings.firstResponse
-        && compiled.sourceSettings.respondAfterProcessing && compiled.storage.rawDurable
+        && compiled.sourceSettings.respondAfterProcessing && compiled.storage.allowsSourceQueue()
         && compiled.config.attachmentHandler.type != "JavaScript"_L1;
 }
 
@@ -148,8 +148,8 @@ private:
 void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage,
                  SkippableSource &payload, const StreamOptions &options, const Error &error)
 {
-    // Only TCP limits the precedence of a batch. HTTP reports the failure as a status instead.
-    const auto &reply = options.earlyReply.precedence ? options.earlyReply.send : options.reply;
+    // Only TCP limits its wait. HTTP reports the failure as a status instead.
+    const auto &reply = options.earlyReply.maxWait ? options.earlyReply.send : options.reply;
     if (!reply || !sendsResponses(compiled.sourceSettings))
         return;
     // The sender reads only after it has sent the whole frame, unless that has no end.
@@ -169,7 +169,7 @@ void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
-                                const DispatchRest &dispatchRest)
+                                const QueueRest &queueRest)
 {
     if (envelope.form == ContentForm::Binary)
         return Error{ErrorCode::Invalid,
@@ -250,10 +250,9 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         return fail(content.error());
     }
     if (!held.empty()) {
-        const Result<void> stored = dispatchRest(
-            std::move(held), [&] { options.earlyReply.send(reply ? *reply : answer); });
-        if (!stored)
+        if (const Result<void> stored = queueRest(std::move(held)); !stored)
             return fail(stored.error());
+        options.earlyReply.send(reply ? *reply : answer);
     } else if (reply) {
         options.reply(*reply);
     }

@@ -10,14 +10,12 @@ namespace millrace {
 
 /// Processes one message of a batch under its own permit.
 using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
-/// Stores the remaining messages of a batch, calls `whenStored`, and then processes them. Fails,
-/// without that call, if not all were stored.
-using DispatchRest =
-    std::function<Result<void>(std::deque<RawMessage>, const std::function<void()> &whenStored)>;
+/// Stores the remaining messages of a batch in the source queue. Fails if not all were stored.
+using QueueRest = std::function<Result<void>(std::deque<RawMessage>)>;
 
 /// Splits `payload` and dispatches the messages one at a time on the calling thread. Reads one
 /// message ahead to determine `batchComplete`, so at most two are in memory. For an EarlyReply,
-/// up to 128 MB are held back instead and passed to `dispatchRest`.
+/// up to 128 MB are held back instead and passed to `queueRest`.
 ///
 /// Returns the result of the message whose response answers the batch (the first or the last). The
 /// result is empty if it was passed to `options.reply` or the payload held no message. The first
@@ -31,7 +29,7 @@ using DispatchRest =
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
-                                const DispatchRest &dispatchRest);
+                                const QueueRest &queueRest);
 
 /// Returns the result for a repeat of the message `inputId`, or one whose message ID is 0 if that
 /// message is new. Fails with Io.

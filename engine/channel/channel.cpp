@@ -15,9 +15,11 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/recovery.h"
+#include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 
 #include <QDateTime>
+#include <QScopeGuard>
 
 #include <algorithm>
 #include <iterator>
@@ -100,6 +102,23 @@ void logNotStored(const MessageProcessor &processor, const CompiledChannel &comp
                 Log::reason(error)});
 }
 
+// Returns how long a message of a batch input waits for the source queue before it joins it.
+std::optional<std::chrono::milliseconds> maxWaitOf(const SourceSettings &settings,
+                                                   const StreamOptions &options,
+                                                   const BatchPosition &place)
+{
+    if (!options.earlyReply.maxWait)
+        return std::nullopt;
+    if (responseKind(settings) == ResponseKind::Receipt)
+        return std::chrono::milliseconds(0);
+    // The sender of one message may rely on the status of its delivery. If it repeats the message
+    // meanwhile, the queue does not grow, whereas each repeated batch would prolong the next wait.
+    const bool isSingle = place.sequenceId == 1 && place.isLast;
+    const bool awaitsDelivery = responseKind(settings) == ResponseKind::DeliveryStatus
+        && (isSingle || !settings.firstResponse);
+    return awaitsDelivery ? std::nullopt : options.earlyReply.maxWait;
+}
+
 QString dispatchThreadName(const CompiledChannel &compiled)
 {
     return u"Channel Dispatch Thread on %1 < %2"_s.arg(compiled.threadSuffix,
@@ -132,8 +151,6 @@ Channel::Channel(CompiledChannel compiled)
       m_state(m_compiled.events, m_compiled.config.id, m_compiled.config.name)
 {
     m_compiled.storeOutage = &m_storeOutage;
-    if (!m_compiled.sourceSettings.respondAfterProcessing)
-        m_sourceQueue = std::make_unique<SourceQueue>(m_compiled);
     for (const auto &context : m_compiled.connectorContexts)
         context->attach(*this);
 }
@@ -240,6 +257,7 @@ Result<void> Channel::startPipeline()
     {
         const std::lock_guard lock(m_mutex);
         m_permits = std::make_shared<FairSemaphore>(m_compiled.sourceSettings.processingThreads);
+        m_draining = newStopSource();
     }
     m_pool = std::make_unique<WorkerPool>();
     for (const auto &destination : m_compiled.destinations) {
@@ -261,11 +279,8 @@ Result<void> Channel::startPipeline()
         if (auto started = destination->startQueue(m_compiled, haltToken()); !started)
             return abandonStart(started.error());
     }
-    if (m_sourceQueue) {
-        if (auto started = m_sourceQueue->start(*m_pool, haltToken()); !started)
-            return abandonStart(
-                {started.error().code, u"Source queue: "_s + started.error().message});
-    }
+    if (auto started = m_sourceQueue.start(*m_pool, haltToken()); !started)
+        return abandonStart({started.error().code, u"Source queue: "_s + started.error().message});
     if (haltToken().stop_requested())
         return abandonStart(
             {ErrorCode::Stopped,
@@ -375,10 +390,13 @@ void Channel::drain()
         return;
     m_admitsAwaited = m_state == ChannelState::Started;
     m_state = ChannelState::Stopping;
+    std::unique_lock lock(m_mutex);
+    std::stop_source draining = m_draining;
+    lock.unlock();
+    draining.request_stop(); // Runs callbacks, so it must be outside the lock.
     stopSource();
     waitUntilEmpty();
-    if (m_sourceQueue)
-        m_sourceQueue->stop();
+    m_sourceQueue.stop();
     for (const auto &destination : m_compiled.destinations) {
         if (destination->queue())
             destination->stop();
@@ -527,8 +545,7 @@ Result<void> Channel::retryQueue(MetaDataId metaDataId) const
 // The source queue stops first, so that its last messages still reach running destinations.
 void Channel::stopPipeline()
 {
-    if (m_sourceQueue)
-        m_sourceQueue->stop();
+    m_sourceQueue.stop();
     for (const auto &destination : m_compiled.destinations)
         destination->stop();
     if (m_pool)
@@ -557,8 +574,7 @@ void Channel::waitForDeliveryCommits()
 
 void Channel::invalidateQueues()
 {
-    if (m_sourceQueue)
-        m_sourceQueue->invalidate();
+    m_sourceQueue.invalidate();
     for (const auto &destination : m_compiled.destinations) {
         if (destination->queue())
             destination->queue()->buffer().invalidate();
@@ -572,7 +588,7 @@ int Channel::waitingCount() const
         const std::lock_guard lock(m_mutex);
         permits = m_permits;
     }
-    return permits ? permits->waiterCount() : 0;
+    return (permits ? permits->waiterCount() : 0) + m_lineLength;
 }
 
 Error Channel::notOpen() const
@@ -599,25 +615,70 @@ bool Channel::isOpenFor(Admission admission) const
     }
 }
 
-Result<FairSemaphore::Permit> Channel::admit(const RawMessage &raw, Admission admission)
+// A response with content cannot be given before the message is processed.
+bool Channel::canJoinSourceQueue() const
 {
-    std::shared_ptr<FairSemaphore> permits;
-    std::stop_token halted;
-    {
-        const std::lock_guard lock(m_mutex);
-        if (!isOpenFor(admission))
-            return notOpen();
-        permits = m_permits;
-        halted = m_halt.get_token();
-        ++m_activeDispatches;
+    return m_compiled.storage.allowsSourceQueue()
+        && responseKind(m_compiled.sourceSettings) != ResponseKind::Content;
+}
+
+// The caller is an active dispatch, so m_permits is not replaced meanwhile.
+Result<Channel::Turn> Channel::waitForTurn(const MessageTrail *sender, Deadline deadline)
+{
+    const std::stop_token halted = haltToken();
+    if (m_sourceQueue.isTurnedOn()) {
+        ASSIGN_OR_RETURN(auto permit, waitForPermit(*m_permits, sender, halted));
+        return Turn{std::move(permit), Route::Queue};
     }
-    auto permit = waitForPermit(*permits, raw.trail.get(), halted);
-    if (!permit) {
-        const std::lock_guard lock(m_mutex);
-        --m_activeDispatches;
-        m_left.notify_all();
+    // A routed message stays out of the line, whose first may be waiting for the sender's permit.
+    const bool standsInLine = !sender && (deadline == Deadline::max() || !canJoinSourceQueue())
+        && (m_lineLength > 0 || !m_sourceQueue.isEmpty());
+    m_lineLength += standsInLine;
+    const auto leave = qScopeGuard([&] { m_lineLength -= standsInLine; });
+    const auto first = standsInLine ? m_line.acquire(halted) : std::nullopt;
+    // The backlog is awaited without a permit, because its messages may be routed back here. So
+    // the rest of a batch can get into the queue before this message has its permit.
+    for (;;) {
+        ASSIGN_OR_RETURN(const std::optional<Route> forced, waitForSourceQueue(sender, deadline));
+        ASSIGN_OR_RETURN(auto permit, waitForPermit(*m_permits, sender, halted));
+        if (m_sourceQueue.isEmpty())
+            return Turn{std::move(permit), Route::Direct};
+        if (forced || (canJoinSourceQueue() && Deadline::clock::now() >= deadline))
+            return Turn{std::move(permit), forced.value_or(Route::Queue)};
     }
-    return permit;
+}
+
+// Returns nothing once the queue is empty, or the route of a message that cannot wait for that.
+Result<std::optional<Channel::Route>> Channel::waitForSourceQueue(const MessageTrail *sender,
+                                                                  Deadline deadline)
+{
+    if (m_sourceQueue.isEmpty())
+        return std::optional<Route>();
+    std::optional<WaitGraph::Wait> wait;
+    if (sender) {
+        wait.emplace(*m_compiled.waits, sender, WaitGraph::Wait::For::SourceQueue,
+                     std::set{m_compiled.config.id});
+        if (wait->closesCycle()) // The first message in the queue is waiting for this one.
+            return std::optional(Route::Direct);
+    }
+    const bool canJoin = canJoinSourceQueue();
+    std::unique_lock lock(m_mutex);
+    const std::stop_token halted = m_halt.get_token();
+    const std::stop_token draining = canJoin ? m_draining.get_token() : std::stop_token();
+    lock.unlock();
+    const std::stop_token senderHalted = sender ? sender->halted : std::stop_token();
+    std::stop_source any = newStopSource();
+    const auto giveUp = [&any] { any.request_stop(); };
+    const std::stop_callback onHalt(halted, giveUp);
+    const std::stop_callback onSenderHalt(senderHalted, giveUp);
+    const std::stop_callback onDrain(draining, giveUp);
+    if (m_sourceQueue.waitUntilEmpty(canJoin ? deadline : Deadline::max(), any.get_token()))
+        return std::optional<Route>();
+    if (canJoin && !halted.stop_requested() && !senderHalted.stop_requested())
+        return std::optional(Route::Queue);
+    return Error{ErrorCode::Stopped,
+                 u"Channel \"%1\" stopped before the earlier messages in its source queue were "
+                 "processed"_s.arg(m_compiled.config.name)};
 }
 
 Result<FairSemaphore::Permit> Channel::waitForPermit(FairSemaphore &permits,
@@ -689,110 +750,66 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
         return visit.error();
     return runBatch(
         m_compiled, std::move(envelope), payload, options, haltToken(),
-        [this](RawMessage message) -> Result<DispatchResult> {
+        [&](RawMessage message) -> Result<DispatchResult> {
             // A large file could fill the disk, and it resumes later anyway.
             if (!message.batch->inputId.isEmpty() && !sourceHold().isEmpty())
                 return Error{ErrorCode::Stopped, sourceHold()};
-            return dispatch(std::move(message), Admission::NextOfBatch);
+            const auto maxWait = maxWaitOf(m_compiled.sourceSettings, options, *message.batch);
+            return dispatch(std::move(message), Admission::NextOfBatch, maxWait);
         },
-        [&](std::deque<RawMessage> rest, const std::function<void()> &whenStored) {
-            return dispatchRest(std::move(rest), options.earlyReply.precedence, whenStored);
-        });
+        std::bind_front(&Channel::queueRest, this));
 }
 
-// What a halt or a crash leaves of the messages is RECEIVED, so recovery finds it.
-Result<void> Channel::dispatchRest(std::deque<RawMessage> messages,
-                                   std::optional<std::chrono::milliseconds> precedence,
-                                   const std::function<void()> &whenStored)
+// The messages share commits. After a failure, those that were stored are processed nevertheless.
+Result<void> Channel::queueRest(std::deque<RawMessage> messages)
 {
-    using Clock = std::chrono::steady_clock;
     const ThreadName name(dispatchThreadName(m_compiled));
-    const std::stop_token halted = haltToken();
-    FairSemaphore &permits = *m_permits; // Not replaced while the batch is active.
-    ASSIGN_OR_RETURN(auto permit, waitForPermit(permits, nullptr, halted));
-    std::list<MessageProcessor> rest;
-    const Result<void> stored = storeAll(std::move(messages), rest);
-    if (stored)
-        whenStored();
-
-    // The sender may already be sending more on a new connection, so the permit is kept.
-    for (auto uncontended = Clock::now(); !rest.empty() && !halted.stop_requested();
-         rest.pop_front()) {
-        if (permits.waiterCount() == 0)
-            uncontended = Clock::now();
-        else if (precedence && Clock::now() - uncontended >= *precedence)
-            break;
-        processStored(rest.front(), {});
-    }
-    permit.release();
-    for (; !rest.empty(); rest.pop_front()) {
-        const auto turn = waitForPermit(permits, nullptr, halted);
-        if (!turn)
-            break;
-        // The user may have reprocessed it in place meanwhile.
-        const auto current = m_compiled.store->openReader()->load(m_compiled.config.id,
-                                                                  rest.front().source().messageId);
-        if (!current || !current->processed)
-            processStored(
-                rest.front(),
-                {u"A newer message from another connection has overtaken this one. Turn on the source queue to keep their order."_s});
-    }
-    return stored;
-}
-
-// The messages share commits. After a failure, `stored` has those that were stored nevertheless.
-Result<void> Channel::storeAll(std::deque<RawMessage> messages, std::list<MessageProcessor> &stored)
-{
+    // The permit keeps other messages from getting between these. m_permits is not replaced while
+    // the batch is active.
+    ASSIGN_OR_RETURN(const auto permit, waitForPermit(*m_permits, nullptr, haltToken()));
+    m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
+    std::vector<PendingCommits> submitted;
     Result<void> outcome;
     for (; outcome && !messages.empty(); messages.pop_front()) {
-        outcome = unlessOutOfMemory([&] {
+        outcome = unlessOutOfMemory([&]() -> Result<void> {
             RawMessage &raw = messages.front();
             raw.duringOutage = DuringOutage::Wait; // A refusal could leave a gap in the batch.
             applyWarningPolicy(m_compiled, raw);
-            std::list<MessageProcessor> next;
-            const Result<void> received =
-                next.emplace_back(m_compiled, *m_pool, haltToken()).receive(std::move(raw));
-            if (received)
-                stored.splice(stored.end(), next);
-            return received;
+            MessageProcessor processor(m_compiled, *m_pool, haltToken());
+            RETURN_IF_ERROR(processor.create(std::move(raw)));
+            if (processor.hasFailed())
+                return processor.run();
+            submitted.push_back(
+                processor.submitToQueue(std::bind_front(&SourceQueue::add, &m_sourceQueue)));
+            return {};
         });
     }
-    for (auto processor = stored.begin(); processor != stored.end();) {
-        if (const Result<void> committed = processor->waitUntilStored()) {
-            ++processor;
-        } else {
+    for (PendingCommits &commits : submitted) {
+        if (const Result<void> committed = commits.waitUntilWritten(); !committed)
             outcome = committed;
-            processor = stored.erase(processor);
-        }
     }
     return outcome;
 }
 
-void Channel::processStored(MessageProcessor &processor, const QStringList &warnings)
+// Returns when the message has been processed, or is in the source queue.
+Result<void> Channel::store(MessageProcessor &processor, Route route)
 {
-    m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
-    if (const auto done = unlessOutOfMemory([&] { return processor.runReceived(); }); !done) {
-        logNotStored(processor, m_compiled, done.error());
-        return;
-    }
-    waitForDeliveryCommits();
-    if (!processor.response() && warnings.isEmpty())
-        return;
-    Delivery delivery;
-    delivery.warnings = warnings;
-    PendingCommits commits = processor.storeDelivery(delivery);
-    const std::lock_guard lock(m_mutex);
-    m_deliveryCommits.emplace_back(processor.source().messageId, std::move(commits));
+    if (m_compiled.execution == Execution::Preview)
+        return runWithoutQueueThreads(processor, route);
+    if (route == Route::Queue)
+        return processor.enqueue(std::bind_front(&SourceQueue::add, &m_sourceQueue));
+    std::optional<SourceQueue::Bypass> bypass;
+    if (m_compiled.storage.enabled)
+        bypass.emplace(m_sourceQueue, processor.source().messageId);
+    return processor.run();
 }
 
 // The store of a preview commits on the calling thread.
-Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, RawMessage raw)
+Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, Route route)
 {
     std::optional<ConnectorMessage> queued;
     const auto keep = [&queued](ConnectorMessage received) { queued = std::move(received); };
-    Result<void> done = m_sourceQueue && raw.error.isEmpty()
-        ? processor.enqueue(std::move(raw), keep)
-        : processor.run(std::move(raw));
+    Result<void> done = route == Route::Queue ? processor.enqueue(keep) : processor.run();
     if (done && queued)
         done = MessageProcessor(m_compiled, *m_pool, haltToken()).process(std::move(*queued));
     for (const auto &destination : m_compiled.destinations)
@@ -800,46 +817,42 @@ Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, RawMes
     return done;
 }
 
-Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
+Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
+                                         std::optional<std::chrono::milliseconds> maxWait)
 {
     const ThreadName name(dispatchThreadName(m_compiled));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
-    ASSIGN_OR_RETURN(auto permit, admit(raw, admission));
-    auto visit = std::make_shared<ActiveDispatch>(*this);
+    ASSIGN_OR_RETURN(const auto visit, enterBatch(admission));
+    // Declared after `visit`, whose end lets the semaphore be replaced.
+    ASSIGN_OR_RETURN(Turn turn,
+                     waitForTurn(raw.trail.get(),
+                                 maxWait ? Deadline::clock::now() + *maxWait : Deadline::max()));
     if (!raw.inputId.isEmpty()) {
         Result<DispatchResult> earlier = findEarlierDispatch(m_compiled, raw.inputId);
-        if (!earlier || earlier->messageId != 0) {
-            permit.release(); // Must precede ~ActiveDispatch.
+        if (!earlier || earlier->messageId != 0)
             return earlier;
-        }
     }
     Withdrawal withdrawal(m_compiled, raw, haltToken());
     if (!withdrawal.isComplete()) {
-        permit.release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
         return Error{ErrorCode::Stopped,
                      u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     applyWarningPolicy(m_compiled, raw);
     auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken());
-    const auto enqueue = [this](ConnectorMessage received) {
-        m_sourceQueue->add(std::move(received));
-    };
     // Delivery commits overlap with the next message. Its own commits follow them, so that waiting
     // for these afterwards rarely blocks.
     std::unique_lock lock(m_mutex);
     DeliveryCommits earlierDeliveries = std::exchange(m_deliveryCommits, {});
     lock.unlock();
-    const auto stored = unlessOutOfMemory([&] {
-        if (m_compiled.execution == Execution::Preview)
-            return runWithoutQueueThreads(*path, std::move(raw));
-        // A message that has failed already has nothing to wait for.
-        return m_sourceQueue && raw.error.isEmpty() ? path->enqueue(std::move(raw), enqueue)
-                                                    : path->run(std::move(raw));
+    const auto stored = unlessOutOfMemory([&]() -> Result<void> {
+        RETURN_IF_ERROR(path->create(std::move(raw)));
+        if (path->hasFailed())
+            turn.route = Route::Direct;
+        return store(*path, turn.route);
     });
     if (!stored) {
         logNotStored(*path, m_compiled, stored.error());
-        permit.release(); // Must precede ~ActiveDispatch.
         lock.lock();
         std::ranges::move(earlierDeliveries, std::back_inserter(m_deliveryCommits));
         lock.unlock();
@@ -854,9 +867,9 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     result.sourceStatus = path->source().status;
     result.response = path->response();
     result.merged = [path] { return path->mergedMessage(); };
-    if (m_sourceQueue)
-        permit.release(); // With a source queue, the permit covers only storing.
-    result.permit = std::move(permit);
+    if (turn.route == Route::Queue)
+        turn.permit.release(); // With a source queue, the permit covers only storing.
+    result.permit = std::move(turn.permit);
     const auto replyWarnings = std::make_shared<QStringList>();
     result.warn = [replyWarnings](const QString &warning) { replyWarnings->append(warning); };
     // Capturing `visit` keeps the dispatch active until the reply has been delivered.

@@ -14,7 +14,6 @@
 #include <atomic>
 #include <condition_variable>
 #include <deque>
-#include <list>
 #include <memory>
 #include <mutex>
 #include <stop_token>
@@ -86,7 +85,11 @@ public:
     Result<std::shared_ptr<ActiveDispatch>> enterBatch(Admission admission);
     /// Processes one message on the calling thread, without splitting it. An error (such as
     /// Stopped, Busy or Io) means that it was not stored and must not be acknowledged.
-    Result<DispatchResult> dispatch(RawMessage raw, Admission admission);
+    ///
+    /// If the source queue is turned off but holds messages, this one waits until they are done.
+    /// After `maxWait`, it is stored behind them instead, if the settings allow its response then.
+    Result<DispatchResult> dispatch(RawMessage raw, Admission admission,
+                                    std::optional<std::chrono::milliseconds> maxWait = {});
     /// Like dispatch(), but splits the payload if Process Batch is on; a batch is never Forced.
     /// Also fails with Invalid or Script if splitting fails.
     Result<DispatchResult> dispatchPayload(RawMessage raw, Admission admission);
@@ -111,12 +114,11 @@ public:
     std::stop_token haltToken();
     /// Returns when recovery began its current message, or nothing if it is not running.
     std::optional<std::chrono::steady_clock::time_point> recoveringSince() const;
-    /// Returns the number of dispatches waiting for a processing permit.
+    /// Returns the number of dispatches waiting for a processing permit or for the source queue.
     int waitingCount() const;
-    /// Returns the number of messages in the source queue, or 0 if it is off.
-    qint64 sourceQueueSize() const { return m_sourceQueue ? m_sourceQueue->size() : 0; }
-    /// Returns the source queue, or null if it is turned off.
-    SourceQueue *sourceQueue() const { return m_sourceQueue.get(); }
+    /// Returns the source queue, which can hold messages even if it is turned off.
+    SourceQueue &sourceQueue() { return m_sourceQueue; }
+    const SourceQueue &sourceQueue() const { return m_sourceQueue; }
     /// Makes the queues reload from the store after messages were changed or deleted externally.
     /// Thread-safe.
     void invalidateQueues();
@@ -135,24 +137,31 @@ private:
     Result<Destination *> destinationToSwitch(MetaDataId metaDataId) const;
     Result<FairSemaphore::Permit> waitForPermit(FairSemaphore &permits, const MessageTrail *sender,
                                                 const std::stop_token &halted) const;
-    Result<FairSemaphore::Permit> admit(const RawMessage &raw, Admission admission);
+    /// Whether a message is processed by its receiving thread or by the source queue.
+    enum class Route { Direct, Queue };
+    struct Turn
+    {
+        FairSemaphore::Permit permit;
+        Route route = Route::Direct;
+    };
+    using Deadline = std::chrono::steady_clock::time_point;
+    Result<Turn> waitForTurn(const MessageTrail *sender, Deadline deadline);
+    Result<std::optional<Route>> waitForSourceQueue(const MessageTrail *sender, Deadline deadline);
+    bool canJoinSourceQueue() const;
     // Requires m_mutex.
     bool isOpenFor(Admission admission) const;
     Error notOpen() const;
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
                                          const StreamOptions &options, Admission admission);
-    Result<void> dispatchRest(std::deque<RawMessage> messages,
-                              std::optional<std::chrono::milliseconds> precedence,
-                              const std::function<void()> &whenStored);
-    Result<void> storeAll(std::deque<RawMessage> messages, std::list<MessageProcessor> &stored);
-    void processStored(MessageProcessor &processor, const QStringList &warnings);
-    Result<void> runWithoutQueueThreads(MessageProcessor &processor, RawMessage raw);
+    Result<void> queueRest(std::deque<RawMessage> messages);
+    Result<void> store(MessageProcessor &processor, Route route);
+    Result<void> runWithoutQueueThreads(MessageProcessor &processor, Route route);
     void waitUntilEmpty();
     void waitForDeliveryCommits();
 
     CompiledChannel m_compiled;
     StoreOutage m_storeOutage{m_compiled, [this] { interruptIfStopping(); }};
-    std::unique_ptr<SourceQueue> m_sourceQueue; ///< Null if the source queue is off.
+    SourceQueue m_sourceQueue{m_compiled};
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;
     std::atomic<bool> m_admitsAwaited = false; ///< Applies while starting or stopping.
@@ -164,6 +173,10 @@ private:
     std::shared_ptr<FairSemaphore> m_permits; ///< Replaced on start. Guarded by m_mutex.
     std::unique_ptr<WorkerPool> m_pool; ///< Replaced on start.
     std::stop_source m_halt; ///< Replaced on stop. Guarded by m_mutex.
+    std::stop_source m_draining; ///< Requested by drain(), replaced on start. Guarded by m_mutex.
+    /// Keeps the messages that wait for the source queue in the order of their arrival.
+    FairSemaphore m_line{1};
+    std::atomic<int> m_lineLength = 0; ///< Includes the holder of m_line.
     /// Commits of delivered replies that have not been awaited yet. Guarded by m_mutex.
     std::vector<std::pair<MessageId, PendingCommits>> m_deliveryCommits;
     SourceSwitch m_source{*m_compiled.source, m_compiled.threadSuffix};

@@ -296,7 +296,7 @@ FilterTransformer::Verdict DestinationProcessor::transform()
                                Timings::Stage::Transformer);
     ScriptContext context = newScriptContext();
     const auto verdict = m_destination.filterTransformer().run(
-        m_message, context, m_compiled.storage, *m_compiled.timings);
+        m_message, context, m_processing.storage, *m_compiled.timings);
     fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     m_isTransformed = true;
     return verdict;
@@ -317,7 +317,7 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
         return Content{outgoing.toSent(*rendered), {}};
     };
     // Only a queued message can outlive its destination.
-    m_isBuilt = m_compiled.storage.storeSent || m_settings.queueEnabled;
+    m_isBuilt = m_processing.storage.storeSent || m_settings.queueEnabled;
     if (m_isBuilt)
         m_message.sent = toSent();
     else
@@ -375,7 +375,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
                                        : m_compiled.storeOutage->outlast(m_processing.stop, read);
     };
     m_wasSendable = false;
-    Reattacher reattacher(m_compiled, m_message);
+    Reattacher reattacher(m_compiled, m_processing.storage, m_message);
     const auto whole = readStore(
         [&] { return m_destination.withAttachments(reattacher, properties); });
     Result<void> reattached = whole ? Result<void>() : Result<void>(whole.error());
@@ -586,7 +586,7 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     storeBuilt(batch);
     storeWarnings(batch);
     batch.updateSend(m_message);
-    if (m_compiled.storage.storeResponse)
+    if (m_processing.storage.storeResponse)
         batch.storeContent(m_message, ContentType::Response, response.toStored(),
                            m_message.responseDataType);
     if (m_destination.responseTransformer().isActiveFor(response)) {
@@ -706,7 +706,7 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
 
 WriteBatch DestinationProcessor::newBatch() const
 {
-    return WriteBatch(m_compiled.config.id, m_compiled.storage,
+    return WriteBatch(m_compiled.config.id, m_processing.storage,
                       m_stage == Stage::Queue ? Transaction::Queued : Transaction::Destination);
 }
 
@@ -753,6 +753,7 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destina
                      .defersSync = compiled.storage.durable});
     processing.messageId = message.messageId;
     processing.stop = std::move(halted);
+    processing.storage = compiled.storage;
     processing.mayBeProcessed = true;
     processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
     PendingCommits pending(compiled, processing.stop);

@@ -13,6 +13,7 @@
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/unfinished_message.h"
 #include "engine/model/skipped_destination.h"
 
 #include <QDateTime>
@@ -82,6 +83,7 @@ MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &
                                    std::stop_token stop, std::shared_ptr<Attempt> attempt)
     : m_compiled(compiled), m_pool(pool), m_pending(compiled, stop)
 {
+    m_processing.storage = compiled.storage;
     m_processing.stop = std::move(stop);
     m_processing.trail = std::make_shared<MessageTrail>(
         MessageTrail{.channelId = compiled.config.id,
@@ -91,22 +93,9 @@ MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &
     m_processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
 
-Result<void> MessageProcessor::run(RawMessage raw)
+Result<void> MessageProcessor::run()
 {
-    RETURN_IF_ERROR(create(std::move(raw)));
     storeReceived(PendingCommits::Sync::Deferred);
-    return runReceived();
-}
-
-Result<void> MessageProcessor::receive(RawMessage raw)
-{
-    RETURN_IF_ERROR(create(std::move(raw)));
-    storeReceived(PendingCommits::Sync::WithCommit);
-    return {};
-}
-
-Result<void> MessageProcessor::runReceived()
-{
     RETURN_IF_ERROR(processToTheEnd());
     if (m_finished)
         reply();
@@ -117,28 +106,49 @@ Result<void> MessageProcessor::runReceived()
     Log::warning(
         "channel", u"A message was not finished and remains in its last committed state"_s,
         {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
-    // Nothing would finish the message later, so its sender must not discard it.
+    // Recovery may be unable to finish the message, so its sender must not discard it.
     if (!m_compiled.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
         return checkFinished();
     return {};
 }
 
-Result<void> MessageProcessor::enqueue(RawMessage raw, WhenStored whenStored)
+Result<void> MessageProcessor::enqueue(const WhenStored &whenStored)
 {
-    RETURN_IF_ERROR(create(std::move(raw)));
+    if (responseKind(m_compiled.sourceSettings) != ResponseKind::Receipt
+        && answersSender(m_compiled.sourceSettings, m_source)) {
+        const QStringList known = m_source.warnings;
+        m_source.addWarning(u"The message was acknowledged before it was processed, because it "
+                            "had to wait for earlier ones in the source queue."_s);
+        reportWarnings(m_compiled, m_source, known);
+    }
     reply(); // First, so that a failed acknowledgment is stored with the message.
     using enum PendingCommits::Sync;
     storeReceived(isSyncLeftToSender() ? Deferred : WithCommit, whenStored);
     return m_pending.waitUntilWritten();
 }
 
+PendingCommits MessageProcessor::submitToQueue(const WhenStored &whenStored)
+{
+    storeReceived(PendingCommits::Sync::WithCommit, whenStored);
+    return m_pending;
+}
+
 Result<void> MessageProcessor::process(ConnectorMessage received)
 {
     m_processing.messageId = received.messageId;
+    m_processing.storage = storageToFinish(m_compiled, received);
     m_source = std::move(received);
+    MessageTrail trail = *m_processing.trail;
+    trail.isFromSourceQueue = true;
+    m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
     if (m_compiled.storage.durable) // The message may have been routed here, and not be synced.
         m_pending.followOthers();
-    const Result<void> processed = unlessOutOfMemory([this] { return processToTheEnd(); });
+    const Result<void> processed = unlessOutOfMemory([this]() -> Result<void> {
+        RETURN_IF_ERROR(processToTheEnd());
+        if (m_compiled.sourceSettings.respondAfterProcessing)
+            storeUnsentResponse();
+        return {};
+    });
     // After a failure, the caller decides from the stored status whether to try again.
     RETURN_IF_ERROR(m_pending.waitUntilWritten());
     return processed ? checkFinished() : processed;
@@ -153,7 +163,9 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     RETURN_IF_ERROR(m_pending.waitForAll());
     runChains();
     finish();
-    if (m_finished && !m_source.response && m_source.damage.isEmpty())
+    if (!answersSender(m_compiled.sourceSettings, m_source))
+        storeUnsentResponse();
+    else if (m_finished && !m_source.response && m_source.damage.isEmpty())
         reply();
     RETURN_IF_ERROR(m_pending.waitForAll());
     return checkFinished();
@@ -281,7 +293,7 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
         batch.storeErrors(m_source, ErrorKind::Response);
     if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
         addSourceFailure(batch, m_inputError, {});
-    // If neither recovery nor the source queue would finish the message, it counts only after T4.
+    // If recovery may be unable to finish the message, it counts only after T4.
     if (m_batchPosition && (m_compiled.storage.messageRecovery || whenStored))
         batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
     if (whenStored)
@@ -421,7 +433,7 @@ bool MessageProcessor::runPreprocessor()
 // Ends the message with an error before its transformer runs.
 void MessageProcessor::failSource(const QString &error, const SourceLocation &location)
 {
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::PreprocessorFailed);
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::PreprocessorFailed);
     addSourceFailure(batch, error, location);
     m_pending.submit(std::move(batch), m_processing.durability);
 }
@@ -453,7 +465,7 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
     ScriptContext context = scriptContext(m_compiled, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
     context.abandonment = &m_abandonment;
-    switch (m_compiled.sourceFilterTransformer->run(m_source, context, m_compiled.storage,
+    switch (m_compiled.sourceFilterTransformer->run(m_source, context, m_processing.storage,
                                                     *m_compiled.timings)) {
     case FilterTransformer::Verdict::Accepted: m_source.status = MessageStatus::Transformed; break;
     case FilterTransformer::Verdict::Rejected: m_source.status = MessageStatus::Filtered; break;
@@ -485,12 +497,12 @@ void MessageProcessor::processSource(const QStringList &knownWarnings)
         m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(set));
     }
 
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Source);
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
     storeNewWarnings(batch, knownWarnings);
     batch.storeMetaData(m_source);
     batch.storeMaps(m_source);
-    if (m_compiled.storage.storeMaps)
+    if (m_processing.storage.storeMaps)
         batch.storeSourceMap(m_source); // the destination set may have changed
     if (m_source.processedRaw)
         batch.storeContent(m_source, ContentType::ProcessedRaw, m_source.processedRaw->data,
@@ -532,6 +544,7 @@ void MessageProcessor::takeStored(const Message &stored)
         else
             m_ended.push_back(message);
     }
+    m_processing.storage = storageToFinish(m_compiled, m_source);
 }
 
 // Resumes each chain at its RECEIVED or PENDING destination. The channel may have been edited
@@ -582,7 +595,7 @@ void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &r
     message.setError(ErrorKind::Processing, reason);
     message.responseMap.insert(u"d%1"_s.arg(message.metaDataId),
                                Response{MessageStatus::Error, {}, reason, reason});
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Destination);
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
     batch.storeErrors(message, ErrorKind::Processing);
     batch.updateStatus(message, previous);
     if (!rest.destinations.empty()) {
@@ -661,7 +674,7 @@ void MessageProcessor::finish()
     }
     merge(m_source.responseMap, merged.responseMap);
 
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Finish);
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
     storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
     if (!m_source.postprocessorError.isEmpty())
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
@@ -669,7 +682,7 @@ void MessageProcessor::finish()
         batch.storeMaps(m_source);
     batch.markProcessed(m_source.messageId);
     // Disabled mode never writes a batch, but the position has to be stored in that mode too.
-    const bool storesPositionApart = m_batchPosition && !m_compiled.storage.enabled;
+    const bool storesPositionApart = m_batchPosition && !m_processing.storage.enabled;
     if (m_batchPosition && !storesPositionApart)
         batch.storeBatchPosition(*m_batchPosition);
     removeOnCompletion(m_compiled.config, m_source.messageId, batch);
@@ -709,14 +722,26 @@ void MessageProcessor::reply()
     m_source.setError(ErrorKind::Response, selected.error().message);
     if (!m_finished)
         return;
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Delivery);
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Delivery);
     batch.storeErrors(m_source, ErrorKind::Response);
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
+// As in OIE, the messages of a batch that do not answer it have a stored response too.
+void MessageProcessor::storeUnsentResponse()
+{
+    if (!m_finished || m_source.response || !m_source.damage.isEmpty()
+        || answersSender(m_compiled.sourceSettings, m_source))
+        return;
+    reply();
+    if (m_response)
+        storeDelivery({});
+    m_response.reset();
+}
+
 PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 {
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Delivery);
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Delivery);
     if (delivery.attempted) {
         m_source.sendAttempts = 1;
         m_source.responseDate = QDateTime::currentMSecsSinceEpoch();
@@ -732,7 +757,7 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
             m_source.addWarning(warning);
         storeNewWarnings(batch, known);
     }
-    if (m_response && m_compiled.storage.storeSourceResponse) {
+    if (m_response && m_processing.storage.storeSourceResponse) {
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());
         // The message may be complete already, and then this content must not stay either.
         removeOnCompletion(m_compiled.config, m_source.messageId, batch);

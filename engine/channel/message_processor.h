@@ -35,22 +35,25 @@ public:
     MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool, std::stop_token stop,
                      std::shared_ptr<Attempt> attempt = {});
 
-    /// Processes a new message completely. After an error it must not be acknowledged. A halt
+    /// Gives a new message its ID and extracts its attachments. Nothing is stored yet. Continue
+    /// with run(), enqueue() or submitToQueue().
+    Result<void> create(RawMessage raw);
+    /// Returns whether the message is an error already, and so has nothing to wait for in a queue.
+    bool hasFailed() const { return !m_inputError.isEmpty(); }
+
+    /// Stores and processes the new message. After an error it must not be acknowledged. A halt
     /// leaves it unprocessed and without a response.
-    Result<void> run(RawMessage raw);
-    /// The first half of run(): submits the new message to the store without waiting.
-    Result<void> receive(RawMessage raw);
-    /// Blocks until the message passed to receive() is stored.
-    Result<void> waitUntilStored() { return m_pending.waitUntilWritten(); }
-    /// The second half of run().
-    Result<void> runReceived();
+    Result<void> run();
     /// Called by the store's writer, in commit order, once a message is stored.
     using WhenStored = std::function<void(ConnectorMessage source)>;
-    /// Stores a new message for the source queue and selects its response. A queue thread continues
-    /// with process().
-    Result<void> enqueue(RawMessage raw, WhenStored whenStored);
+    /// Stores the new message for the source queue and selects its response. A queue thread
+    /// continues with process().
+    Result<void> enqueue(const WhenStored &whenStored);
+    /// Like enqueue(), but selects no response. The caller must wait for the returned commits, so
+    /// many messages can share a sync.
+    PendingCommits submitToQueue(const WhenStored &whenStored);
 
-    /// Processes a stored RECEIVED message from the preprocessor on. No response is selected,
+    /// Processes a stored RECEIVED message from the preprocessor on. No response is returned,
     /// and the results may not be on disk yet.
     Result<void> process(ConnectorMessage received);
     /// Resumes the chains of a message whose source has finished. Selects a response unless one is
@@ -69,7 +72,6 @@ public:
     PendingCommits storeDelivery(const Delivery &delivery);
 
 private:
-    Result<void> create(RawMessage raw);
     Result<void> extractAttachments(const RawMessage &raw);
     void storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored = {});
     void takeOverFailures(WriteBatch &batch) const;
@@ -86,6 +88,7 @@ private:
     void runChains();
     void finish();
     void reply();
+    void storeUnsentResponse();
     bool needsSourceCommitted() const;
     bool isSyncLeftToSender() const;
     Result<void> checkFinished() const;

@@ -35,6 +35,8 @@ struct MessageTrail
     /// Set if the message will sync the store before its next outside effect. A channel that it
     /// routes to can then respond without a sync, but must sync before effects of its own.
     bool defersSync = false;
+    /// Set if the message has been waiting in the store, so newer ones may be waiting behind it.
+    bool isFromSourceQueue = false;
 
     /// Checks this link and all earlier ones.
     void checkInvariants() const

@@ -16,6 +16,7 @@ namespace millrace {
 struct ProcessingContext
 {
     MessageId messageId = 0;
+    StorageSettings storage; ///< The channel's, or those of storageToFinish().
     std::shared_ptr<const MessageTrail> trail; ///< Ends in this channel.
     std::stop_token stop; ///< Requested when the channel is halted.
     Durability durability = Durability::Durable; ///< For all commits after the first.

@@ -100,18 +100,14 @@ public:
                                                                 [&] { return advance(last); });
                 !advanced)
                 return advanced;
-            const bool olderOnesAreDone = m_unfinished.isExhausted() && m_pending.isExhausted();
-            const bool queueContinues = !m_compiled.sourceSettings.respondAfterProcessing
-                && olderOnesAreDone;
+            const bool queueContinues = m_receivedLeft <= 0 && m_unfinished.isExhausted()
+                && m_pending.isExhausted();
             const MessageId received = queueContinues ? nothing : m_received.id();
             last = std::min({received, m_unfinished.id(), m_pending.id()});
             if (last == nothing)
                 break;
             beforeEach();
-            if (m_compiled.storage.messageRecovery)
-                recover(last);
-            else if (last != received || m_compiled.sourceSettings.respondAfterProcessing)
-                markInterrupted(last); // The source queue takes those that it has not begun.
+            recover(last);
         }
         if (m_attempted > 0) {
             Log::info("channel", u"Messages were recovered"_s,
@@ -152,33 +148,52 @@ private:
     // unfinished.
     void recover(MessageId id)
     {
-        ++m_attempted;
         Result<void> done;
         if (id == m_received.id()) {
+            --m_receivedLeft;
             ConnectorMessage received = m_received.take();
+            if (!canBeFinished(received))
+                return markInterrupted(id);
             done = attempt(received, [&](MessageProcessor &path) {
                 return path.process(std::move(received));
             });
         } else if (auto message = load(id); !message) {
             done = message.error();
         } else if (!message->connectorMessages.empty()) {
+            if (!canBeFinished(message->connectorMessages.front()))
+                return markInterrupted(id);
             done = attempt(message->connectorMessages.front(), [&](MessageProcessor &path) {
                 return id == m_unfinished.id() ? path.resume(*message)
                                                : path.finishPending(*message);
             });
         }
+        ++m_attempted;
         if (done)
             ++m_recovered;
         else
             logUnrecovered(id, done.error());
     }
 
+    // The rows decide, because the storage mode may have been changed since they were stored.
+    bool canBeFinished(const ConnectorMessage &source) const
+    {
+        if (!source.damage.isEmpty())
+            return true; // The damage becomes its error.
+        if (source.status == MessageStatus::Transformed)
+            return source.encoded.has_value();
+        if (source.status == MessageStatus::Received && source.raw)
+            return true;
+        // No destination follows, and the rows do not show whether the maps were stored.
+        return m_compiled.storage.messageRecovery;
+    }
+
     void markInterrupted(MessageId id)
     {
         const QString reason =
-            u"The message was interrupted by a crash or a halt, and the storage mode %1 keeps too "
-            "little to finish it. Check which destinations have it before you send it again."_s.arg(
-                storageModeName(m_compiled.storage.mode));
+            u"The message was interrupted by a crash or a halt, and content that it needs is "
+            u"missing "
+            "from the database, as in the storage modes Raw and Metadata. Check which destinations "
+            "have it before you send it again."_s;
         ConnectorMessage source;
         source.messageId = id;
         const Result<void> marked = m_compiled.storeOutage->outlast(
@@ -222,6 +237,11 @@ private:
     Cursor<ConnectorMessage> m_received; // (a) RECEIVED at the source
     Cursor<MessageId> m_unfinished; // (b) Unprocessed, but past the source.
     Cursor<MessageId> m_pending; // (c) with a PENDING destination
+    // Without a source queue, each thread may have left one RECEIVED message. Any more are a
+    // backlog, which the source queue works off after the channel has started.
+    int m_receivedLeft = m_compiled.sourceSettings.respondAfterProcessing
+        ? m_compiled.sourceSettings.processingThreads
+        : 0;
     int m_attempted = 0;
     int m_recovered = 0;
 };
@@ -231,7 +251,7 @@ private:
 Result<void> recoverMessages(const CompiledChannel &compiled, WorkerPool &pool,
                              std::stop_token halted, const std::function<void()> &beforeEach)
 {
-    if (!compiled.storage.enabled || !compiled.store->mayNeedRecovery(compiled.config.id))
+    if (!compiled.store->mayNeedRecovery(compiled.config.id))
         return {};
     auto reader = compiled.store->openReader();
     const auto highest = compiled.storeOutage->outlast(

@@ -11,8 +11,8 @@ namespace millrace {
 
 /// Finishes the messages that a crash or halt left incomplete, lowest ID first. Channel::start()
 /// calls this before admitting new messages, which preserves their order. Blocks until done.
-/// `beforeEach` is called as each message is begun. In a storage mode without recovery, the
-/// messages are set to ERROR as interrupted.
+/// `beforeEach` is called as each message is begun. A message whose rows lack what it needs is set
+/// to ERROR as interrupted. A backlog of RECEIVED messages is left to the SourceQueue.
 ///
 /// A message that cannot be recovered is logged and skipped. Waits out a database outage. Fails if
 /// halted or if the store cannot be read; the remaining messages wait for the next start.

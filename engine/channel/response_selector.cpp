@@ -49,6 +49,24 @@ bool sendsResponses(const SourceSettings &settings)
     return !setting.isEmpty() && setting != none;
 }
 
+ResponseKind responseKind(const SourceSettings &settings)
+{
+    const QString setting = responseSetting(settings);
+    if (!sendsResponses(settings) || setting == beforeProcessing)
+        return ResponseKind::Receipt;
+    if (setting == afterSourceTransformer)
+        return ResponseKind::SourceStatus;
+    return setting == destinationsCompleted ? ResponseKind::DeliveryStatus : ResponseKind::Content;
+}
+
+bool answersSender(const SourceSettings &settings, const ConnectorMessage &source)
+{
+    const Value place = source.sourceMap.value(settings.firstResponse ? MapKey::batchSequenceId
+                                                                      : MapKey::batchComplete);
+    return !settings.processBatch || place.isNull()
+        || place.toText() == (settings.firstResponse ? u"1" : u"true");
+}
+
 Result<std::optional<Response>> selectResponse(
     const CompiledChannel &compiled, const ConnectorMessage &source,
     const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
@@ -66,7 +84,8 @@ Result<std::optional<Response>> selectResponse(
             response = *templates.error();
         return response;
     };
-    if (setting == beforeProcessing)
+    const bool isQueued = source.status == MessageStatus::Received;
+    if (setting == beforeProcessing || (isQueued && setting == destinationsCompleted))
         return acknowledge(MessageStatus::Received, source);
     if (setting == afterSourceTransformer)
         return acknowledge(source.status, source);

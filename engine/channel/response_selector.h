@@ -15,6 +15,19 @@ QString responseSetting(const SourceSettings &settings);
 /// Returns whether that setting is anything but None.
 bool sendsResponses(const SourceSettings &settings);
 
+/// What the response to a message reports.
+enum class ResponseKind {
+    Receipt, ///< Nothing that depends on processing: None, or an acknowledgment before it.
+    SourceStatus, ///< A generated acknowledgment after the source transformer.
+    DeliveryStatus, ///< A generated acknowledgment after the destinations.
+    Content, ///< What a destination or a script has produced.
+};
+ResponseKind responseKind(const SourceSettings &settings);
+
+/// Returns whether the sender gets the response to `source`. In a batch, that holds only for the
+/// first or the last message.
+bool answersSender(const SourceSettings &settings, const ConnectorMessage &source);
+
 /// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
 /// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the
 /// acknowledgment.

@@ -81,7 +81,8 @@ ScriptContext channelScriptContext(const CompiledChannel &compiled)
     context.destinations = compiled.destinationNames;
     context.services = compiled.scriptServices;
     context.replacer = replaceValues;
-    context.attachments = std::make_shared<ChannelAttachments>(compiled, nullptr, nullptr);
+    context.attachments = std::make_shared<ChannelAttachments>(compiled, compiled.storage, nullptr,
+                                                               nullptr);
     context.report = [&compiled](ErrorEventType type, const QString &error) {
         publishError(compiled, type, error);
     };
@@ -123,8 +124,8 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
     context.fileDurability = processing.outputDurability;
-    context.attachments = std::make_shared<ChannelAttachments>(compiled, &message, &pending,
-                                                               processing.stop);
+    context.attachments = std::make_shared<ChannelAttachments>(compiled, processing.storage,
+                                                               &message, &pending, processing.stop);
     context.replacer = std::bind_front(replaceValuesAndWarn, std::ref(message));
     context.warn = [&message](const QString &text) { message.addWarning(scriptWarning(text)); };
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
@@ -146,7 +147,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
         raw.outputDurability = processing.outputDurability;
         raw.trail = processing.trail;
         raw.origin = MessageOrigin{compiled.config.id,
-                                   compiled.storage.enabled ? processing.messageId : 0,
+                                   processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
         return route(*compiled.host, *compiled.scripts, target, byId, std::move(raw));
     };

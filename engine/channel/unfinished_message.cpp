@@ -21,10 +21,23 @@ std::vector<ConnectorMessage> unfinishedParts(const Message &stored)
 
 } // namespace
 
+StorageSettings storageToFinish(const CompiledChannel &compiled, const ConnectorMessage &stored)
+{
+    // Recovery resumes a message that has Encoded content, and then relies on its maps too.
+    const StorageMode needed = stored.encoded ? StorageMode::Production : StorageMode::Raw;
+    if (compiled.storage.mode >= needed)
+        return compiled.storage;
+    StorageSettings storage = StorageSettings::forMode(needed);
+    storage.durable = compiled.storage.durable;
+    storage.storeAttachments = compiled.config.storeAttachments;
+    storage.encryption = compiled.storage.encryption;
+    return storage;
+}
+
 Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMessage &message,
                             const QString &reason)
 {
-    WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Finish);
+    WriteBatch batch(compiled.config.id, storageToFinish(compiled, message), Transaction::Finish);
     std::vector<ConnectorMessage> failing{message};
     if (message.isSource()) {
         ASSIGN_OR_RETURN(const auto stored,

@@ -5,6 +5,11 @@
 
 namespace millrace {
 
+/// Returns the settings with which a stored message is finished. They are the channel's, unless
+/// its storage mode has since become too weak for the rows that exist. For example, Disabled would
+/// not record that a message from the source queue has been sent, nor find its attachments.
+StorageSettings storageToFinish(const CompiledChannel &compiled, const ConnectorMessage &stored);
+
 /// Gives up on a stored message that cannot be finished: sets it to ERROR with `reason`, and raises
 /// an error event. A source's connector message stands for the whole message, which then fails
 /// wherever its processing stopped.

@@ -46,8 +46,9 @@ std::vector<const WaitGraph::Wait *> WaitGraph::Wait::blockersAmong(
         if (m_kind == For::Transition && awaitsScriptOf(*other))
             blockers.push_back(other);
         for (const MessageTrail *link = other->m_trail; link; link = link->previous.get()) {
-            if (m_channels.contains(link->channelId)
-                && (m_kind == For::Transition || link->permitLimit > 0)) {
+            const bool holdsUp = m_kind == For::Transition
+                || (m_kind == For::Permit ? link->permitLimit > 0 : link->isFromSourceQueue);
+            if (holdsUp && m_channels.contains(link->channelId)) {
                 blockers.push_back(other);
                 links.insert(link);
             }
@@ -62,8 +63,8 @@ std::vector<const WaitGraph::Wait *> WaitGraph::Wait::blockersAmong(
 bool WaitGraph::isInCycle(const Wait &wait) const
 {
     std::list<const Wait *> stuck = m_waits;
-    if (wait.m_kind == Wait::For::Permit)
-        stuck.remove_if([](const Wait *other) { return other->m_kind != Wait::For::Permit; });
+    if (wait.m_kind != Wait::For::Transition)
+        stuck.remove_if([](const Wait *other) { return other->m_kind == Wait::For::Transition; });
     // A wait that can end releases what its message holds, which may let others end.
     for (size_t before = 0; before != stuck.size();) {
         if (wait.blockersAmong(stuck).empty())

@@ -21,6 +21,7 @@ public:
     public:
         enum class For {
             Permit, ///< A processing permit of one channel.
+            SourceQueue, ///< The end of the backlog in one channel's source queue.
             Transition, ///< A start or stop, which in turn waits for the channels' messages.
         };
         /// `trail` is null if the message does not come from a channel. A transition also waits

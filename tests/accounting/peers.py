@@ -183,7 +183,7 @@ class Sender:
         """Sends the messages as one input, and returns the acknowledgment code or None."""
         if self.transport is Transport.FILE:
             return self._record(batch, self._drop(content_of(batch)))
-        self._finish_connections()
+        self._close_connections()
         try:
             return self._record(batch, self._read_code(self._transmit(batch)))
         except (ConnectionError, http.client.HTTPException):
@@ -195,7 +195,7 @@ class Sender:
         def has_reply(seconds):
             return select.select([connection.socket], [], [], seconds)[0]
 
-        self._finish_connections()
+        self._close_connections()
         connection = self._transmit(batch)
         until(
             lambda: has_reply(0.02) or hold.begun.is_set(),
@@ -222,13 +222,9 @@ class Sender:
         )
         return "AA"  # Deleting a file acknowledges it.
 
-    def _finish_connections(self):
-        """Waits as the next frame would. On a busy machine, a new connection could overtake an answered batch."""
+    def _close_connections(self):
         while self._connections:
-            with self._connections.pop().socket as connection, contextlib.suppress(OSError):
-                connection.shutdown(socket.SHUT_WR)
-                while connection.recv(65536):
-                    pass
+            self._connections.pop().socket.close()
 
     def _transmit(self, batch):
         content, connection = content_of(batch), Mllp(self.port, timeout=120)

@@ -230,8 +230,7 @@ bool PipelineHarness::waitForQueues()
 {
     const auto deadline = std::chrono::steady_clock::now() + waitTimeout;
     flushStore(); // A message enters a queue when its batch is committed.
-    if (SourceQueue *queue = m_channel->sourceQueue();
-        queue && !queue->buffer().waitUntilEmpty(deadline))
+    if (!m_channel->sourceQueue().buffer().waitUntilEmpty(deadline))
         return false;
     flushStore();
     for (const auto &destination : m_channel->compiled().destinations) {

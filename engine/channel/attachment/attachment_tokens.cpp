@@ -117,13 +117,13 @@ Result<QByteArray> Reattacher::wholeDicom()
                                                        : nullptr;
     if (!header)
         return m_message.raw ? m_message.raw->data : QByteArray();
-    if (!m_compiled.storage.enabled)
+    if (!m_storage.enabled)
         return header->data;
     ASSIGN_OR_RETURN(auto stored, reader().attachments(m_compiled.config.id, m_message.messageId));
     std::erase_if(stored, [&dicom](const AttachmentInfo &info) {
         return info.type != dicom || info.isStreamed;
     });
-    const bool storesPixels = m_compiled.storage.storeAttachments
+    const bool storesPixels = m_storage.storeAttachments
         && m_compiled.config.attachmentHandler.type == dicom;
     if (storesPixels && stored.empty() && lacksPixelData(header->data))
         return missingAttachment();
@@ -174,7 +174,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
         if (std::ranges::count(found, message) == 0)
             found.push_back(message);
     };
-    for (size_t i = m_compiled.storage.enabled ? 0 : 1; i < found.size(); ++i) {
+    for (size_t i = m_storage.enabled ? 0 : 1; i < found.size(); ++i) {
         MessageQuery query;
         query.channelId = found[i].first;
         query.ids = {found[i].second};
@@ -196,7 +196,7 @@ Result<std::vector<Reattacher::MessageKey>> Reattacher::route()
 Result<bool> Reattacher::isStored(const MessageKey &message, const QString &id)
 {
     // In Disabled mode every message has ID 1, which may belong to an older, stored message.
-    if (message == ownKey() && !m_compiled.storage.enabled)
+    if (message == ownKey() && !m_storage.enabled)
         return false;
     if (!m_storedIds.contains(message)) {
         Budget::check();
@@ -248,7 +248,7 @@ Result<std::optional<QByteArray>> Reattacher::replacement(const AttachmentToken 
     if (owner)
         return asReplacement(contentOf(*owner, token.id, streamed));
 
-    const bool isNeverStored = !m_compiled.storage.storeAttachments
+    const bool isNeverStored = !m_storage.storeAttachments
         && (token.isLocal() || token.channelId == m_compiled.config.id);
     const QString &handler = m_compiled.config.attachmentHandler.type;
     // As in OIE, extracting attachments without storing them removes them from the message.
@@ -311,7 +311,7 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &compil
     original.messageId = messageId;
     original.sourceMap = sourceMap;
     ASSIGN_OR_RETURN(QByteArray whole,
-                     Reattacher(compiled, original)
+                     Reattacher(compiled, compiled.storage, original)
                          .replaceTokens(raw, Reattach::LocalContents, Reattacher::Streamed::Token));
     raw = std::move(whole);
     return others;

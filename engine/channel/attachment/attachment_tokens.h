@@ -26,8 +26,10 @@ struct CompiledChannel;
 class Reattacher
 {
 public:
-    Reattacher(const CompiledChannel &compiled, const ConnectorMessage &message)
-        : m_compiled(compiled), m_message(message)
+    /// `storage` has the settings that apply to `message`.
+    Reattacher(const CompiledChannel &compiled, const StorageSettings &storage,
+               const ConnectorMessage &message)
+        : m_compiled(compiled), m_storage(storage), m_message(message)
     {}
 
     /// What becomes of the token of a streamed attachment.
@@ -67,6 +69,7 @@ private:
     MessageReader &reader();
 
     const CompiledChannel &m_compiled;
+    const StorageSettings &m_storage;
     const ConnectorMessage &m_message;
     QString m_warning;
     std::optional<std::vector<MessageKey>> m_route; ///< Collected on first use.

@@ -12,7 +12,7 @@ namespace millrace {
 // In Disabled mode every message has ID 1, which may belong to an older, stored message.
 bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
 {
-    return channelId == m_compiled.config.id && !m_compiled.storage.enabled;
+    return channelId == m_compiled.config.id && !m_storage.enabled;
 }
 
 // A Mapper would catch the error of an outage, and the message would go on without its attachment.
@@ -74,7 +74,7 @@ Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId mes
 {
     const bool isOwn = channelId == m_compiled.config.id;
     // Another channel's settings are not known here, and it may require encryption.
-    const StorageSettings settings = isOwn ? m_compiled.storage
+    const StorageSettings settings = isOwn ? m_storage
                                            : StorageSettings{.encryption = {.attachments = true}};
     WriteBatch batch(channelId, settings);
     batch.storeAttachment(messageId, std::move(attachment));
@@ -90,7 +90,7 @@ Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QBy
     message.messageId = messageId;
     const auto dicom = QByteArrayView(text) == dicomToken ? Reattacher::Dicom::Replace
                                                           : Reattacher::Dicom::Keep;
-    Reattacher reattacher(m_compiled, message);
+    Reattacher reattacher(m_compiled, m_storage, message);
     const Result<QByteArray> replaced = readStore(
         [&] { return reattacher.replaceTokens(text, what, Reattacher::Streamed::Base64, dicom); });
     warn(reattacher.warning());

@@ -18,9 +18,11 @@ public:
     /// `pending` holds the commits of `message`, which are awaited before reading. Reads outlast an
     /// outage of the database until `halted` is requested, and `message` gets the warnings. Both
     /// pointers are null for scripts without a message. The arguments must outlive this object.
-    ChannelAttachments(const CompiledChannel &compiled, ConnectorMessage *message,
-                       PendingCommits *pending, std::stop_token halted = {})
-        : m_compiled(compiled), m_message(message), m_pending(pending), m_halted(std::move(halted))
+    ChannelAttachments(const CompiledChannel &compiled, const StorageSettings &storage,
+                       ConnectorMessage *message, PendingCommits *pending,
+                       std::stop_token halted = {})
+        : m_compiled(compiled), m_storage(storage), m_message(message), m_pending(pending),
+          m_halted(std::move(halted))
     {}
 
     Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId,
@@ -40,6 +42,7 @@ private:
     MessageReader &reader();
 
     const CompiledChannel &m_compiled;
+    const StorageSettings &m_storage;
     ConnectorMessage *const m_message;
     PendingCommits *const m_pending;
     const std::stop_token m_halted;

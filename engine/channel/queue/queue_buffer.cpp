@@ -225,10 +225,11 @@ bool QueueBuffer::isEmpty() const
     return isDrained();
 }
 
-bool QueueBuffer::waitUntilEmpty(std::chrono::steady_clock::time_point deadline)
+bool QueueBuffer::waitUntilEmpty(std::chrono::steady_clock::time_point deadline,
+                                 std::stop_token stop)
 {
     std::unique_lock lock(m_mutex);
-    return m_changed.wait_until(lock, deadline, [this] { return isDrained(); });
+    return m_changed.wait_until(lock, stop, deadline, [this] { return isDrained(); });
 }
 
 bool QueueBuffer::isDrained() const

@@ -116,8 +116,9 @@ public:
     qint64 size() const;
     /// Returns whether the queue is empty. Rows that are not in memory are assumed to still exist.
     bool isEmpty() const;
-    /// Blocks until isEmpty() is true. Returns false if `deadline` passes first.
-    bool waitUntilEmpty(std::chrono::steady_clock::time_point deadline);
+    /// Blocks until isEmpty() is true. Returns false if `deadline` passes or `stop` is requested
+    /// first.
+    bool waitUntilEmpty(std::chrono::steady_clock::time_point deadline, std::stop_token stop = {});
 
 private:
     /// Greater than any ID; means that no row is missing.

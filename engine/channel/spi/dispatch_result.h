@@ -41,15 +41,15 @@ struct Delivery
 };
 
 /// Lets a batch with Batch Response First be answered once it is stored and its first message is
-/// processed. The dispatch then processes the others, and succeeds even if it is halted.
+/// processed. The others wait in the source queue, even if that is turned off.
 struct EarlyReply
 {
     /// Called at most once, on the dispatching thread, in place of any other reply. If it is set,
     /// messages are held back until the payload ends.
     std::function<void(const DispatchResult &)> send = {};
-    /// If set, newer messages overtake the answered batch after waiting this long, so that their
-    /// senders do not time out and send again. Otherwise they wait for all of it.
-    std::optional<std::chrono::milliseconds> precedence = {};
+    /// If set, a batch that has waited this long for earlier messages is stored behind them and
+    /// acknowledged, so that its sender does not time out and send it again.
+    std::optional<std::chrono::milliseconds> maxWait = {};
 };
 
 /// Options for a payload that is read while it is being processed.

@@ -24,7 +24,7 @@ constexpr char logger[] = "connector.tcp";
 constexpr Socket::Timeout replyStall{30000};
 constexpr Socket::Timeout frameStall{30000};
 // By default, a TCP Sender waits five seconds for a response.
-constexpr std::chrono::seconds batchPrecedence{3};
+constexpr std::chrono::seconds maxBatchWait{3};
 
 } // namespace
 
@@ -573,8 +573,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
         message.error = u"The message may be incomplete: TLS ended without its closing message."_s;
     Next next = Next::Read;
     const auto answer = [&](const DispatchResult &result) { next = deliver(connection, result); };
-    if (auto unanswered = context().dispatchOrReply(std::move(message),
-                                                    {answer, batchPrecedence})) {
+    if (auto unanswered = context().dispatchOrReply(std::move(message), {answer, maxBatchWait})) {
         Result<DispatchResult> &result = *unanswered;
         if (!result) {
             // Close without replying, so that the peer cannot assume that the message was accepted.
@@ -613,7 +612,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     };
     // A frame without end bytes may never end, so its messages cannot be held back.
     if (!connection.reader.endsWithConnection())
-        options.earlyReply = {options.reply, batchPrecedence};
+        options.earlyReply = {options.reply, maxBatchWait};
     const Result<DispatchResult> result = context().dispatchStream(envelope(connection), text,
                                                                    options);
     connection.batchBytes = 0;

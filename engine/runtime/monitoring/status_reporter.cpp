@@ -53,8 +53,8 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
     ConnectorSnapshot &source = snapshot.connectors.front();
     source.endpoint = channel.compiled().source->endpoint();
     source.connectionCount = std::max(0, channel.compiled().source->connectionCount());
-    // The store cannot count these: a RECEIVED message is queued only if the source queue is on.
-    const qint64 queued = channel.sourceQueueSize();
+    // The store cannot count these: a message that its receiving thread processes is RECEIVED too.
+    const qint64 queued = channel.sourceQueue().size();
     source.statistics.current.queued += queued;
     snapshot.statistics.current.queued += queued;
 

@@ -103,7 +103,8 @@ private:
     {
         qint64 waiting = channel.connectors.front().statistics.current.queued;
         // Only a running channel knows the size of its source queue.
-        if (channel.state == ChannelState::Undeployed || channel.state == ChannelState::Stopped) {
+        if (channel.state == ChannelState::Undeployed || channel.state == ChannelState::Stopped
+            || channel.state == ChannelState::Starting) {
             if (!connected)
                 return connected.error();
             if (!m_reader)

@@ -28,8 +28,10 @@ struct BatchChannel
         inbound.properties.set("batchProperties/batchScript", script);
         set("processBatch", "true");
         set("responseVariable", "d1");
-        h.addDestination(u"lab"_s, [this](const OutgoingMessage &message, std::stop_token) {
+        h.addDestination(u"lab"_s, [this](const OutgoingMessage &message, std::stop_token stop) {
             const QByteArray content = message.message->encoded->data;
+            if (message.message->messageId >= firstHeld && !isHeld.waitFor(false, stop))
+                return PipelineHarness::failed(MessageStatus::Queued, u"halted"_s);
             QByteArrayList now;
             {
                 const std::lock_guard lock(mutex);
@@ -53,12 +55,22 @@ struct BatchChannel
         MemorySource source(payload);
         return h.channel().dispatchStream({}, source, options);
     }
+    // Keeps the messages from `id` on from arriving, until isHeld is reset.
+    void holdFrom(MessageId id)
+    {
+        firstHeld = id;
+        isHeld = true;
+    }
+    // Returns the sending applications (MSH-3) of what has arrived, such as "1 2 3".
+    QByteArray order() { return got().join().replace("MSH|^~\\&|", "").simplified(); }
     QByteArrayList got()
     {
         const std::lock_guard lock(mutex);
         return arrived;
     }
 
+    std::atomic<MessageId> firstHeld = 0;
+    Waitable<bool> isHeld = false;
     std::mutex mutex;
     QByteArrayList arrived; // guarded by mutex
     std::function<void(const QByteArray &)> onSend;
@@ -197,11 +209,14 @@ private Q_SLOTS:
         const auto send = [&](const DispatchResult &result) {
             ++replies;
             QCOMPARE(result.response->message, QByteArray("reply 1"));
-            QCOMPARE(b.got().size(), 1);
             QCOMPARE(place(b.h.load(3)), u"1 3 true"_s);
         };
+        b.holdFrom(2);
         QVERIFY(b.dispatch(three, {.reply = send, .earlyReply = {send}}));
         QCOMPARE(replies, 1);
+        QCOMPARE(b.h.channel().sourceQueue().size(), 2);
+        b.isHeld = false;
+        QVERIFY(b.h.waitForQueues());
         QCOMPARE(b.h.load(3).connectorMessages.front().response->message, QByteArray("reply 3"));
 
         FailingSource broken("MSH|^~\\&|4\rMSH|^~\\&|5\rMSH|^~\\&|6\rMSH|^~\\&|7\rPID|cut",
@@ -226,23 +241,76 @@ private Q_SLOTS:
         }
     }
 
-    void anAnsweredBatchHasPrecedenceForALimitedTime()
+    void newMessagesStayBehindAnAnsweredBatch_data()
     {
-        for (const int hours : {1, 0}) {
+        QTest::addColumn<QByteArray>("response");
+        QTest::addColumn<QByteArray>("input");
+        QTest::addColumn<bool>("isAnsweredEarly");
+        QTest::addColumn<int>("warnings");
+        const QByteArray single = "MSH|^~\\&|x\r", batch = single + "MSH|^~\\&|y\r";
+        const QByteArray status = "Auto-generate (Destinations completed)";
+        QTest::newRow("a receipt")
+            << QByteArray("Auto-generate (Before processing)") << single << true << 0;
+        QTest::newRow("the status of the source")
+            << QByteArray("Auto-generate (After source transformer)") << single << true << 1;
+        QTest::newRow("the status of one message") << status << single << false << 0;
+        QTest::newRow("the status of a batch") << status << batch << true << 1;
+        QTest::newRow("a destination's response") << QByteArray("d1") << batch << false << 0;
+    }
+
+    void newMessagesStayBehindAnAnsweredBatch()
+    {
+        QFETCH(QByteArray, response);
+        QFETCH(QByteArray, input);
+        QFETCH(bool, isAnsweredEarly);
+        QFETCH(int, warnings);
+        BatchChannel b;
+        b.set("firstResponse", "true");
+        b.set("responseVariable", response);
+        QVERIFY(b.h.deploy());
+        std::atomic<int> replies = 0;
+        const auto send = [&](const DispatchResult &result) {
+            replies += result.response && result.response->status != MessageStatus::Error;
+        };
+        const StreamOptions impatient{.reply = send,
+                                      .earlyReply = {send, std::chrono::milliseconds(0)}};
+        b.holdFrom(2);
+        QVERIFY(b.dispatch(three, impatient));
+        {
+            const std::jthread sender([&] { QVERIFY(b.dispatch(input, impatient)); });
+            if (isAnsweredEarly)
+                QTRY_COMPARE_WITH_TIMEOUT(replies.load(), 2, pollTimeoutMs);
+            b.isHeld = false;
+        }
+        QVERIFY(b.h.waitForQueues());
+        QCOMPARE(replies.load(), 2);
+        QCOMPARE(b.order(), input.contains('y') ? "1 2 3 x y" : "1 2 3 x");
+        QCOMPARE(b.h.load(4).connectorMessages.front().warnings.size(), warnings);
+    }
+
+    void theRestOfABatchDoesNotDelayTheNextStart()
+    {
+        for (const StorageMode mode : {StorageMode::Production, StorageMode::Raw}) {
             BatchChannel b;
+            b.h.config.storageMode = mode;
             b.set("firstResponse", "true");
+            b.set("processingThreads", "1");
             QVERIFY(b.h.deploy());
-            std::jthread other;
-            const auto send = [&](const DispatchResult &) {
-                other = std::jthread([&] { QVERIFY(b.h.dispatch("MSH|^~\\&|x\r")); });
-                QTRY_COMPARE_WITH_TIMEOUT(b.h.channel().waitingCount(), 1, pollTimeoutMs);
-            };
-            QVERIFY(b.dispatch(three, {.earlyReply = {send, std::chrono::hours(hours)}}));
-            other.join();
-            QCOMPARE(b.got().join().replace("MSH|^~\\&|", ""),
-                     QByteArray(hours ? "1\r2\r3\rx\r" : "1\rx\r2\r3\r"));
-            b.h.channel().stop();
-            QCOMPARE(b.h.load(2).connectorMessages.front().warnings.size(), hours ? 0 : 1);
+            b.holdFrom(2);
+            const QByteArray five =
+                "MSH|^~\\&|1\rMSH|^~\\&|2\rMSH|^~\\&|3\rMSH|^~\\&|4\rMSH|^~\\&|5\r";
+            QVERIFY(b.dispatch(five, {.earlyReply = {[](const DispatchResult &) {}}}));
+            QVERIFY(b.h.waitForCommit([&] { return b.h.load(2).connectorMessages.size() == 2; }));
+            b.h.channel().halt();
+
+            b.holdFrom(4); // Recovery takes the message in progress, and one more.
+            QVERIFY(b.h.deploy());
+            QCOMPARE(b.h.channel().sourceQueue().size(), 2);
+            b.isHeld = false;
+            QVERIFY(b.h.waitForQueues());
+            // Raw mode cannot resume the second message, and shows it as interrupted.
+            QCOMPARE(b.order(), mode == StorageMode::Raw ? "1 3 4 5" : "1 2 3 4 5");
+            QCOMPARE(b.h.recoveredReplies, QByteArrayList());
         }
     }
 

@@ -68,8 +68,7 @@ bool drainAndStop(Channel *router)
         return true;
     const auto deadline = std::chrono::steady_clock::now() + waitTimeout;
     const auto &queue = router->compiled().destinations.front()->queue();
-    const bool isDrained = (!router->sourceQueue()
-                            || router->sourceQueue()->buffer().waitUntilEmpty(deadline))
+    const bool isDrained = router->sourceQueue().buffer().waitUntilEmpty(deadline)
         && (!queue || queue->buffer().waitUntilEmpty(deadline));
     router->stop();
     return isDrained;

@@ -702,14 +702,15 @@ void TestRecovery::modesWithoutRecoveryReportUnfinishedMessages()
     QVERIFY(h.deploy());
     h.channel().stop();
     QVERIFY(h.channel().start()); // Must not count them again.
-    QCOMPARE(arrivals.list(), QByteArrayList());
-    for (const MessageId id : {1, 2}) {
+    const bool hasRawContent = h.config.storageMode == StorageMode::Raw;
+    QCOMPARE(arrivals.list(), hasRawContent ? QByteArrayList{"first"} : QByteArrayList());
+    for (MessageId id = hasRawContent ? 2 : 1; id <= 2; ++id) {
         const Message message = h.load(id);
         QVERIFY(message.processed);
         QCOMPARE(message.connectorMessages.back().status, MessageStatus::Error);
         QVERIFY(message.connectorMessages.back().processingError.contains(u"interrupted"_s));
     }
-    QCOMPARE(h.store().statistics(h.config.id).channel.current.error, 2);
+    QCOMPARE(h.store().statistics(h.config.id).channel.current.error, hasRawContent ? 1 : 2);
 }
 
 void TestRecovery::rawModeLeavesUntouchedMessagesToTheSourceQueue()

@@ -29,6 +29,7 @@ public:
         return [this](const OutgoingMessage &m, std::stop_token stop) {
             std::unique_lock lock(m_mutex);
             m_arrived.push_back(m.value("template"));
+            m_open = m_open && m_arrived.back() != m_closesAt;
             ++m_inside;
             const bool passed = m_changed.wait(lock, stop, [this] { return m_open; });
             --m_inside;
@@ -40,6 +41,15 @@ public:
     }
     void open() { set(true); }
     void close() { set(false); }
+    // Opens until `content` arrives.
+    void closeAt(const std::optional<QByteArray> &content)
+    {
+        {
+            const std::lock_guard lock(m_mutex);
+            m_closesAt = content;
+        }
+        open();
+    }
     const Waitable<int> &inside() const { return m_inside; }
     QByteArrayList passed() const
     {
@@ -60,6 +70,7 @@ private:
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
     bool m_open = true;
+    std::optional<QByteArray> m_closesAt;
     Waitable<int> m_inside;
     QByteArrayList m_arrived;
     QByteArrayList m_passed;
@@ -112,6 +123,19 @@ void dispatchAll(PipelineHarness &h, const QByteArrayList &messages)
     }
 }
 
+// Leaves the messages 1 to 5 unsent, of which the first has begun, and turns the source queue off.
+void leaveBacklog(PipelineHarness &h, Gate &gate)
+{
+    useSourceQueue(h);
+    h.addDestination(u"one"_s, gate.send());
+    QVERIFY(h.deploy());
+    gate.close();
+    dispatchAll(h, numbers(1, 5));
+    QVERIFY(gate.inside().waitFor(1));
+    h.channel().halt();
+    h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing", "true");
+}
+
 } // namespace
 
 class TestSourceQueue : public QObject
@@ -138,7 +162,11 @@ private Q_SLOTS:
     void modesThatKeepTooLittleAreRefused();
     void aFailingStoreIsTriedAgain();
     void aMessageThatOthersEndedIsForgotten();
-    void switchedOffTheBacklogIsRecovered();
+    void switchedOffTheBacklogStaysAheadOfNewMessages_data();
+    void switchedOffTheBacklogStaysAheadOfNewMessages();
+    void switchedOffTheQueueNeverTakesAMessageInProgress();
+    void switchedOffTheBacklogMaySendToItsChannel();
+    void switchedOffAStopDoesNotWaitForTheBacklog();
     void aDestinationAddedLaterGetsNoQueuedMessage();
 };
 
@@ -160,10 +188,10 @@ void TestSourceQueue::theReplyLeavesBeforeTheMessageIsProcessed()
     }
     QVERIFY(gate.inside().waitFor(1));
     QCOMPARE(h.load(1).processed, false);
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(1));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(1));
     gate.open();
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     const Message message = h.load(1);
     QVERIFY(message.processed);
     const ConnectorMessage source = message.connectorMessages[0];
@@ -224,7 +252,7 @@ void TestSourceQueue::anAcknowledgementThatFailsHoldsNothingUp()
     QCOMPARE(result->response.value().status, MessageStatus::Error);
     QVERIFY(result->response->message.contains("MSA|AE|"));
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     const Message message = h.load(1);
     QVERIFY(message.processed);
     QCOMPARE(message.connectorMessages[0].errorCode(), 4);
@@ -256,7 +284,7 @@ void TestSourceQueue::errorsOfBothThreadsAreKept()
     auto after = h.dispatch("y");
     QVERIFY(after);
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     after->delivered(u"gone"_s);
     for (const MessageId id : {1, 2}) {
         const ConnectorMessage source = h.load(id).connectorMessages[0];
@@ -284,11 +312,11 @@ void TestSourceQueue::contentIsRemovedWhicheverThreadIsLast()
     QVERIFY(h.load(1).connectorMessages[0].response);
     gate.open();
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     auto processedFirst = h.dispatch("y");
     QVERIFY(processedFirst && processedFirst->response);
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     processedFirst->delivered({});
     for (const MessageId id : {1, 2}) {
         const Message message = h.load(id);
@@ -311,11 +339,11 @@ void TestSourceQueue::oneThreadKeepsTheOrderOfCommits()
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 60));
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(60));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(60));
     gate.open();
     dispatchAll(h, numbers(61, 100));
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     QCOMPARE(gate.passed(), numbers(1, 100));
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.received, qint64(100));
@@ -341,7 +369,7 @@ void TestSourceQueue::threadsAreAsManyAsTheProcessingThreads()
     QCOMPARE(names.size(), 3);
     gate.open();
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     QByteArrayList passed = gate.passed();
     QCOMPARE(passed.size(), 10);
     QTRY_VERIFY_WITH_TIMEOUT(
@@ -408,7 +436,7 @@ void TestSourceQueue::pauseDrainsTheQueue()
     QVERIFY(!h.dispatch("refused"));
     gate.open();
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     QCOMPARE(gate.passed(), numbers(1, 5));
     QVERIFY(h.dispatch("6", Channel::Admission::Forced)); // Sent by the user.
     QVERIFY(h.waitForQueues());
@@ -435,7 +463,7 @@ void TestSourceQueue::stopEndsTheMessageInHand()
     QVERIFY(!passed.isEmpty());
     QCOMPARE(passed, numbers(1, int(passed.size())));
     QVERIFY(h.load(1).processed);
-    QCOMPARE(h.channel().sourceQueueSize(), 5 - passed.size());
+    QCOMPARE(h.channel().sourceQueue().size(), 5 - passed.size());
     QVERIFY(h.channel().start());
     QVERIFY(h.waitForQueues());
     QCOMPARE(gate.passed(), numbers(1, 5));
@@ -456,12 +484,12 @@ void TestSourceQueue::haltLeavesAllToTheNextStart()
     QCOMPARE(h.connectorMessage(h.load(1), 1)->status,
              MessageStatus::Received); // its source is done
     QCOMPARE(h.load(2).connectorMessages[0].status, MessageStatus::Received);
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(4));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(4));
     gate.open();
     QVERIFY(h.channel().start());
     QVERIFY(h.waitForQueues());
     QCOMPARE(gate.passed(), numbers(1, 5)); // recovered first, then the queue
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.received, qint64(5));
     QCOMPARE(counters.sent, qint64(5));
@@ -527,7 +555,7 @@ void TestSourceQueue::rawModeKeepsTheSourceMap()
     gate.open();
     QVERIFY(h.waitForQueues());
     QCOMPARE(gate.passed(), expected);
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     for (int i = 1; i <= 20; ++i) {
         const Message message = h.load(i);
         QVERIFY(message.processed);
@@ -580,7 +608,7 @@ void TestSourceQueue::aFailingStoreIsTriedAgain()
     QVERIFY(h.dispatch("2", Channel::Admission::Forced));
     h.channel().stop();
     QCOMPARE(gate.passed(), QByteArrayList());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(2));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(2));
     QCOMPARE(h.load(1).connectorMessages[0].status, MessageStatus::Received);
     disk->refusals = 0;
     QVERIFY(h.channel().start());
@@ -591,7 +619,7 @@ void TestSourceQueue::aFailingStoreIsTriedAgain()
     QVERIFY(!h.dispatch("never"));
     QVERIFY(h.waitForQueues());
     QCOMPARE(gate.passed(), numbers(1, 2));
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
 }
 
 void TestSourceQueue::aMessageThatOthersEndedIsForgotten()
@@ -613,26 +641,113 @@ void TestSourceQueue::aMessageThatOthersEndedIsForgotten()
     h.channel().invalidateQueues();
     gate.open();
     QVERIFY(h.waitForQueues());
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QCOMPARE(h.channel().sourceQueue().size(), qint64(0));
     QCOMPARE(gate.passed(), (QByteArrayList{"1", "3"}));
 }
 
-void TestSourceQueue::switchedOffTheBacklogIsRecovered()
+void TestSourceQueue::switchedOffTheBacklogStaysAheadOfNewMessages_data()
+{
+    QTest::addColumn<int>("mode");
+    for (const StorageMode mode : allStorageModes)
+        QTest::newRow(qPrintable(storageModeName(mode))) << int(mode);
+}
+
+void TestSourceQueue::switchedOffTheBacklogStaysAheadOfNewMessages()
+{
+    QFETCH(int, mode);
+    Gate gate;
+    PipelineHarness h;
+    h.config.storageMode = StorageMode::Production;
+    h.config.attachmentHandler = {u"Regex"_s, {}, {{u"regex.pattern"_s, u"[1-5]"_s}}};
+    leaveBacklog(h, gate);
+    h.config.storageMode = StorageMode(mode);
+    h.config.removeContentOnCompletion = true;
+    gate.closeAt("3");
+    QVERIFY(h.deploy());
+    QTRY_COMPARE_WITH_TIMEOUT(h.channel().sourceQueue().size(), 3, pollTimeoutMs);
+    QVERIFY(gate.inside().waitFor(1));
+    {
+        const std::jthread sender([&] { dispatchAll(h, {"6"}); });
+        QTRY_COMPARE_WITH_TIMEOUT(h.channel().waitingCount(), 1, pollTimeoutMs);
+        const std::jthread other([&] { dispatchAll(h, {"7"}); });
+        QTRY_COMPARE_WITH_TIMEOUT(h.channel().waitingCount(), 2, pollTimeoutMs);
+        gate.open();
+    }
+    QCOMPARE(gate.passed(), numbers(1, 7));
+
+    QVERIFY(h.deploy());
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed().size(), 7); // The deliveries were recorded.
+    for (MessageId id = 1; id <= 5; ++id) {
+        QCOMPARE(h.load(id).connectorMessages.back().status, MessageStatus::Sent);
+        QVERIFY(!h.load(id).connectorMessages.front().raw);
+    }
+}
+
+void TestSourceQueue::switchedOffTheQueueNeverTakesAMessageInProgress()
 {
     Gate gate;
     PipelineHarness h;
-    useSourceQueue(h);
-    h.addDestination(u"one"_s, gate.send());
+    h.config.source.properties.set("sourceConnectorProperties/processBatch", "true");
+    h.config.source.transformer.inbound.name = h.config.source.transformer.outbound.name =
+        u"HL7V2"_s;
+    h.config.scripts.preprocessing = u"router.routeMessage('reload', ''); return message;"_s;
+    std::atomic<int> runs = 0;
+    h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
+        if (++runs == 1) { // The row is RECEIVED now.
+            QueueBuffer &buffer = h.channel().sourceQueue().buffer();
+            buffer.invalidate();
+            buffer.waitUntilEmpty(std::chrono::steady_clock::now() + waitTimeout);
+        }
+        return std::optional<Response>();
+    };
     QVERIFY(h.deploy());
-    gate.close();
-    dispatchAll(h, numbers(1, 5));
-    QVERIFY(gate.inside().waitFor(1));
-    h.channel().halt();
-    gate.open();
-    h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing", "true");
+    QVERIFY(h.process("MSH|^~\\&|1\r").processed);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(runs.load(), 1);
+}
+
+void TestSourceQueue::switchedOffTheBacklogMaySendToItsChannel()
+{
+    Gate gate;
+    PipelineHarness h;
+    leaveBacklog(h, gate);
+    h.config.scripts.preprocessing =
+        u"if (message == '4') router.routeMessage('self', 'part'); return message;"_s;
+    h.route = [&h](const ChannelId &, RawMessage raw) -> Result<std::optional<Response>> {
+        ASSIGN_OR_RETURN(const auto result,
+                         h.channel().dispatch(std::move(raw), Channel::Admission::NextOfBatch));
+        return result.response;
+    };
+    gate.closeAt("3");
     QVERIFY(h.deploy());
-    QCOMPARE(gate.passed(), numbers(1, 5)); // all of it within the start
-    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
+    {
+        // A message that waits for the backlog must not keep the only permit from it.
+        const std::jthread sender([&] { dispatchAll(h, {"6"}); });
+        QTRY_COMPARE_WITH_TIMEOUT(h.channel().waitingCount(), 1, pollTimeoutMs);
+        gate.closeAt({});
+    }
+    QCOMPARE(gate.passed(), (QByteArrayList{"1", "2", "3", "part", "4", "5", "6"}));
+}
+
+void TestSourceQueue::switchedOffAStopDoesNotWaitForTheBacklog()
+{
+    Gate gate;
+    PipelineHarness h;
+    leaveBacklog(h, gate);
+    gate.closeAt("3");
+    QVERIFY(h.deploy());
+    std::jthread sender([&] { dispatchAll(h, {"6"}); });
+    QTRY_COMPARE_WITH_TIMEOUT(h.channel().waitingCount(), 1, pollTimeoutMs);
+    std::jthread stopper([&] { h.channel().stop(); });
+    sender.join();
+    QCOMPARE(h.load(6).connectorMessages.front().status, MessageStatus::Received);
+    gate.closeAt({});
+    stopper.join();
+
+    QVERIFY(h.channel().start());
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 6));
 }
 
 void TestSourceQueue::aDestinationAddedLaterGetsNoQueuedMessage()

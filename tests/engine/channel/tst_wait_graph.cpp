@@ -47,6 +47,16 @@ private Q_SLOTS:
         QVERIFY(last.closesCycle());
     }
 
+    void aBacklogWaitsOnlyForItsOwnMessage()
+    {
+        WaitGraph graph;
+        const MessageTrail direct{u"a"_s, 4};
+        const MessageTrail queued{.channelId = u"a"_s, .isFromSourceQueue = true};
+        const Wait behind(graph, &direct, Wait::For::SourceQueue, {u"a"_s});
+        QVERIFY(!behind.closesCycle());
+        QVERIFY(Wait(graph, &queued, Wait::For::SourceQueue, {u"a"_s}).closesCycle());
+    }
+
     void aQueueHoldsNoPermit()
     {
         WaitGraph graph;
