@@ -337,7 +337,8 @@ Result<void> MessageProcessor::processToTheEnd()
     return {};
 }
 
-// The remainder becomes the Raw content. On failure nothing is stored.
+// The remainder becomes the Raw content. If the handler fails, the message is refused as in OIE.
+// If it exceeds a limit, the message is stored as an error, because every repetition would too.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::AttachmentHandler});
@@ -354,8 +355,8 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
         done = extracted.error();
         extracted = AttachmentHandler::Extracted{};
     }
-    if (!done && (halted() || !m_compiled.sourceSettings.respondAfterProcessing)) {
-        extracted = done.error(); // The source queue would process the message as it is.
+    if (!done && halted()) {
+        extracted = Error{ErrorCode::Stopped, done.error().message};
     } else if (!done) { // The whole message is stored, as an error.
         m_inputError = u"Attachment handler: "_s + done.error().message;
         publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);

@@ -271,8 +271,12 @@ public:
         Extracted extracted;
         context.extracted = &extracted.attachments;
         auto outcome = m_scripts.runAttachmentHandler(m_script, context, textOf(raw), raw.form);
-        if (outcome.failure)
-            return Error{ErrorCode::Script, outcome.failure->text(u"Attachment handler"_s)};
+        if (const std::optional<ScriptFailure> &failure = outcome.failure) {
+            using enum ScriptFailure::Kind;
+            if (failure->kind == Threw || failure->kind == SyntaxError)
+                return Error{ErrorCode::Script, failure->text(u"Attachment handler"_s)};
+            return Error{ErrorCode::Exhausted, failure->message}; // It exceeded a limit.
+        }
         extracted.content = std::move(*outcome.value);
         return extracted;
     }

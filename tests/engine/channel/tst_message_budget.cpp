@@ -81,6 +81,25 @@ private Q_SLOTS:
                       u"regex.pattern1");
     }
 
+    void anAttachmentScriptThatRunsOutLeavesAnError()
+    {
+        for (const char *respondsAfterProcessing : {"true", "false"}) {
+            PipelineHarness h;
+            h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing",
+                                           respondsAfterProcessing);
+            h.config.attachmentHandler = {
+                u"JavaScript"_s,
+                {},
+                {{u"javascript.script"_s,
+                  u"if (message == 'throw') throw 'no'; var all = [];"
+                  "while (message == 'large') all.push(new Uint8Array(1 << 26)); return message;"_s}}};
+            h.addDestination(u"out"_s, acceptAll);
+            verifyRunsOut(h, "large", 0, u"scriptMegabytes");
+            QCOMPARE(h.load(1).connectorMessages.front().raw->data, "large");
+            QCOMPARE(h.dispatch("throw").error().code, ErrorCode::Script);
+        }
+    }
+
     void manyAttachments()
     {
         PipelineHarness h;
