@@ -7,9 +7,11 @@
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/channel.h"
 #include "engine/messages/document_lines.h"
 #include "engine/messages/message_files.h"
 #include "engine/model/message_document.h"
+#include "engine/runtime/deployment_registry.h"
 #include "engine/store/data_pruner.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
@@ -117,9 +119,10 @@ Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, c
 
 } // namespace
 
-PruneScheduler::PruneScheduler(const ChannelRepository &channels, const Stores &stores,
+PruneScheduler::PruneScheduler(const ChannelRepository &channels,
+                               const DeploymentRegistry &deployments, const Stores &stores,
                                EventBus &bus)
-    : m_channels(channels), m_stores(stores), m_bus(bus)
+    : m_channels(channels), m_deployments(deployments), m_stores(stores), m_bus(bus)
 {}
 
 PruneScheduler::~PruneScheduler()
@@ -206,13 +209,22 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
     std::vector<PruneReport> reports;
     for (const ChannelId &id : m_channels.ids()) {
         // An imported retention period must not delete messages before the user deploys it.
-        const ChannelRepository::ConfigPtr channel = m_channels.trusted(id);
-        if (!channel || channel->storageMode == StorageMode::Disabled || stop.stop_requested())
+        const ChannelRepository::ConfigPtr trusted = m_channels.trusted(id);
+        if (!trusted || stop.stop_requested())
             continue;
-        if (!channel->pruning.metadataDays && !channel->pruning.contentDays)
+        // As in OIE, a retention period applies once it is saved. What is stored depends on the
+        // version that runs.
+        ChannelConfig channel = *trusted;
+        if (const auto deployed = m_deployments.channel(id)) {
+            channel.storageMode = deployed->config().storageMode;
+            if (deployed->config().encryption.isAnyEnabled())
+                channel.encryption = deployed->config().encryption;
+        }
+        if (channel.storageMode == StorageMode::Disabled
+            || (!channel.pruning.metadataDays && !channel.pruning.contentDays))
             continue;
         reports.push_back(
-            pruneChannel(*channel, settings, channel->pruning.archive ? folder : QString(), stop));
+            pruneChannel(channel, settings, channel.pruning.archive ? folder : QString(), stop));
         report(reports.back());
     }
     if (settings.eventDays && !stop.stop_requested())

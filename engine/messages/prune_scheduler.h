@@ -17,6 +17,7 @@ namespace millrace {
 
 class ChannelRepository;
 class ConfigurationStore;
+class DeploymentRegistry;
 class EventBus;
 class EventStore;
 class MessageStore;
@@ -37,7 +38,8 @@ public:
         std::function<PathMap()> pathMap; ///< For the archive folder.
     };
     /// The objects referred to must outlive this one.
-    PruneScheduler(const ChannelRepository &channels, const Stores &stores, EventBus &bus);
+    PruneScheduler(const ChannelRepository &channels, const DeploymentRegistry &deployments,
+                   const Stores &stores, EventBus &bus);
     /// Calls close() and joins the scheduler thread.
     ~PruneScheduler();
 
@@ -71,6 +73,7 @@ private:
                              const QString &archiveFolder, const std::stop_token &stop);
 
     const ChannelRepository &m_channels;
+    const DeploymentRegistry &m_deployments;
     const Stores m_stores;
     EventBus &m_bus;
 

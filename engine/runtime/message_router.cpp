@@ -8,6 +8,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/runtime/channel_transitions.h"
 #include "engine/runtime/connection_log.h"
+#include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/workspace/channel_repository.h"
 
@@ -24,6 +25,14 @@ Error senderHalted()
 }
 
 } // namespace
+
+// Returns the deployed version, or else the saved one, or null.
+std::shared_ptr<const ChannelConfig> MessageRouter::activeConfig(const ChannelId &id) const
+{
+    if (const auto channel = m_deployments.channel(id))
+        return {channel, &channel->config()};
+    return m_repository.find(id);
+}
 
 Error MessageRouter::unavailable(const ChannelId &id) const
 {
@@ -156,7 +165,24 @@ Result<std::optional<Response>> MessageRouter::routeMessage(const ChannelId &tar
 
 ChannelId MessageRouter::channelIdByName(const QString &name) const
 {
-    return m_repository.idByName(name);
+    const ChannelId saved = m_repository.idByName(name);
+    const auto namesake = m_deployments.channel(saved);
+    if (namesake && namesake->config().name == name)
+        return saved;
+    for (const ChannelId &id : m_repository.ids()) {
+        if (const auto channel = m_deployments.channel(id)) {
+            if (channel->config().name == name)
+                return id;
+        } else if (m_transitions.contains(ChannelTransitions::Kind::Starting, id)) {
+            // It is being restored or redeployed, and messages wait for that.
+            const auto recorded = m_record.versions().find(id);
+            if (recorded && *recorded && (*recorded)->channel.name == name)
+                return id;
+        }
+    }
+    const bool mayGetTheName = !namesake
+        || m_transitions.contains(ChannelTransitions::Kind::Starting, saved);
+    return mayGetTheName ? saved : ChannelId();
 }
 
 void MessageRouter::sourceFailed(const ChannelId &channelId, const QString &error)
@@ -168,14 +194,14 @@ void MessageRouter::sourceFailed(const ChannelId &channelId, const QString &erro
 void MessageRouter::connectionChanged(const ChannelId &channelId, MetaDataId metaDataId,
                                       ConnectionState state, const QString &text)
 {
-    if (const auto config = m_repository.find(channelId))
+    if (const auto config = activeConfig(channelId))
         m_connections.record(*config, metaDataId, state, text);
 }
 
 void MessageRouter::reportBadFrame(const ChannelId &channelId, MetaDataId metaDataId,
                                    const QString &text, const ByteExcerpt &bytes)
 {
-    if (const auto config = m_repository.find(channelId))
+    if (const auto config = activeConfig(channelId))
         m_connections.record(*config, metaDataId, ConnectionState::Failure, text, bytes);
 }
 

@@ -9,6 +9,7 @@ namespace millrace {
 class ChannelRepository;
 class ChannelTransitions;
 class ConnectionLog;
+class DeploymentRecord;
 class DeploymentRegistry;
 
 /// Delivers messages to deployed channels by ID, and is the ConnectorHost of all connectors.
@@ -22,10 +23,10 @@ class MessageRouter final : public ConnectorHost
 public:
     /// The arguments must outlive this object.
     MessageRouter(const ChannelRepository &repository, const DeploymentRegistry &deployments,
-                  const ChannelTransitions &transitions, WaitGraph &waits,
-                  ConnectionLog &connections)
-        : m_repository(repository), m_deployments(deployments), m_transitions(transitions),
-          m_waits(waits), m_connections(connections)
+                  const DeploymentRecord &record, const ChannelTransitions &transitions,
+                  WaitGraph &waits, ConnectionLog &connections)
+        : m_repository(repository), m_deployments(deployments), m_record(record),
+          m_transitions(transitions), m_waits(waits), m_connections(connections)
     {}
 
     /// Delivers a new message, which the channel may split into a batch.
@@ -36,6 +37,8 @@ public:
 
     Result<std::optional<Response>> routeMessage(const ChannelId &target,
                                                  RawMessage message) override;
+    /// Finds a deployed channel by the name of its deployed version, and any other by its saved
+    /// name. Saving a new name therefore changes nothing until the channel is deployed.
     ChannelId channelIdByName(const QString &name) const override;
     void sourceFailed(const ChannelId &channelId, const QString &error) override;
     void connectionChanged(const ChannelId &channelId, MetaDataId metaDataId, ConnectionState state,
@@ -52,6 +55,7 @@ private:
         std::shared_ptr<Channel::ActiveDispatch> dispatch;
     };
 
+    std::shared_ptr<const ChannelConfig> activeConfig(const ChannelId &id) const;
     Error unavailable(const ChannelId &id) const;
     Result<Entrance> tryEnter(const ChannelId &id, Channel::Admission admission) const;
     Result<Entrance> enter(const ChannelId &id, const MessageTrail *sender);
@@ -60,6 +64,7 @@ private:
 
     const ChannelRepository &m_repository;
     const DeploymentRegistry &m_deployments;
+    const DeploymentRecord &m_record;
     const ChannelTransitions &m_transitions;
     WaitGraph &m_waits;
     ConnectionLog &m_connections;

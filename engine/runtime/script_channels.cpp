@@ -3,7 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/channel.h"
 #include "engine/runtime/channel_deployer.h"
+#include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/store/message_store.h"
 #include "engine/workspace/channel_repository.h"
@@ -33,6 +35,12 @@ ChannelDeployer::Task taskOf(ScriptChannels::Operation operation)
 std::vector<ChannelSnapshot> WorkspaceScriptChannels::channels() const
 {
     return m_status.snapshots();
+}
+
+std::optional<QString> WorkspaceScriptChannels::deployedName(const ChannelId &channel) const
+{
+    const auto deployed = m_deployments.channel(channel);
+    return deployed ? std::optional(deployed->config().name) : std::nullopt;
 }
 
 bool WorkspaceScriptChannels::isInitialDeploy() const

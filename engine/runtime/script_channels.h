@@ -7,6 +7,7 @@ namespace millrace {
 
 class ChannelDeployer;
 class ChannelRepository;
+class DeploymentRegistry;
 class MessageStore;
 class StatusReporter;
 
@@ -15,12 +16,15 @@ class WorkspaceScriptChannels final : public ScriptChannels
 {
 public:
     /// The arguments must be valid whenever a script runs. The constructor does not use them.
-    WorkspaceScriptChannels(const ChannelRepository &repository, const StatusReporter &status,
+    WorkspaceScriptChannels(const ChannelRepository &repository,
+                            const DeploymentRegistry &deployments, const StatusReporter &status,
                             ChannelDeployer &deployer, MessageStore &store)
-        : m_repository(repository), m_status(status), m_deployer(deployer), m_store(store)
+        : m_repository(repository), m_deployments(deployments), m_status(status),
+          m_deployer(deployer), m_store(store)
     {}
 
     std::vector<ChannelSnapshot> channels() const override;
+    std::optional<QString> deployedName(const ChannelId &channel) const override;
     bool isInitialDeploy() const override;
     /// Also logs a failure, since scripts rarely read the outcome.
     std::future<Result<void>> operate(const ChannelId &channel, Operation operation,
@@ -29,6 +33,7 @@ public:
 
 private:
     const ChannelRepository &m_repository;
+    const DeploymentRegistry &m_deployments;
     const StatusReporter &m_status;
     ChannelDeployer &m_deployer;
     MessageStore &m_store;

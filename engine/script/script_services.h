@@ -83,6 +83,8 @@ public:
     virtual ~ScriptChannels() = default;
 
     virtual std::vector<ChannelSnapshot> channels() const = 0;
+    /// Returns the name of the deployed version, or nothing if the channel is not deployed.
+    virtual std::optional<QString> deployedName(const ChannelId &channel) const = 0;
     /// Returns whether the engine is deploying the channels that it starts with.
     virtual bool isInitialDeploy() const = 0;
     enum class Operation {

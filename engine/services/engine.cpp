@@ -273,13 +273,14 @@ struct Engine::Components
     ChannelTransitions transitions;
     const std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     ConnectionLog connections{events};
-    MessageRouter router{repository, deployments, transitions, *waits, connections};
+    MessageRouter router{repository,  deployments, deploymentRecord,
+                         transitions, *waits,      connections};
     StoreMonitor storeMonitor{store->writers(), repository, deployments, events};
     StatusReporter status{repository, deployments, connections, connectors, *store, storeMonitor};
 
     const RegistryDataTypes scriptDataTypes{dataTypes};
     // Refers to a later member. Channels run scripts only while the deployer exists.
-    WorkspaceScriptChannels scriptChannels{repository, status, deployer, *store};
+    WorkspaceScriptChannels scriptChannels{repository, deployments, status, deployer, *store};
     SqlScriptDatabases scriptDatabases;
     WorkspaceKeys scriptKeys{store->configuration()};
     WorkspaceMailer mailer{workspace, globalMap};
@@ -295,6 +296,7 @@ struct Engine::Components
                         [this](const ChannelId &id) { return sharedMapsOf(id); }};
     const ArchiveKeys archiveKeys{store->key(), store->configuration()};
     PruneScheduler pruner{repository,
+                          deployments,
                           {*store, store->configuration(), store->eventStore(),
                            archiveKeys.current(), connectors.limits().pathMap},
                           events};
@@ -435,7 +437,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                                             components->events);
         }
         components->folderService.start(options.folderPollInterval);
-        components->lateFailures.start(components->repository);
+        components->lateFailures.start(components->repository, components->router);
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
             components->pruner.start();

@@ -161,7 +161,7 @@ ChannelId ChannelRepository::idByName(const QString &name) const
         if (channel->name == name)
             return id;
     }
-    // A version that an import renamed may still be running, and scripts route to it by name.
+    // An import that awaits review must not free the name of the version that it replaces.
     for (const auto &[id, channel] : m_unreviewed) {
         if (channel && channel->name == name)
             return id;

@@ -6,7 +6,6 @@ import http.client
 import http.server
 import re
 import select
-import socket
 import socketserver
 import threading
 

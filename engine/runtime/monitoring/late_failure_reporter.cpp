@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/connector_host.h"
 #include "engine/events/event_bus.h"
 #include "engine/workspace/channel_repository.h"
 
@@ -25,14 +26,16 @@ QString lateFailureEventName(LateFailure::Kind kind)
 }
 
 // Lets the alerts that watch only the sender's channel see the error.
-void attributeToSender(ErrorEvent &error, const QString &sender, const ChannelRepository &channels)
+void attributeToSender(ErrorEvent &error, const QString &sender, const ChannelRepository &channels,
+                       const ConnectorHost &router)
 {
-    for (const auto &channel : channels.all()) {
-        if (sender == channel->id || sender.section(u" / "_s, 0, 0) == channel->name) {
-            error.channelId = channel->id;
-            error.channelName = channel->name;
-            return;
-        }
+    const QString name = sender.section(u" / "_s, 0, 0);
+    if (const auto channel = channels.find(sender)) {
+        error.channelId = channel->id;
+        error.channelName = channel->name;
+    } else if (const ChannelId id = router.channelIdByName(name); !id.isEmpty()) {
+        error.channelId = id;
+        error.channelName = name;
     }
 }
 
@@ -48,14 +51,14 @@ LateFailureSink LateFailureReporter::sink()
     };
 }
 
-void LateFailureReporter::start(const ChannelRepository &channels)
+void LateFailureReporter::start(const ChannelRepository &channels, const ConnectorHost &router)
 {
-    m_thread = std::jthread([this, &channels](const std::stop_token &token) {
+    m_thread = std::jthread([this, &channels, &router](const std::stop_token &token) {
         const ThreadName name(u"Failure Reporter Thread"_s);
         for (bool isRunning = true; isRunning;) {
             isRunning = sleepUnlessStopped(std::chrono::milliseconds(500), token);
             for (const Batch &batch : take(isRunning ? Selection::Due : Selection::All))
-                report(batch, channels);
+                report(batch, channels, router);
         }
     });
 }
@@ -71,7 +74,8 @@ std::vector<LateFailureReporter::Batch> LateFailureReporter::take(Selection sele
     return taken;
 }
 
-void LateFailureReporter::report(const Batch &batch, const ChannelRepository &channels)
+void LateFailureReporter::report(const Batch &batch, const ChannelRepository &channels,
+                                 const ConnectorHost &router)
 {
     const LateFailure &first = batch.first;
     const QString name = lateFailureEventName(first.kind);
@@ -82,7 +86,7 @@ void LateFailureReporter::report(const Batch &batch, const ChannelRepository &ch
     error.error = u"%1 (%2, count %3): %4"_s.arg(name, first.name, count, first.reason);
     if (first.messageId != 0)
         error.messageId = first.messageId;
-    attributeToSender(error, first.sender, channels);
+    attributeToSender(error, first.sender, channels, router);
 
     // The reason is left out: it may quote the message, and events outlive messages.
     ServerEvent event;

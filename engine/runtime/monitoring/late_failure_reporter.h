@@ -12,6 +12,7 @@
 namespace millrace {
 
 class ChannelRepository;
+class ConnectorHost;
 class EventBus;
 
 /// Turns each LateFailure into a warning in the event log and an error for alerts.
@@ -27,8 +28,8 @@ public:
 
     /// Returns a thread-safe function that is valid as long as this object.
     LateFailureSink sink();
-    /// Begins to report, on its own thread. `channels` is used until stop().
-    void start(const ChannelRepository &channels);
+    /// Begins to report, on its own thread. The arguments are used until stop().
+    void start(const ChannelRepository &channels, const ConnectorHost &router);
     /// Reports what is left, and ends the thread.
     void stop() { m_thread = {}; }
 
@@ -42,7 +43,7 @@ private:
     enum class Selection { Due, All };
 
     std::vector<Batch> take(Selection selection);
-    void report(const Batch &batch, const ChannelRepository &channels);
+    void report(const Batch &batch, const ChannelRepository &channels, const ConnectorHost &router);
 
     EventBus &m_events;
     std::mutex m_mutex;

@@ -15,16 +15,20 @@ const DeployedState =
 const statusOf = ([state, received, filtered, sent, errored, queued]) =>
     ({state: DeployedState[state], received, filtered, sent, errored, queued});
 const connectorOf = ([metaDataId, name, status]) => ({metaDataId, name, ...statusOf(status)});
-const channels = () =>
-    native.channelList().map(([id, name, description, revision, status, connectors]) => ({
-                                 id,
-                                 name,
-                                 description,
-                                 revision,
-                                 ...statusOf(status),
-                                 connectors: connectors.map(connectorOf)
-                             }));
-const deployedChannels = () => channels().filter(({state}) => state !== DeployedState.UNDEPLOYED);
+const channelOf = ([id, name, description, revision, status, connectors]) => ({
+    id,
+    name,
+    description,
+    revision,
+    ...statusOf(status),
+    connectors: connectors.map(connectorOf)
+});
+const channels = () => native.channelList().map(channelOf);
+// A deployed channel keeps its name and revision until the saved version is deployed.
+const deployedChannels = () =>
+    native.channelList()
+        .map((row) => ({...channelOf(row), name: row[6], revision: row[7]}))
+        .filter(({state}) => state !== DeployedState.UNDEPLOYED);
 const findBy = (list, key, wanted) => list.find((item) => item[key] === String(wanted)) ?? null;
 const find = (list, idOrName) => findBy(list, 'id', idOrName) ?? findBy(list, 'name', idOrName);
 // Returns the status of a deployed channel or of one of its connectors, or null.

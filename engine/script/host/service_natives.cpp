@@ -234,8 +234,8 @@ JSValue statusToScript(JSContext *context, ChannelState state, const Counters &c
                          JS_NewInt64(context, counts.error), JS_NewInt64(context, counts.queued)});
 }
 
-// channelList(): each channel as [id, name, description, revision, status, connectors], and each
-// enabled connector as [metadata ID, name, status].
+// channelList(): each channel as [id, name, description, revision, status, connectors, deployed
+// name, deployed revision], and each enabled connector as [metadata ID, name, status].
 JSValue channelList(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     const ScriptChannels *all = channels(context);
@@ -260,7 +260,9 @@ JSValue channelList(JSContext *context, JSValueConst, int, JSValueConst *)
             {js::newString(context, channel.id), js::newString(context, channel.name),
              js::newString(context, channel.description), JS_NewInt32(context, channel.revision),
              statusToScript(context, channel.state, channel.statistics.current),
-             connectors.release()});
+             connectors.release(),
+             js::newString(context, all->deployedName(channel.id).value_or(channel.name)),
+             JS_NewInt32(context, channel.deployedRevision)});
         JS_DefinePropertyValueUint32(context, list, index++, row, JS_PROP_C_W_E);
     }
     return list.release();

@@ -137,6 +137,7 @@ private Q_SLOTS:
     void scriptsControlOtherChannels();
     void globalScriptsHaveTheUserApi();
     void scriptsHaveTheGlobalsOfTheirContext();
+    void aSavedNameAppliesOnceItIsDeployed();
     void lifecycleScriptsRoute();
     void lifecycleScriptsDoNotWaitForAStart();
     void scriptsRecognizeTheInitialDeploy();
@@ -708,6 +709,37 @@ void tst_Operations::scriptsHaveTheGlobalsOfTheirContext()
     QCOMPARE(said(),
              u"deploy:, deploy:channelId, transformer:channelId+connectorMessage+template, "
              "postprocessor:channelId, undeploy:channelId, undeploy:"_s);
+}
+
+void tst_Operations::aSavedNameAppliesOnceItIsDeployed()
+{
+    const Make lab{
+        .name = u"lab"_s, .step = "logger.info('got ' + msg);", .deploy = {}, .undeploy = {}};
+    make(lab);
+    make({.name = u"feed"_s,
+          .step =
+              "router.routeMessage(msg, msg); logger.info(ChannelUtil.getDeployedChannelName('lab')"
+              " + '/' + ChannelUtil.getChannelName('lab') + ' ' + "
+              "ChannelUtil.getChannelState(msg));",
+          .deploy = {},
+          .undeploy = {}});
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
+    import(channelXml(lab).replace("<name>lab</name>", "<name>results</name>"));
+    said();
+
+    for (int starts = 1; starts <= 2; ++starts) {
+        QVERIFY(send(u"feed"_s, "lab"));
+        QCOMPARE(said(), u"got lab, lab/results Started"_s);
+        QVERIFY(send(u"feed"_s, "results"));
+        QCOMPARE(said(), u"lab/results null"_s);
+        open();
+        QVERIFY(m_engine->deployment().deployAtStartup({}).result().empty());
+    }
+    QVERIFY(m_engine->deployment().applyToSet(ChannelAction::Deploy, {u"lab"_s}).result().empty());
+    QVERIFY(send(u"feed"_s, "results"));
+    QCOMPARE(said(), u"got results, results/results Started"_s);
+    QVERIFY(send(u"feed"_s, "lab"));
+    QCOMPARE(said(), u"results/results Started"_s); // ChannelUtil takes "lab" as the ID.
 }
 
 void tst_Operations::lifecycleScriptsRoute()
