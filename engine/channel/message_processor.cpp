@@ -259,11 +259,17 @@ Result<void> MessageProcessor::create(RawMessage raw)
             u"Channel \"%1\" does not store attachments, so the content of the message "
             "would be lost. Change its message storage settings."_s.arg(m_compiled.config.name)};
     }
-    reportWarnings(m_compiled, m_source);
     m_inputError = raw.error;
     if (!m_inputError.isEmpty())
         publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);
     RETURN_IF_ERROR(extractAttachments(raw));
+    reportWarnings(m_compiled, m_source);
+    // The attachment script may have added warnings to those that the Channel has checked.
+    if (const auto allowed = checkWarnings(m_source.warnings, m_compiled.warningPolicy);
+        !allowed && !hasFailed()) {
+        m_inputError = allowed.error().message;
+        publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);
+    }
     if (!overwrites || !m_compiled.storage.enabled)
         return {};
     return keepAttachmentIds(m_compiled, *id, raw.destinationIds, m_attachments,
@@ -345,7 +351,7 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     std::optional<Timings::Scope> timed;
     if (m_compiled.config.attachmentHandler.type != u"None")
         timed.emplace(*m_compiled.timings, Timings::Stage::AttachmentHandler);
-    ScriptContext context = scriptContext(m_compiled, m_processing.trail);
+    ScriptContext context = scriptContext(m_compiled, m_processing.trail, &m_source);
     context.maps.source = &m_source.sourceMap;
     Result<AttachmentHandler::Extracted> extracted = AttachmentHandler::Extracted{};
     auto done = withinBudget(m_compiled.budget, raw.content.size(), m_processing.stop, [&] {

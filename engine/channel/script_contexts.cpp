@@ -2,6 +2,7 @@
 #include "engine/channel/script_contexts.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/script_attachments.h"
 #include "engine/channel/attempt_counts.h"
@@ -15,35 +16,63 @@ namespace millrace {
 
 namespace {
 
-Response failed(const Error &error)
+// The script that routes a message.
+struct Sender
 {
-    return {MessageStatus::Error, {}, {}, error.message, ResponseCheck::None};
+    ScriptPool &scripts;
+    std::stop_token halted;
+    QString channelName; // Empty for a global script.
+    ConnectorMessage *message; // Null if the script has none.
+};
+
+// Warnings are logged, so this quotes neither a target that may be message data, as in
+// routeMessage(msg, 'Lab'), nor the error of another channel's script.
+QString routingWarning(const QString &target, const Error &error)
+{
+    static const QRegularExpression plainName(uR"(^[\w .()-]{1,80}$)"_s,
+                                              QRegularExpression::UseUnicodePropertiesOption);
+    const QString reason = error.code == ErrorCode::NotFound ? u"There is no such channel"_s
+        : Log::reason(error).isConfidential                  ? u"It refused the message"_s
+                                                             : error.message;
+    return u"router could not send a message to %1: %2"_s.arg(
+        target.contains(plainName) ? u"\"%1\""_s.arg(target) : u"its target"_s, reason);
 }
 
-// A halt reaches scripts a moment after it ends waits. A script must not carry on in between.
-Response routingFailed(ScriptPool &scripts, const std::stop_token &halted, const Error &error)
+// Few scripts look at the response, so the failure is also logged and stored with the message.
+Response routingFailed(const Sender &sender, const QString &target, const Error &error)
 {
-    if (halted.stop_requested())
-        scripts.requestStop();
-    return failed(error);
+    const QString warning = routingWarning(target, error);
+    if (sender.halted.stop_requested()) {
+        // A halt reaches scripts a moment after it ends waits. A script must not carry on in
+        // between. Recovery routes its message again.
+        sender.scripts.requestStop();
+    } else {
+        Log::error(
+            "channel", warning,
+            {{"channel", sender.channelName},
+             {"message", sender.message ? QString::number(sender.message->messageId) : QString()}});
+        if (sender.message)
+            sender.message->addWarning(scriptWarning(warning));
+    }
+    return {MessageStatus::Error, {}, warning, error.message, ResponseCheck::None};
 }
 
-std::optional<Response> route(ConnectorHost &host, ScriptPool &scripts, const QString &target,
+std::optional<Response> route(ConnectorHost &host, const Sender &sender, const QString &target,
                               bool byId, RawMessage message)
 {
     const ChannelId id = byId ? target : host.channelIdByName(target);
     if (id.isEmpty()) {
-        Response response = failed(
+        Response response = routingFailed(
+            sender, target,
             {ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
         response.message = "Could not find channel to route to for channel name: "
             + target.toUtf8();
         return response;
     }
     message.duringOutage = DuringOutage::Wait;
-    const std::stop_token halted = message.trail->halted;
     const auto outcome = host.routeMessage(id, std::move(message));
     if (!outcome)
-        return routingFailed(scripts, halted, outcome.error());
+        return routingFailed(sender, target, outcome.error());
     return *outcome;
 }
 
@@ -92,15 +121,17 @@ ScriptContext channelScriptContext(const CompiledChannel &compiled)
 } // namespace
 
 ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
-                          std::shared_ptr<const MessageTrail> sender)
+                          std::shared_ptr<const MessageTrail> trail, const QString &channelName,
+                          ConnectorMessage *unstored)
 {
-    return [host, &scripts, sender = std::move(sender)](const QString &target, bool byId,
-                                                        RawMessage message) {
+    const Sender sender{scripts, trail->halted, channelName, unstored};
+    return [host, sender, trail = std::move(trail)](const QString &target, bool byId,
+                                                    RawMessage message) {
         message.outputDurability = Durability::Durable; // The script may delete its input next.
-        message.trail = sender;
-        if (!sender->channelId.isEmpty())
-            message.origin = MessageOrigin{sender->channelId};
-        return route(*host, scripts, target, byId, std::move(message));
+        message.trail = trail;
+        if (!trail->channelId.isEmpty())
+            message.origin = MessageOrigin{trail->channelId};
+        return route(*host, sender, target, byId, std::move(message));
     };
 }
 
@@ -140,8 +171,9 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
+        const Sender sender{*compiled.scripts, processing.stop, compiled.config.name, &message};
         if (const auto settled = pending.waitUntilWritten(); !settled)
-            return routingFailed(*compiled.scripts, processing.stop, settled.error());
+            return routingFailed(sender, target, settled.error());
         if (processing.trail->defersSync)
             pending.followOthers();
         raw.outputDurability = processing.outputDurability;
@@ -149,16 +181,23 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
         raw.origin = MessageOrigin{compiled.config.id,
                                    processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
-        return route(*compiled.host, *compiled.scripts, target, byId, std::move(raw));
+        return route(*compiled.host, sender, target, byId, std::move(raw));
     };
     return context;
 }
 
 ScriptContext scriptContext(const CompiledChannel &compiled,
-                            std::shared_ptr<const MessageTrail> sender)
+                            std::shared_ptr<const MessageTrail> sender, ConnectorMessage *unstored)
 {
     ScriptContext context = channelScriptContext(compiled);
-    context.router = scriptRouter(compiled.host, *compiled.scripts, sender);
+    context.router = scriptRouter(compiled.host, *compiled.scripts, sender, compiled.config.name,
+                                  unstored);
+    context.warn = [&compiled, unstored](const QString &text) {
+        if (unstored)
+            unstored->addWarning(scriptWarning(text));
+        else if (compiled.loggedWarnings->admit(sourceMetaDataId, text))
+            Log::warning("channel", text, {{"channel", compiled.config.name}});
+    };
     // Only attachment and batch scripts have such a trail.
     if (sender->defersSync || (sender->previous && sender->previous->defersSync)) {
         const auto pending = std::make_shared<PendingCommits>(compiled, sender->halted);

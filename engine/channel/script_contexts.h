@@ -21,12 +21,15 @@ ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::st
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled,
                                      const std::stop_token &halted);
 /// Returns the context for a script that runs before a message is stored, such as a batch script.
+/// Its warnings are added to `unstored`, or logged if there is no message yet.
 ScriptContext scriptContext(const CompiledChannel &compiled,
-                            std::shared_ptr<const MessageTrail> sender);
-/// Returns the `router` of a script without a stored message. It stops `scripts` if `sender` is
-/// halted.
+                            std::shared_ptr<const MessageTrail> sender,
+                            ConnectorMessage *unstored = nullptr);
+/// Returns the `router` of a script without a stored message. It stops `scripts` if `trail` is
+/// halted. It logs a failure with `channelName`, and adds a warning to `unstored`.
 ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
-                          std::shared_ptr<const MessageTrail> sender);
+                          std::shared_ptr<const MessageTrail> trail,
+                          const QString &channelName = {}, ConnectorMessage *unstored = nullptr);
 
 /// Returns the global channel, global and configuration maps.
 ScriptMaps sharedMaps(const CompiledChannel &compiled);

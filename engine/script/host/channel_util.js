@@ -70,14 +70,22 @@ Object.freeze(api.addProperties(api.checkMethods('Future', Future.prototype)));
 // As in OIE, an operation on a channel that is unknown or not deployed does nothing.
 const skipped = (method, idOrName) => {
     kit.logger.warn(`ChannelUtil.${method} did nothing: "${idOrName}" is unknown or not deployed`);
+    native.warn(`ChannelUtil.${method} did nothing: its channel is unknown or not deployed.`);
     return new Future(() => null);
+};
+// Few scripts call get(). The engine logs a failure that comes after the call has returned.
+const futureOf = (method, outcome) => {
+    if (typeof outcome() === 'string')
+        native.warn(`ChannelUtil.${method} failed: ${outcome()}`);
+    return new Future(outcome);
 };
 const operation = (name, candidates = deployedChannels) => (idOrName, metaDataId = 0) => {
     const channel = find(candidates(), idOrName);
+    const method = name.endsWith('Connector') ? name : name + 'Channel';
     if (channel === null)
-        return skipped(name.endsWith('Connector') ? name : name + 'Channel', idOrName);
+        return skipped(method, idOrName);
     const handle = native.operateChannel(channel.id, name, Number(metaDataId));
-    return new Future(() => native.operationOutcome(handle));
+    return futureOf(method, () => native.operationOutcome(handle));
 };
 const count = (key) => (idOrName, metaDataId) => {
     const status = findStatus(idOrName, metaDataId);
@@ -117,7 +125,7 @@ const ChannelUtil = {
         const error = native.resetStatistics(
             findStatus(idOrName).id, metaDataId === null ? null : Number(metaDataId),
             Array.from(statuses ?? Object.values(native.Status), String).join(','));
-        return new Future(() => error);
+        return futureOf('resetStatistics', () => error);
     },
 };
 

@@ -324,7 +324,7 @@ JSValue nextStep(JSContext *context, JSValueConst, int, JSValueConst *)
     return JS_UNDEFINED;
 }
 
-// warn(text): stores a warning with the message, if there is one.
+// warn(text): stores a warning with the message, or logs it if there is none.
 JSValue warn(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const ScriptContext *c = runContext(context);

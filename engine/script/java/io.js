@@ -18,6 +18,12 @@ const checkSize = (size = 1, least = 1) => {
     if (size < least)
         fail('java.lang.IllegalArgumentException', 'The buffer size is too small: ' + size);
 };
+// Some methods of File report a failure only by returning false, which few scripts check. The path
+// is left out, because it may identify a patient.
+const warnOfFailure = (method, result) => {
+    native.warn(`File.${method}() failed: ${native.errorText(Math.abs(result))}`);
+    return false;
+};
 const closed = () => fail('java.io.IOException', 'Stream closed');
 
 java.throwables({
@@ -195,7 +201,10 @@ class File {
             : java.array(
                   names.filter((name) => accept(this, name)).map((name) => new File(this, name)));
     }
-    mkdir() { return native.makeFolder(this.#path) === 0; }
+    mkdir() {
+        const result = native.makeFolder(this.#path);
+        return result === 0 || (!this.isDirectory() && warnOfFailure('mkdir', result));
+    }
     mkdirs() {
         if (this.exists())
             return false;
@@ -205,8 +214,14 @@ class File {
             parent.mkdirs();
         return this.mkdir();
     }
-    delete() { return native.deletePath(this.#path) === 0; }
-    renameTo(other) { return native.renamePath(this.#path, pathOf(other)) === 0; }
+    delete() {
+        const result = native.deletePath(this.#path);
+        return result === 0 || (this.exists() && warnOfFailure('delete', result));
+    }
+    renameTo(other) {
+        const result = native.renamePath(this.#path, pathOf(other));
+        return result === 0 || warnOfFailure('renameTo', result);
+    }
     createNewFile() {
         const handle = native.openFile(this.#path, 'new');
         if (handle >= 0)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the router of scripts that run before a message is stored.
+// Tests the router of scripts that run before a message is stored, and how its failures show.
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 
@@ -54,6 +55,81 @@ private Q_SLOTS:
         const auto result = h->channel().dispatchPayload(raw, Channel::Admission::Normal);
         QVERIFY(result);
         QCOMPARE(h->load(result->messageId).connectorMessages.front().raw->data, "m 0");
+    }
+
+    void aFailureLeavesAWarningAndALogEntry_data()
+    {
+        QTest::addColumn<QString>("place");
+        QTest::addColumn<int>("connector");
+        for (const char *place : {"attachment", "preprocessor", "source", "postprocessor"})
+            QTest::newRow(place) << QString::fromLatin1(place) << 0;
+        for (const char *place : {"destination", "response"})
+            QTest::newRow(place) << QString::fromLatin1(place) << 1;
+    }
+
+    void aFailureLeavesAWarningAndALogEntry()
+    {
+        QFETCH(QString, place);
+        QFETCH(int, connector);
+        const QByteArray call = "$g('said', router.routeMessage('Lab', 'm').getStatusMessage());";
+        const QString returning = QString::fromLatin1(call + "return message;");
+        ConnectorConfig &destination = h->addDestination(
+            u"out"_s, [](const auto &, std::stop_token) { return PipelineHarness::sent("reply"); });
+        if (place == u"attachment")
+            h->config.attachmentHandler = {
+                u"JavaScript"_s, {}, {{u"javascript.script"_s, returning}}};
+        else if (place == u"preprocessor")
+            h->config.scripts.preprocessing = returning;
+        else if (place == u"postprocessor")
+            h->config.scripts.postprocessing = QString::fromLatin1(call);
+        else
+            (place == u"source"            ? h->config.source.transformer
+                 : place == u"destination" ? destination.transformer
+                                           : *destination.responseTransformer)
+                .steps = {PipelineHarness::script(call)};
+        QVERIFY(h->deploy());
+        QCOMPARE(h->connectorMessage(h->process("m"), connector)->warnings, QStringList());
+
+        h->route = [](const ChannelId &, const RawMessage &) -> Result<std::optional<Response>> {
+            return Error{ErrorCode::Stopped, u"Channel \"Lab\" is stopped"_s};
+        };
+        const qint64 before = Log::after(0).empty() ? 0 : Log::after(0).back().number;
+        const Message message = h->process("m");
+        const QString text =
+            u"router could not send a message to \"Lab\": Channel \"Lab\" is stopped"_s;
+        QCOMPARE(h->connectorMessage(message, connector)->warnings, {u"Script: "_s + text});
+        QCOMPARE(h->connectorMessage(message, 1)->status, MessageStatus::Sent);
+        QCOMPARE(h->globalMap().get(u"said"_s).toText(), text);
+        QVERIFY(std::ranges::any_of(Log::after(before), [&text](const LogEntry &entry) {
+            return entry.level == LogLevel::Error && entry.text.startsWith(text);
+        }));
+    }
+
+    void aWarningQuotesNoMessageData()
+    {
+        h->route = [](const ChannelId &id, const RawMessage &) -> Result<std::optional<Response>> {
+            return Error{ErrorCode::NotFound, u"There is no channel "_s + id};
+        };
+        h->config.source.transformer.steps = {
+            PipelineHarness::script("router.routeMessage(msg, 'Lab');")};
+        QVERIFY(h->deploy());
+        QCOMPARE(
+            h->process("PID|1||DOE^JANE").connectorMessages.front().warnings,
+            {u"Script: router could not send a message to its target: There is no such channel"_s});
+    }
+
+    void onlyRealFailuresOfFilesAreWarnings()
+    {
+        const QTemporaryDir folder;
+        h->config.source.transformer.steps = {PipelineHarness::script(
+            "var File = java.io.File, folder = new File(msg), missing = new File(folder, "
+            "'missing');"
+            "$c('r', [folder.mkdir(), missing.delete(), missing.renameTo(folder)].join());")};
+        QVERIFY(h->deploy());
+        const ConnectorMessage source =
+            h->process(folder.path().toUtf8()).connectorMessages.front();
+        QCOMPARE(source.channelMap.value(u"r"_s).toText(), u"false,false,false"_s);
+        QCOMPARE(source.warnings, {u"Script: File.renameTo() failed: No such file or directory"_s});
     }
 
     void attachmentsAreStoredAsTheScriptLeavesThem()
