@@ -13,6 +13,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/spi/file_warning.h"
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/store_outage.h"
 
@@ -727,6 +728,9 @@ void DestinationProcessor::storeBuilt(WriteBatch &batch) const
 
 void DestinationProcessor::storeWarnings(WriteBatch &batch)
 {
+    // Warnings outlast that removal, and a file name can identify a patient.
+    if (m_compiled.config.removeContentOnCompletion)
+        std::ranges::transform(m_message.warnings, m_message.warnings.begin(), withoutFileName);
     if (m_message.warnings == m_storedWarnings)
         return;
     batch.storeWarnings(m_message);

@@ -555,6 +555,9 @@ QByteArray BatchApplier::templateText(Sql which) const
         " AND (?2 = 1 OR (EXISTS (SELECT 1 FROM d_m@ WHERE id = ?1 AND processed)"
         " AND NOT EXISTS (SELECT 1 FROM d_mm@ WHERE message_id = ?1 AND status NOT IN ('F', 'S', "
         "'T'))))";
+    static const QByteArray deleteContent =
+        "DELETE FROM d_mc@ WHERE message_id = ?1 AND content_type <> "
+        + QByteArray::number(int(ContentType::Warnings));
     switch (which) {
     case Sql::InsertMessage:
         return "INSERT INTO d_m@ (id, server_id, received_date, processed, original_id, import_id, "
@@ -585,10 +588,10 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::MarkProcessed: return "UPDATE d_m@ SET processed = TRUE WHERE id = ?1";
     case Sql::LockMessage:
         return "SELECT id FROM d_m@ WHERE id = ?1" + m_connection.dialect().lockForUpdate;
-    case Sql::RemoveContent: return "DELETE FROM d_mc@ WHERE message_id = ?1" + ifAlwaysOrComplete;
+    case Sql::RemoveContent: return deleteContent + ifAlwaysOrComplete;
     case Sql::RemoveFilteredContent:
-        return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id IN"
-               " (SELECT id FROM d_mm@ WHERE message_id = ?1 AND status = 'F')"
+        return deleteContent
+            + " AND metadata_id IN (SELECT id FROM d_mm@ WHERE message_id = ?1 AND status = 'F')"
             + ifAlwaysOrComplete;
     case Sql::RemoveAttachments:
         return "DELETE FROM d_ma@ WHERE message_id = ?1" + ifAlwaysOrComplete;

@@ -50,15 +50,20 @@ public:
     bool operator()(const RemoveContent &operation)
     {
         const std::optional<bool> happens = takesEffect(operation);
-        if (happens == true && operation.scope == RemovalScope::All)
-            dropAll<StoreContent>(operation.messageId);
+        if (happens == true && operation.scope == RemovalScope::All) {
+            dropAll<StoreContent>([&](const StoreContent &each) {
+                return each.messageId == operation.messageId && each.type != ContentType::Warnings;
+            });
+        }
         return happens == false;
     }
     bool operator()(const RemoveAttachments &operation)
     {
         const std::optional<bool> happens = takesEffect(operation);
-        if (happens == true)
-            dropAll<StoreAttachment>(operation.messageId);
+        if (happens == true) {
+            dropAll<StoreAttachment>(
+                [&](const StoreAttachment &each) { return each.messageId == operation.messageId; });
+        }
         return happens == false;
     }
     bool operator()(const auto &) { return false; }
@@ -77,12 +82,12 @@ private:
             && !last<InsertConnectorMessage>(
                    [](const InsertConnectorMessage &each) { return !isCompleted(each.status); });
     }
-    template<typename Kind>
-    void dropAll(MessageId messageId)
+    template<typename Kind, typename Test>
+    void dropAll(const Test &test)
     {
-        std::erase_if(m_earlier, [messageId](const Operation &each) {
+        std::erase_if(m_earlier, [&test](const Operation &each) {
             const Kind *found = std::get_if<Kind>(&each);
-            return found && found->messageId == messageId;
+            return found && test(*found);
         });
     }
     // A removal depends on the statuses at its time, so nothing may be folded into a row before it.

@@ -111,7 +111,8 @@ public:
     /// batch's transaction, the message is processed and every connector message is FILTERED,
     /// TRANSFORMED or SENT.
     enum class RemovalCondition { Always, Complete };
-    /// Deletes the message's content, maps and errors.
+    /// Deletes the message's content, maps and errors. Warnings stay: they may be the only sign
+    /// that something has gone wrong with a message that is complete.
     void removeContent(MessageId messageId, RemovalScope scope,
                        RemovalCondition when = RemovalCondition::Always);
     void removeAttachments(MessageId messageId, RemovalCondition when = RemovalCondition::Always);

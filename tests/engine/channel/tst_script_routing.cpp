@@ -105,6 +105,23 @@ private Q_SLOTS:
         }));
     }
 
+    void aWarningOutlastsTheRemovalOfContent()
+    {
+        for (const int journalAfterMessages : {0, 100}) {
+            PipelineHarness removing({}, {}, journalAfterMessages);
+            removing.route = [](const auto &, const auto &) -> Result<std::optional<Response>> {
+                return Error{ErrorCode::Stopped, u"stopped"_s};
+            };
+            removing.config.removeContentOnCompletion = true;
+            removing.config.source.transformer.steps = {
+                PipelineHarness::script("router.routeMessage('Lab', msg);")};
+            QVERIFY(removing.deploy());
+            const ConnectorMessage source = removing.process("m").connectorMessages.front();
+            QVERIFY(!source.raw);
+            QCOMPARE(source.warnings.size(), 1);
+        }
+    }
+
     void aWarningQuotesNoMessageData()
     {
         h->route = [](const ChannelId &id, const RawMessage &) -> Result<std::optional<Response>> {
