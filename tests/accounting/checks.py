@@ -79,7 +79,9 @@ class Audit:
         if self.model.faults[message_id] and code != "AA":
             return
         allowed = {"AA"}
-        if entry.reports_destinations:
+        if entry.reports_destinations and message_id in self.model.repaired:
+            allowed = {"AE"}
+        elif entry.reports_destinations:
             reached = [
                 (each, outcome.statuses)
                 for each in entry.destinations
@@ -149,7 +151,9 @@ class Audit:
         for row in sent:
             warnings = row.warnings(number)
             if outcome.is_doubtful and not warnings:
-                yield Rule.WARNING, f"{destination.name} ({destination.transport.name}, {destination.template.name}, {destination.charset}) has none"
+                yield (
+                    Rule.ROUTE if outcome.rule is Rule.ROUTE else Rule.WARNING
+                ), f"{destination.name} ({destination.transport.name}, {destination.template.name}, {destination.charset}) has none"
             is_ordinary = not (
                 outcome.is_doubtful
                 or row.id in destination.answers
@@ -256,6 +260,22 @@ def check_leftovers(workspace):
     ]
     yield from check_undelivered(workspace, "waiting", Copies(0, 0))
     yield from check_undelivered(workspace, "failed", Copies(len(set(rejections)), len(rejections)))
+
+
+def check_removal(channel, rows):
+    for row in rows:
+        if not channel.removes_content:
+            break
+        if row.is_complete and row.content:
+            yield Rule.REMOVAL, f"{row.id} is complete in {channel.name}, but keeps {row.content}"
+        elif not row.is_complete and not row.raw:
+            yield Rule.REMOVAL, f"{row.id} has lost its content in {channel.name}, with {row.statuses}"
+
+
+def check_finished(workspace, channel):
+    for row in workspace.messages(channel).values():
+        if not row.is_finished:
+            yield Rule.BACKLOG, f"{row.id} is left in {channel.name}, with {row.statuses}"
 
 
 def check_outage_shows(workspace):

@@ -26,6 +26,8 @@ ATTACHMENT_HANDLER = r"""<handler><type>Regex</type><properties>
 PRUNE_AT_ONCE = """<exportData><metadata><enabled>true</enabled><pruningSettings>
     <pruneMetaDataDays>0</pruneMetaDataDays></pruningSettings></metadata></exportData>"""
 AUTHORIZATION = "<entry><string>Authorization</string><list><string>Bearer ${lateCredential}</string></list></entry>"
+ROUTE = """var text = connectorMessage.getEncodedData(), id = String(text).split('|')[3];
+router.routeMessage(%s.indexOf(id) >= 0 ? 'misspelled' : '%s', text);"""
 LONG_TIMEOUT_MS = 600_000  # A busy machine must not look like a silent peer.
 
 
@@ -75,7 +77,7 @@ def source_transport(channel, sender):
                     charsetEncoding="UTF-8",
                 ),
             )
-        case Transport.CHANNEL:
+        case Transport.CHANNEL | Transport.ROUTER:
             return "Channel Reader", "VmReceiver", {}
         case Transport.JMS:
             return (
@@ -146,6 +148,9 @@ def destination_transport(destination, peer):
                 "VmDispatcher",
                 dict(channelId=destination.target.name, channelTemplate=template),
             )
+        case Transport.ROUTER:
+            script = ROUTE % (json.dumps(destination.misroutes), destination.target.name)
+            return "JavaScript Writer", "JavaScriptDispatcher", dict(script=script)
         case Transport.JMS:
             return (
                 "JMS Sender",
@@ -199,6 +204,7 @@ def channel_xml(channel, sender, peers):
         name=channel.name,
         nextMetaDataId=len(channel.destinations) + 1,
         messageStorageMode=channel.mode.name,
+        removeContentOnCompletion=channel.removes_content,
     )
     root.find("properties/metaDataColumns").append(ET.fromstring(ID_COLUMN))
     root.append(ET.fromstring(PRUNE_AT_ONCE))
@@ -216,6 +222,14 @@ def channel_xml(channel, sender, peers):
     for number, (connector, destination) in enumerate(zip(connectors, channel.destinations), 1):
         configure_destination(connector, number, destination, peers.get(destination.name))
     return ET.tostring(root).replace(b"\r", b"&#13;")
+
+
+def draft_xml(channel, sender, peers):
+    """Returns a version with another name, which would filter every message if it ran."""
+    root = ET.fromstring(channel_xml(channel, sender, peers))
+    assign(root, name=channel.name + " draft")
+    add_script(root.find("sourceConnector"), "filter", "return false;")
+    return ET.tostring(root)
 
 
 def login_xml(sender):

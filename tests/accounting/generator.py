@@ -4,6 +4,7 @@ import itertools
 import random
 
 from .scenario import (
+    ANSWERING,
     BROKERED,
     DURABLE,
     GATEWAYS,
@@ -67,10 +68,16 @@ class Generator:
     def scenario(self):
         if self.chance(0.03):
             return self.large_backlog()
-        batches = self.chance(0.35)
+        if self.chance(0.05):
+            return self.busy_queues()
+        if self.chance(0.08):
+            return self.partial_repairs()
+        batches, allows_queues = self.chance(0.35), self.chance(0.6)
         rounds = [self.round(5 if batches else 1) for _ in range(self.random.randint(2, 3))]
         entry = self.channel(
-            "c", self.random.choice([Transport.TCP, Transport.TCP, Transport.HTTP, Transport.FILE])
+            "c",
+            self.random.choice([Transport.TCP, Transport.TCP, Transport.HTTP, Transport.FILE]),
+            allows_queues,
         )
         entry.splits_batches = batches
         entry.answers_with_first = self.chance(0.7)
@@ -82,6 +89,8 @@ class Generator:
         scenario = Scenario(entry, rounds, on_postgres=self.chance(0.15), prunes=self.chance(0.15))
         for each in rounds:
             self.add_fault(each, scenario)
+        if entry.mode in DURABLE and entry.direct_peers and self.chance(0.5):
+            rounds.append(self.repair_round())
         return scenario
 
     def large_backlog(self):
@@ -100,6 +109,55 @@ class Generator:
         return Scenario(
             entry, [Round(inputs, Message(next(self.ids)), Fault.BLOCKAGE, blocked="c1")]
         )
+
+    def busy_queues(self):
+        """Kills meet queues that work off a backlog while new messages keep the journal busy."""
+        destinations = [
+            Destination(f"c{number}", Transport.TCP, Queue.ALWAYS) for number in range(1, 4)
+        ]
+        entry = Channel(
+            "c", Transport.TCP, Mode.PRODUCTION, removes_content=True, destinations=destinations
+        )
+        rounds = [
+            Round(
+                [[Message(next(self.ids))] for _ in range(80)],
+                Message(next(self.ids)),
+                Fault.KILL,
+                after_inputs=80,
+                at_request=self.random.randint(10, 60),
+                backlog=35,
+            )
+            for _ in range(4)
+        ]
+        return Scenario(entry, rounds)
+
+    def partial_repairs(self):
+        """Several peers fail at once, which the other scenarios seldom have."""
+        queues = [Queue.NEVER, Queue.NEVER, self.random.choice([Queue.NEVER, *Queue])]
+        self.random.shuffle(queues)
+        entry = Channel(
+            "c",
+            Transport.TCP,
+            self.random.choice(RECOVERING),
+            has_source_queue=self.chance(0.3),
+            extracts_attachments=self.chance(0.8),
+            removes_content=self.chance(0.8),
+            destinations=[
+                Destination(
+                    f"c{number}",
+                    self.random.choice(ANSWERING),
+                    queue,
+                    starts_chain=self.chance(0.4),
+                )
+                for number, queue in enumerate(queues, 1)
+            ],
+        )
+        return Scenario(entry, [self.repair_round()], on_postgres=self.chance(0.15))
+
+    def repair_round(self):
+        """No destination filters or refuses these messages, so each repair succeeds."""
+        inputs = [[Message(next(self.ids), document_size=3000)] for _ in range(2)]
+        return Round(inputs, Message(next(self.ids)), Fault.REPAIR)
 
     def chance(self, probability):
         return self.random.random() < probability
@@ -124,29 +182,40 @@ class Generator:
             [[self.message() for _ in range(size)] for size in sizes], Message(next(self.ids))
         )
 
-    def channel(self, name, source):
+    def channel(self, name, source, allows_queues=True, gets_tokens=False):
+        """A channel without destination queues can change to any mode, and more often has a backlog."""
         self.channel_count += 1
         mode = self.random.choice([*Mode, *DURABLE, Mode.PRODUCTION])
         channel = Channel(
             name,
             source,
             mode,
-            has_source_queue=mode in DURABLE and self.chance(0.3),
+            has_source_queue=mode in DURABLE and self.chance(0.3 if allows_queues else 0.5),
             extracts_attachments=mode is not Mode.DISABLED and self.chance(0.4),
+            removes_content=mode in DURABLE and self.chance(0.5),
         )
         channel.destinations = [
-            self.destination(f"{name}{index + 1}", mode)
+            self.destination(
+                f"{name}{index + 1}",
+                mode,
+                allows_queues,
+                gets_tokens or channel.extracts_attachments,
+            )
             for index in range(self.random.randint(1, 3))
         ]
         # In Metadata mode, a kill can lose the attachment that a token names.
         if mode in DURABLE or not channel.extracts_attachments:
             for each in channel.destinations:
-                each.reattaches = self.chance(0.5 if channel.extracts_attachments else 0.85)
+                each.reattaches = each.transport is not Transport.ROUTER and self.chance(
+                    0.5 if channel.extracts_attachments else 0.85
+                )
         return channel
 
-    def destination(self, name, mode):
+    def destination(self, name, mode, allows_queues, has_tokens):
+        # A script passes tokens on as they are, which the model does not follow.
+        to_channels = TO_CHANNELS + ([] if has_tokens else [Transport.ROUTER] * 2)
         transport = self.random.choice(
-            TO_PEERS + (TO_CHANNELS if self.channel_count < MOST_CHANNELS else [])
+            TO_PEERS + (to_channels if self.channel_count < MOST_CHANNELS else [])
         )
         made = Destination(
             name,
@@ -157,15 +226,18 @@ class Generator:
             filters=self.some_ids(0.25) if self.chance(0.2) else [],
             throws_on=self.some_ids(0.2) if self.chance(0.2) else [],
         )
-        if mode in RECOVERING:
+        if transport is Transport.ROUTER:
+            made.template, made.reattaches = Template.PLAIN, False
+            made.misroutes = self.some_ids(0.2)
+        if mode in RECOVERING and allows_queues:
             made.queue = self.random.choice(list(Queue))
         if made.queue is Queue.NEVER:
             made.retries = self.random.choice([0, 0, 2])
         else:
             made.regenerates = self.chance(0.4)
             made.needs_credential = transport is Transport.HTTP and self.chance(0.6)
-        if transport in TO_CHANNELS:
-            made.target = self.channel(name, transport)
+        if transport in to_channels:
+            made.target = self.channel(name, transport, gets_tokens=has_tokens)
         elif transport is not Transport.AS4 and self.chance(0.3):
             made.charset = "ISO-8859-1"
         if transport is Transport.FILE:
@@ -200,13 +272,14 @@ class Generator:
             or each.transport in ANSWERS
             and each.queue is not Queue.NEVER
         ]
-        stallable = [
-            each.name
-            for each in scenario.entry.destinations
-            if scenario.entry.source is not Transport.FILE
-            and each.transport in (Transport.TCP, Transport.HTTP)
-            and each.queue is Queue.NEVER
-        ]
+        entry = scenario.entry
+        direct = [each.name for each in entry.direct_peers]
+        stallable = direct if entry.source is not Transport.FILE else []
+        can_change_mode = (
+            direct
+            and entry.has_source_queue
+            and all(each.queue is Queue.NEVER for each in entry.destinations)
+        )
         outages = [Fault.DATABASE_OUTAGE] * 2 if scenario.on_postgres else [Fault.FULL_DISK]
         round_.fault = self.random.choice(
             [Fault.NONE] * 3
@@ -214,12 +287,16 @@ class Generator:
             + outages
             + [Fault.BLOCKAGE] * bool(blockable)
             + [Fault.STALL] * 3 * bool(stallable)
+            + [Fault.SAVE] * (4 if scenario.using(Transport.ROUTER) else 1)
+            + [Fault.NEW_MODE] * 8 * bool(can_change_mode)
         )
         if round_.fault is Fault.BLOCKAGE:
             round_.blocked = self.random.choice(blockable)
         elif round_.fault is Fault.STALL:
             round_.blocked = self.random.choice(stallable)
-        elif round_.fault is not Fault.NONE:
+        elif round_.fault is Fault.NEW_MODE:
+            round_.blocked, round_.mode = self.random.choice(direct), self.random.choice(list(Mode))
+        elif round_.fault in (Fault.KILL, *OUTAGES):
             # An input follows the start of an outage, so that the engine has something to store.
             round_.after_inputs = self.random.randrange(len(round_.inputs)) + (
                 round_.fault not in OUTAGES

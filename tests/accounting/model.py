@@ -47,6 +47,9 @@ class Rule(Enum):
     LOSS = "No message is lost"
     CONTENT = "A peer gets exactly the intended bytes"
     OUTCOME = "An outcome agrees with the statuses, the searches and the counts"
+    ROUTE = "A route that fails leaves a warning"
+    BACKLOG = "A backlog is delivered whatever the storage mode becomes"
+    REMOVAL = "Content is removed when a message is complete, and not before"
     REPAIR = "A repair sends each failure once, and only where it is missing"
     REPEAT = "Only a fault repeats a message"
     ORDER = "Messages keep their order"
@@ -88,7 +91,7 @@ def names_missing_attachment(channel, text):
 
 
 def leaves_token(destination, text):
-    return (
+    return destination.transport is not Transport.ROUTER and (
         "${DICOMMESSAGE}" in text
         or destination.reattaches
         and bool(re.search(r"\$\{ATTACH:[\w:-]+}", text))
@@ -127,6 +130,7 @@ class Model:
             name: {} for name in scenario.destinations
         }  # by ID, of the messages that get there
         self.may_time_out = {}  # by ID, of the messages whose sender is impatient
+        self.repaired = set()  # the IDs of the messages whose first attempts find the peers down
         previous = []
         for round_ in scenario.rounds:
             for message in *round_.messages, round_.marker:
@@ -141,6 +145,8 @@ class Model:
                     for batch in round_.inputs
                     for each in batch
                 }
+            if round_.fault is Fault.REPAIR:
+                self.repaired |= {each.id for each in round_.messages}
             previous = [round_.marker]
         for message in self.messages.values():
             self._process(scenario.entry, message.id, message.encode().decode(errors="replace"))
@@ -173,6 +179,8 @@ class Model:
                 outcome = Outcome({"FILTERED"})
             elif message_id in destination.throws_on:
                 outcome, chain_has_ended = Outcome({"ERROR"}), True
+            elif message_id in destination.misroutes:
+                outcome = Outcome({"SENT"}, is_doubtful=True, rule=Rule.ROUTE)
             else:
                 outcome = self._send(channel, destination, message_id, text)
             outcome.may_fail_earlier = may_fail_earlier

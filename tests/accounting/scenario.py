@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 from enum import Enum
 
 Mode = Enum("Mode", "DEVELOPMENT PRODUCTION RAW METADATA DISABLED")
-Transport = Enum("Transport", "TCP HTTP FILE AS4 CHANNEL JMS PUBLISHER")
+Transport = Enum("Transport", "TCP HTTP FILE AS4 CHANNEL ROUTER JMS PUBLISHER")
 Queue = Enum("Queue", "NEVER ON_FAILURE ALWAYS")
 Template = Enum("Template", "PLAIN UNSET_VARIABLE REPEAT_OPTIONAL_SEGMENT")
 FileStyle = Enum("FileStyle", "APPEND TEMPORARY EXCLUSIVE")
-Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE STALL")
+Fault = Enum("Fault", "NONE KILL FULL_DISK DATABASE_OUTAGE BLOCKAGE STALL SAVE NEW_MODE REPAIR")
 Answer = Enum(
     "Answer",
     "ACCEPT UNKNOWN_ENCODING CORRUPT_GZIP CUT_BODY SEE_RESULT REJECT FOUND FOUND_ELSEWHERE SEE_LOGIN "
@@ -24,6 +24,7 @@ UNKNOWN_ID = (
 )
 RECOVERING = (Mode.DEVELOPMENT, Mode.PRODUCTION)
 DURABLE = (*RECOVERING, Mode.RAW)
+ANSWERING = (Transport.TCP, Transport.HTTP)
 BROKERED = (Transport.JMS, Transport.PUBLISHER)
 OUTAGES = (Fault.FULL_DISK, Fault.DATABASE_OUTAGE)
 UNREADABLE = (Answer.UNKNOWN_ENCODING, Answer.CORRUPT_GZIP, Answer.CUT_BODY)
@@ -86,6 +87,7 @@ class Destination:
     deletes_pid: bool = False
     filters: list[str] = field(default_factory=list)  # message IDs
     throws_on: list[str] = field(default_factory=list)
+    misroutes: list[str] = field(default_factory=list)  # to a name that no channel has
     answers: dict[str, list[Answer]] = field(default_factory=dict)
     target: Channel | None = None  # None if it sends to a peer
 
@@ -104,7 +106,17 @@ class Channel:
     answers_with_first: bool = False  # of a batch
     reports_destinations: bool = False  # in its acknowledgment
     extracts_attachments: bool = False
+    removes_content: bool = False  # on completion
     destinations: list[Destination] = field(default_factory=list)
+
+    @property
+    def direct_peers(self):
+        """Returns the destinations that wait for a peer's answer without a queue."""
+        return [
+            each
+            for each in self.destinations
+            if each.transport in ANSWERING and each.queue is Queue.NEVER
+        ]
 
     def tree(self):
         """Yields the channels that this one feeds, and then itself."""
@@ -123,7 +135,9 @@ class Round:
     fault: Fault = Fault.NONE
     after_inputs: int = 0  # The fault strikes after this many inputs,
     at_request: int = 0  # or before a peer answers this request of the round, if that is sooner.
-    blocked: str | None = None  # the destination of a BLOCKAGE or STALL
+    backlog: int = 0  # The peers are down for this many inputs of a KILL.
+    blocked: str | None = None  # the destination of a BLOCKAGE, STALL or NEW_MODE
+    mode: Mode | None = None  # of a NEW_MODE
 
     @property
     def messages(self):

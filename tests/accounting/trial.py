@@ -43,6 +43,8 @@ class Trial:
             )
         )
         self.findings += violations
+        for channel in self.channels:
+            self.findings += checks.check_removal(channel, stored[channel.name])
         if not violations:  # The totals would only repeat them.
             self._expect_soon(checks.check_counters, self.model, stored)
         self._expect_soon(checks.check_leftovers)
@@ -69,6 +71,7 @@ class Trial:
             self._expect_soon(checks.check_outage_shows)
         injector.end()
         sending.result()
+        injector.follow_up(self._expect_soon)
 
     def _send(self, round_, injector):
         injector.on_inputs_sent(0)

@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from unittest import mock
 
-from driver import Millrace, reserve_port
+from driver import PROTOCOL, Millrace, reserve_port
 from metrics import parse_metrics
 from postgres_server import programs
 
@@ -34,6 +34,22 @@ class StoredMessage:
             self.id = id_in(self.raw)
         else:
             self.id = self.connectors[0]["metaData"].get("SOURCE")
+
+    @property
+    def content(self):
+        """Returns the names of the stored content and maps."""
+        return [
+            f"{name} of {number}"
+            for number, each in self.connectors.items()
+            for name, value in (each["content"] | each["maps"]).items()
+            if value
+        ]
+
+    @property
+    def is_complete(self):
+        return self.is_processed and {"FILTERED", "TRANSFORMED", "SENT"}.issuperset(
+            self.statuses.values()
+        )
 
     def error(self, number):
         return (
@@ -123,6 +139,21 @@ class Workspace(contextlib.ExitStack):
             self.engine = Millrace(self.options.millrace, self.data, files, options)
         self.callback(self.engine.stop)
         self.callback(self.kill)
+
+    def save(self, *files):
+        """Saves channels as the editor does. The command `import` would hold them for review."""
+        calls = [("session.open", PROTOCOL)]
+        calls += [
+            ("channels.importXml", {"base64": base64.b64encode(xml).decode()}) for xml in files
+        ]
+        command = [self.options.millrace, "relay", "--data-dir", self.data]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as relay:
+            for method, argument in calls:
+                call = {"jsonrpc": "2.0", "id": 1, "method": method, "params": [argument]}
+                relay.stdin.write(json.dumps(call).encode() + b"\n")
+                relay.stdin.flush()
+                response = next(each for each in map(json.loads, relay.stdout) if "id" in each)
+                assert "result" in response, response
 
     def log_in(self):
         if self.awaiting_credential:
