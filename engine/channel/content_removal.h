@@ -15,7 +15,7 @@
 namespace millrace {
 
 /// Adds the removals that `channel` is configured for. They take effect only if the message is
-/// complete after the earlier changes in `batch`, so call this last.
+/// complete after the earlier changes in `batch`. Later changes are not removed.
 void removeOnCompletion(const ChannelConfig &channel, MessageId messageId, WriteBatch &batch);
 
 } // namespace millrace

@@ -754,6 +754,11 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         m_source.responseDate = QDateTime::currentMSecsSinceEpoch();
         batch.updateSend(m_source);
     }
+    if (m_response && m_processing.storage.storeSourceResponse) {
+        batch.storeContent(m_source, ContentType::Response, m_response->toStored());
+        // The message may be complete already, and then this content must not stay either.
+        removeOnCompletion(m_compiled.config, m_source.messageId, batch);
+    }
     if (!delivery.error.isEmpty()) {
         m_source.setError(ErrorKind::Response, delivery.error);
         batch.storeErrors(m_source, ErrorKind::Response);
@@ -763,11 +768,6 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         for (const QString &warning : delivery.warnings)
             m_source.addWarning(warning);
         storeNewWarnings(batch, known);
-    }
-    if (m_response && m_processing.storage.storeSourceResponse) {
-        batch.storeContent(m_source, ContentType::Response, m_response->toStored());
-        // The message may be complete already, and then this content must not stay either.
-        removeOnCompletion(m_compiled.config, m_source.messageId, batch);
     }
     m_pending.submit(std::move(batch), m_processing.durability);
     return m_pending;
