@@ -78,7 +78,9 @@ FoundChange changeOfSummary(const Versions &channel)
         {"properties/metaDataColumns", u"metaDataColumns"_s},
         {"properties/resourceIds", isJavaMode ? u"java"_s : u"resources"_s},
         {"properties/messageStorageMode", u"storage"_s},
-        {"properties/encrypt", u"storage"_s},
+        {"properties/encryptData", u"storage"_s},
+        {"properties/encryptAttachments", u"storage"_s},
+        {"properties/encryptCustomMetaData", u"storage"_s},
         {"properties/remove", u"storage"_s},
         {"exportData/dependencyIds", u"dependencies"_s}};
     for (const auto &[prefix, item] : items) {
