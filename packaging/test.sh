@@ -3,7 +3,7 @@
 # Installs what is missing, builds Millrace with assertions on, and runs all tests. Arguments go to ctest:
 #
 #   packaging/test.sh                 everything, including the format check
-#   packaging/test.sh -L quick        a few tests of every module, in about two minutes
+#   packaging/test.sh -L quick        a few tests of most modules, in about two minutes
 #   packaging/test.sh -L store        the tests of one module
 #   packaging/test.sh -L e2e          the tests of the built program; also: cases, interop
 #

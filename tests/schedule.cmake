@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Lists of test names that millrace_add_test() reads. An unknown name fails the configuration.
 
-# The label `quick`: a few tests of every module, for about two minutes on two cores.
+# The label `quick`: a few tests of most modules, for about two minutes on two cores.
 set(MILLRACE_QUICK_TESTS
     # Engine
     tst_alert_queue tst_amqp_client tst_as4_configuration tst_as4_connectors tst_as4_push

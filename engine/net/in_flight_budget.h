@@ -17,14 +17,15 @@ class MemoryReservation;
 ///
 /// **Example.** The limit is 100 MB. One listener is processing a message of 20 MB, for which it
 /// has reserved 80 MB, because processing makes copies. A message of 10 MB arrives on another
-/// listener and needs 40 MB. That connection stops reading until the first message is done.
+/// listener and needs 40 MB. That connection stops reading until the first message is done,
+/// or the last rule below lets it proceed.
 ///
 /// Four rules keep a reservation from waiting forever:
 ///
 /// - If a peer has stalled in the middle of a message, and its memory would make room, its
 ///   reservation is revoked and its connection ends.
-/// - If the waiting reservations block each other, the newest one fails, provided that its protocol
-///   can tell the peer to try again.
+/// - If the waiting reservations block each other, the newest of those fails whose protocol can
+///   tell the peer to try again.
 /// - Apart from its largest reservation, one listener gets only half of the limit.
 /// - The message in the way may itself be waiting, as when a channel sends to the port of another
 ///   one. So after `maxWait`, a listener that is processing nothing may exceed the limit with one

@@ -29,9 +29,8 @@ struct OpenChannel;
 /// 3. Before the channel sends or acknowledges the message, it calls sync(). From then on, the
 ///    message also survives a power failure.
 /// 4. About 100 ms later, the journal's thread applies the batches of this message and of all
-/// others
-///    in one transaction, which also stores how far the journal has been applied. After a crash,
-///    recoverJournal() replays exactly the records after that position.
+///    others in one transaction, which also stores how far the journal has been applied. After a
+///    crash, recoverJournal() replays exactly the records after that position.
 ///
 /// **When the file is synced.** In sync(); when a thread waits for a Durable batch whose sync is
 /// not deferred; before a Durable batch goes to the database instead, if a deferred sync is
@@ -40,7 +39,7 @@ struct OpenChannel;
 /// missing record, so a later record cannot survive without an earlier one.
 ///
 /// **Which batches it takes.** The sender is told that a batch is stored before the database has
-/// seen it, so the journal takes only batches that the database cannot reject later. These record
+/// seen it, so the journal takes only batches that an intact database will accept. These record
 /// the progress of a message whose rows are known to exist: the message is new or was queued
 /// through the journal, and nothing has been deleted since; see m_epoch. Any other batch goes to
 /// the database, after the journal's earlier batches of that channel.
