@@ -104,7 +104,15 @@ private Q_SLOTS:
     {
         const QStringList folders = millrace::rules::moduleFolders();
         QVERIFY(folders.contains("engine/store/"));
-        const QStringList unnamed = unnamedModules(readDocument("ARCHITECTURE.md"), folders);
+        // The engine and the UI have modules of the same name, so each is sought in its section.
+        const QString text = readDocument("ARCHITECTURE.md");
+        QStringList unnamed;
+        for (const QString &folder : folders) {
+            const QString heading = folder.startsWith("engine/") ? "\n## Engine\n"
+                : folder.startsWith("ui/")                       ? "\n## UI\n"
+                                                                 : "\n## Other folders\n";
+            unnamed += unnamedModules(text.section(heading, 1).section("\n## ", 0, 0), {folder});
+        }
         QVERIFY2(unnamed.isEmpty(), qPrintable('\n' + unnamed.join('\n')));
     }
 
