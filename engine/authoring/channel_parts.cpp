@@ -77,9 +77,11 @@ void alignInboundTypes(PartImport &result)
         const QString before = destination.trimmed("transformer/inboundDataType");
         if (before == type)
             continue;
-        // A transformer that did nothing must not start to convert the message.
+        // An imported transformer that did nothing must not start to convert the message. The
+        // other destinations keep sending the type that their receivers expect.
         const PropertyTree *steps = destination.find("transformer/elements");
-        if (destination.trimmed("transformer/outboundDataType") == before
+        if (destination.number("metaDataId", 0) == result.connector
+            && destination.trimmed("transformer/outboundDataType") == before
             && destination.trimmed("transformer/outboundTemplate").isEmpty()
             && (!steps || steps->children.empty())) {
             destination.set("transformer/outboundDataType", type.toUtf8());

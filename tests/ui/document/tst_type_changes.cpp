@@ -254,6 +254,20 @@ private Q_SLOTS:
         QCOMPARE(dataTypes(), u"JSON JSON JSON JSON JSON JSON");
     }
 
+    void anImportedSourceLeavesWhatDestinationsSend()
+    {
+        changeInbound(u"HL7V2"_s);
+        PropertyTree exported = *m_document->tree().find("sourceConnector");
+        exported.name = "connector";
+        exported.set("transformer/outboundDataType", "XML");
+        const auto imported = require(
+            authoring::importChannelPart(m_document->channel(), writeProperties(exported), {}));
+        const PropertyTree *types = imported.document.find(
+            "destinationConnectors/connector/transformer");
+        QCOMPARE(types->trimmed("inboundDataType"), u"XML");
+        QCOMPARE(types->trimmed("outboundDataType"), u"HL7V2");
+    }
+
     void anImportedDestinationStillPassesTheMessageThrough()
     {
         const QByteArray exported = writeProperties(
