@@ -96,6 +96,10 @@ void changeSlot(PropertyTree &document, const TypeSlot &slot, const DataTypeDesc
         const PropertyTree *holder = stepHolder(document, next.list);
         if (!holder || isDecided(document, next))
             continue;
+        // HL7 is often passed through as Raw. If its acknowledgments were Raw too, a negative one
+        // would count as a delivery once Validate response is turned on.
+        if (next.isResponse() && next.isInbound() && before == u"HL7V2" && type.name == u"RAW")
+            continue;
         // A type that differs stays as it is from now on. Otherwise, going from HL7 through XML to
         // JSON in the list of types would turn a conversion to XML into none.
         if (const QString name = holder->trimmed(next.key("DataType")); name != before)

@@ -233,6 +233,13 @@ private Q_SLOTS:
         QCOMPARE(connector(0).transformer.inbound.properties.value(delimiter), ";");
     }
 
+    void acknowledgmentsStayHl7WhenMessagesBecomeRaw()
+    {
+        changeInbound(u"HL7V2"_s);
+        changeInbound(u"RAW"_s);
+        QCOMPARE(dataTypes(), u"RAW RAW RAW RAW HL7V2 HL7V2");
+    }
+
     void aTemplateAStepOrTheUserDecidesADataType()
     {
         set(1, "transformer/outboundTemplate", "text");
