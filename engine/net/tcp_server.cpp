@@ -109,18 +109,21 @@ void TcpServer::admit(Socket socket)
                 refuse(u"the listener stopped while connections were waiting at its limit"_s);
             return;
         }
+        // There is one acceptor, so a series of refusals must not take `timeToClose` each.
         const auto deadline = connection->connectedAt()
-            + (room == Room::None ? timeToClose : TcpConnection::maxStall);
+            + (room == Room::None ? timeToClose * int(!m_wasLastRefused) : TcpConnection::maxStall);
         // A connection whose peer has closed ends as soon as its messages are processed. The new
         // peer may have sent its message and closed too, and would never learn of a refusal.
         if (refusesWhenFull && TcpConnection::Clock::now() > deadline
             && std::ranges::none_of(m_connections, hasPeerClosed)) {
+            m_wasLastRefused = true;
             lock.unlock();
             return refuse(
                 u"the limit of %1 connections was reached"_s.arg(m_options.maxConnections));
         }
         m_hasRoom.wait_for(lock, std::chrono::milliseconds(20));
     }
+    m_wasLastRefused = false;
     if (m_options.serving == TcpServerOptions::Serving::InOrder) {
         m_connections.splice(m_connections.end(), added);
         lock.unlock();

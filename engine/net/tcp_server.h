@@ -84,6 +84,7 @@ private:
     std::thread m_retired; ///< The worker that ended last. The next one to end joins it.
     size_t m_idleWorkers = 0;
     bool m_isStopping = false;
+    bool m_wasLastRefused = false; ///< Whether the previous connection found no room.
 };
 
 } // namespace millrace
