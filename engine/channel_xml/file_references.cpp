@@ -25,6 +25,9 @@ Result<void> refuseFileReferences(const PropertyTree &tree)
 
 void removeFileReferences(PropertyTree &tree)
 {
+    if (tree.children.empty() && tree.name.toLower().contains("script")
+        && !refuseFileReferences(tree))
+        tree.text = "throw new Error('This script was not imported. Import its channel again.');";
     std::erase_if(tree.attributes, [](const auto &attribute) {
         return attribute.first == fileAttribute || attribute.first == mirthSyncFileAttribute;
     });

@@ -18,7 +18,8 @@ inline constexpr char mirthSyncFileAttribute[] = "msync-fileref";
 /// Fails with Invalid, naming the file, if an empty element in `tree` refers to one. Every reader
 /// of configuration calls this, because it would otherwise take the script for an empty one.
 Result<void> refuseFileReferences(const PropertyTree &tree);
-/// Removes the references from `tree`, and leaves their elements as they are.
+/// Removes the references from `tree`. A script whose text is missing is replaced with one that
+/// throws, so that it cannot pass for an empty one.
 void removeFileReferences(PropertyTree &tree);
 
 } // namespace millrace

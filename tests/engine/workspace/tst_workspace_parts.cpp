@@ -807,12 +807,13 @@ void tst_WorkspaceParts::reportsAndPreservesUnreadableChannel()
 void tst_WorkspaceParts::disablesAChannelThatWasStoredWithoutItsScripts()
 {
     const QByteArray xml =
-        channelXml("one", "msg").replace("</channel>", "<code millraceFile=\"a.js\"/></channel>");
+        channelXml("one", "msg").replace("</channel>", "<script millraceFile=\"a.js\"/></channel>");
     QVERIFY(openStore()->configuration().saveChannel({u"one"_s, u"one"_s, 1, xml}));
     open(u"data"_s);
     const Result<ChannelConfig> channel = m_engine->channels().channelConfig(u"one"_s);
     QVERIFY(channel);
     QVERIFY(!channel->enabled);
+    QVERIFY(channel->document.value("script").startsWith("throw "));
 }
 
 // A new one could not decrypt what the old one encrypted.
