@@ -3,7 +3,7 @@
 
 add_compile_options(${MILLRACE_UI_OPTIMIZATION})
 
-millrace_add_module(millrace_commands AUTOMOC UNITY_PER_FOLDER
+millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
     DEPENDS
         millrace_authoring
         millrace_rpc
@@ -77,6 +77,7 @@ add_dependencies(millrace_version millrace_write_version)
 
 add_executable(millrace-server server/server_main.cpp)
 target_link_libraries(millrace-server PRIVATE millrace_commands millrace_version)
+millrace_link_optimized_code_first(millrace-server)
 
 millrace_use_precompiled_header(ui)
 millrace_add_module(millrace_app AUTOMOC
@@ -92,5 +93,6 @@ millrace_add_module(millrace_app AUTOMOC
 
 add_executable(millrace desktop/main.cpp)
 target_link_libraries(millrace PRIVATE millrace_app millrace_version)
+millrace_link_optimized_code_first(millrace)
 
 add_subdirectory(render)

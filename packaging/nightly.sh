@@ -24,8 +24,8 @@ run_part() {
     case $1 in
     release)
         prepare
-        # In a folder of its own, because warnings must not stop the build of packaging/run.sh.
-        cmake --preset release -B build/nightly -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
+        # In a folder of its own, because warnings must not stop packaging/package.sh.
+        cmake --preset package -B build/nightly -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
         configure_and_build nightly millrace millrace-server
         ctest --test-dir build/nightly --parallel "$(nproc)" --output-on-failure --no-tests=error -L cases
         ;;

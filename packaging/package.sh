@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Writes the Debian packages millrace and millrace-server to build/, for this release of Debian:
 #
-#   packaging/package.sh          installs what is missing, and builds the release preset first
+#   packaging/package.sh          installs what is missing, and builds the preset "package" first
 #   packaging/package.sh BUILD    packages the programs that are in this build folder, as they are
 #
 # DPKG_DEB_COMPRESSOR_TYPE=gzip compresses faster. packaging/check_packages.sh tests the result.
@@ -15,8 +15,8 @@ install_packages debhelper
 if [ -z "$build" ]; then
     install_packages "${build_packages[@]}" "${speed_packages[@]}"
     install_quickjs
-    configure_and_build release millrace millrace-server
-    build=$PWD/build/release
+    configure_and_build package millrace millrace-server
+    build=$PWD/build/package
 fi
 
 cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }

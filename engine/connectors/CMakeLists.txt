@@ -30,5 +30,5 @@ file(GLOB lists CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */CMake
 foreach(list IN LISTS lists)
     get_filename_component(name "${list}" DIRECTORY)
     add_subdirectory(${name})
-    target_link_libraries(millrace_connectors PUBLIC millrace_connector_${name})
+    millrace_add_part(millrace_connectors millrace_connector_${name})
 endforeach()

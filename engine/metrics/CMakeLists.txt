@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_metrics
+millrace_add_module(millrace_metrics COLD
     DEPENDS
         millrace_api
     PRIVATE_DEPENDS

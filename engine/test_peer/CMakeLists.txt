@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_test_peer
+millrace_add_module(millrace_test_peer COLD
     DEPENDS
         millrace_net
         millrace_authoring

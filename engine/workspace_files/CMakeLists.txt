@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_workspace_files
+millrace_add_module(millrace_workspace_files COLD
     DEPENDS
         millrace_authoring
         millrace_messages

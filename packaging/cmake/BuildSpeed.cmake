@@ -7,6 +7,10 @@ set(MILLRACE_NO_UNITY "" CACHE STRING
     "Modules to compile file by file in a unity build, such as store;channel")
 set(MILLRACE_UI_OPTIMIZATION "" CACHE STRING
     "Optimization flag for ui/ and app/, which spend their time inside Qt; empty for the default")
+set(MILLRACE_COLD_OPTIMIZATION "" CACHE STRING
+    "Optimization flag for the modules that are marked COLD; empty for the default")
+option(MILLRACE_LARGE_UNITS
+    "Do not divide large modules, and compile the connectors together: a shorter first build" OFF)
 
 find_program(MILLRACE_CCACHE ccache)
 if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
@@ -53,6 +57,26 @@ function(millrace_use_precompiled_header name)
         <QObject> <QRegularExpression> <QString> <QStringList> <QVariant>
         <algorithm> <atomic> <chrono> <condition_variable> <deque> <functional> <future> <map>
         <memory> <mutex> <optional> <set> <string> <thread> <unordered_map> <variant> <vector>)
+endfunction()
+
+# Compiles <target> with MILLRACE_COLD_OPTIMIZATION, and with a precompiled header that has this flag.
+function(millrace_compile_as_cold target)
+    millrace_use_precompiled_header(cold DEPENDS Qt6::Core)
+    target_compile_options(${MILLRACE_PCH} PRIVATE ${MILLRACE_COLD_OPTIMIZATION})
+    target_compile_options(${target} PRIVATE ${MILLRACE_COLD_OPTIMIZATION})
+    millrace_precompile(${target})
+endfunction()
+
+# Makes <program> use the fully optimized copy of each template and inline function. Many modules
+# contain a copy of QList<QString>::append(), for example, and the linker keeps the first that it sees.
+# Libraries are linked from the highest layer down, so that would be a copy from the UI.
+function(millrace_link_optimized_code_first program)
+    if(MILLRACE_COLD_OPTIMIZATION)
+        get_property(modules GLOBAL PROPERTY MILLRACE_OPTIMIZED_MODULES)
+        foreach(module IN LISTS modules)
+            target_sources(${program} PRIVATE $<TARGET_OBJECTS:${module}>)
+        endforeach()
+    endif()
 endfunction()
 
 # Compiles <target> with the selected precompiled header, if there is one.

@@ -12,6 +12,7 @@ millrace_add_test_tool(bench_transformers
 millrace_add_test_tool(bench_window
     DEPENDS millrace_ui_shell millrace_services
     SOURCES bench_window.cpp stall_meter.cpp)
+millrace_link_optimized_code_first(bench_window)
 target_link_options(bench_window PRIVATE -rdynamic) # for function names in stack traces
 millrace_add_test_tool(bench_preview
     DEPENDS millrace_ui_shell millrace_services

@@ -25,7 +25,7 @@ namespace millrace {
 
 namespace {
 
-constexpr char logger[] = "connector.file";
+constexpr char fileLogger[] = "connector.file";
 // A larger file cannot be one message.
 constexpr qint64 largestMessage = std::numeric_limits<qint32>::max();
 
@@ -712,7 +712,7 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     if (!result)
         return refused(file, result.error());
     if (result->messageId == 0)
-        Log::warning(logger, u"A file contained no message"_s,
+        Log::warning(fileLogger, u"A file contained no message"_s,
                      {{"channel", context().channelName()},
                       Log::confidential("file", fileNameText(file.path()))});
     // One bad message is no reason to delete a file that would otherwise be kept.
@@ -750,7 +750,7 @@ Result<const AfterProcessingAction *> FileReader::unreadable(const FoundFile &fi
         return nullptr;
     }
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
-        Log::info(logger, u"A file is left for the next poll"_s,
+        Log::info(fileLogger, u"A file is left for the next poll"_s,
                   {{"channel", context().channelName()},
                    Log::confidential("reason", error.message),
                    Log::confidential("file", fileNameText(file.path()))});
@@ -788,7 +788,7 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
     const Result<FileEntry> current = m_files->entryAt(path);
     if (current ? current->state != file.state : current.error().code == ErrorCode::NotFound) {
         Log::info(
-            logger, u"A file was changed after it was read, and is left for the next poll"_s,
+            fileLogger, u"A file was changed after it was read, and is left for the next poll"_s,
             {{"channel", context().channelName()}, Log::confidential("file", fileNameText(path))});
         return;
     }
@@ -833,7 +833,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         return m_files->move(file.path(), target.path());
 
     // Retrying cannot help, and a file that stays is delivered again after a restart.
-    Log::warning(logger, u"The move-to name of a file is too long or not allowed"_s,
+    Log::warning(fileLogger, u"The move-to name of a file is too long or not allowed"_s,
                  {{"channel", context().channelName()},
                   Log::confidential("file", fileNameText(file.path()))});
     if (target.folder == file.folder) // The filter might match a substitute name.
@@ -859,7 +859,7 @@ void FileReader::failed(const FoundFile &file, const QString &why)
 {
     m_stuck.insert(file.path());
     const LogField cause{"cause", systemReasonIn(why)}; // Unlike `why`, it names no file.
-    Log::error(logger, u"A file failed"_s,
+    Log::error(fileLogger, u"A file failed"_s,
                {{"channel", context().channelName()},
                 cause,
                 Log::confidential("reason", why),
