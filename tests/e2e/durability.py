@@ -407,6 +407,9 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         until(lambda: site.status()["state"] == "STOPPING", "the stop to begin")
         released.set()
         stopping.join()
+        expect(site.status()["statistics"]["queued"], count - 2)
+        site.cli("start", "--channel", "main")
+        site.wait_for_sent(count)
         return expect(site.delivered, every)
     if ending == "halt":
         site.cli("halt", "--channel", "main")
@@ -416,10 +419,9 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         site.engine.process.wait()
         site.start()
     if mode == "raw":
-        until(
-            lambda: site.status()["statistics"]["error"] == count - 1,
-            "the rest to be shown as interrupted",
-        )
+        site.wait_for_sent(count - 1)  # The message in progress is shown as interrupted.
+        expect(site.status()["statistics"]["error"], 1)
+        expect(site.delivered, every)
     else:
         site.wait_for_sent(count)
         expect(site.delivered, every[:2] + every[1:])
