@@ -76,7 +76,7 @@ void TcpServer::acceptConnections(Socket listening)
         pollfd ready[] = {{listening.descriptor(), POLLIN, 0}, {m_stop.descriptor(), POLLIN, 0}};
         ::poll(ready, 2, -1);
         if (m_stop.isRaised())
-            return;
+            break;
         Result<Socket> accepted = listening.acceptPending();
         if (accepted) {
             isFailing = false;
@@ -90,6 +90,18 @@ void TcpServer::acceptConnections(Socket listening)
             m_stop.waitFor(std::chrono::milliseconds(100)); // Most likely out of file descriptors.
         }
     }
+    if (m_options.whenFull != TcpServerOptions::WhenFull::Close)
+        return;
+    // The system has already taken the data of the connections in its backlog. Closing the port
+    // would drop it, although their peers may be gone.
+    std::vector<Socket> waiting;
+    for (auto next = listening.acceptPending(); next; next = listening.acceptPending())
+        waiting.push_back(std::move(*next));
+    {
+        const Socket closing = std::move(listening);
+    }
+    for (Socket &socket : waiting)
+        admit(std::move(socket));
 }
 
 void TcpServer::admit(Socket socket)
@@ -103,7 +115,8 @@ void TcpServer::admit(Socket socket)
     const bool refusesWhenFull = m_options.whenFull == TcpServerOptions::WhenFull::Close;
     std::unique_lock lock(m_mutex);
     for (Room room = makeRoom(); room != Room::Free; room = makeRoom()) {
-        if (m_stop.isRaised()) {
+        const bool isStopping = m_stop.isRaised();
+        if (isStopping && !(refusesWhenFull && hasPeerClosed(*connection))) {
             lock.unlock();
             if (refusesWhenFull)
                 refuse(u"the listener stopped while connections were waiting at its limit"_s);
@@ -114,7 +127,7 @@ void TcpServer::admit(Socket socket)
             + (room == Room::None ? timeToClose * int(!m_wasLastRefused) : TcpConnection::maxStall);
         // A connection whose peer has closed ends as soon as its messages are processed. The new
         // peer may have sent its message and closed too, and would never learn of a refusal.
-        if (refusesWhenFull && TcpConnection::Clock::now() > deadline
+        if (refusesWhenFull && !isStopping && TcpConnection::Clock::now() > deadline
             && std::ranges::none_of(m_connections, hasPeerClosed)) {
             m_wasLastRefused = true;
             lock.unlock();

@@ -14,6 +14,7 @@
 #include "engine/net/in_flight_budget.h"
 
 #include <limits>
+#include <poll.h>
 
 namespace millrace {
 
@@ -299,6 +300,13 @@ public:
         return reserved ? outcome : SocketOutcome::Failed;
     }
 
+    // Such a peer cannot learn that the listener has stopped, so what it has sent is still read.
+    bool hasPeerClosed() const
+    {
+        pollfd closed{socket.descriptor(), POLLRDHUP, 0};
+        return ::poll(&closed, 1, 0) == 1;
+    }
+
     // A sender may be idle for any time, so it is never replaced.
     void markAsSender()
     {
@@ -444,7 +452,7 @@ SocketOutcome TcpListener::readFrames(Connection &connection)
             warnOfIgnoredBytes(connection);
             if (handleFrame(connection, *std::move(content)) == Next::Close)
                 return SocketOutcome::Done;
-            if (m_stop.isRaised())
+            if (m_stop.isRaised() && (m_abort.isRaised() || !connection.hasPeerClosed()))
                 return SocketOutcome::Stopped;
         }
         warnOfIgnoredBytes(connection);
@@ -485,7 +493,7 @@ SocketOutcome TcpListener::readBatches(Connection &connection)
         warnOfIgnoredBytes(connection);
         if (handleBatch(connection) == Next::Close)
             return SocketOutcome::Done;
-        if (m_stop.isRaised())
+        if (m_stop.isRaised() && (m_abort.isRaised() || !connection.hasPeerClosed()))
             return SocketOutcome::Stopped;
     }
 }
@@ -493,8 +501,10 @@ SocketOutcome TcpListener::readBatches(Connection &connection)
 SocketOutcome TcpListener::receive(Connection &connection)
 {
     const bool mayIdle = m_settings.keepConnectionOpen && !connection.reader.isInFrame();
-    const SocketOutcome outcome = connection.receive(
+    SocketOutcome outcome = connection.receive(
         mayIdle ? Socket::Timeout::zero() : m_settings.receiveTimeout, m_stop);
+    if (outcome == SocketOutcome::Stopped && connection.hasPeerClosed())
+        outcome = connection.receive(frameStall, m_abort);
     // The peer may have begun to send just as it was replaced. That does not end its message.
     if (outcome == SocketOutcome::Closed && connection.link.wasReplaced()
         && connection.reader.isInFrame())

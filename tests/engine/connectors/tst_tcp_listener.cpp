@@ -255,6 +255,30 @@ private Q_SLOTS:
             QCOMPARE(client.receive(), QByteArray::number(i++));
     }
 
+    void stoppingReadsWhatClosedPeersHaveSent()
+    {
+        std::latch isStopping(1);
+        Listener listener({"maxConnections=1"});
+        listener.answer = [&](const RawMessage &) {
+            isStopping.wait();
+            return Result<DispatchResult>(DispatchResult());
+        };
+        QByteArrayList sent;
+        for (int i = 0; i < 5; ++i) {
+            MllpClient client(listener.port);
+            for (const char *frame : {"a", "b"})
+                client.send(sent.emplace_back(QByteArray::number(i) + frame));
+        }
+        std::jthread stopper([&] { listener.connector->stop(); });
+        QTest::qSleep(200); // A slow machine makes this check weaker, but cannot make it fail.
+        isStopping.count_down();
+        stopper.join();
+        QByteArrayList received;
+        for (const RawMessage &message : listener.received())
+            received << message.content;
+        QCOMPARE(received, sent);
+    }
+
     void aClientCanReconnectAfterEachReply()
     {
         Listener listener({"maxConnections=1"});
