@@ -588,6 +588,7 @@ void TestRecovery::aFailingMessageIsSkipped()
         [first](MessageStore &real) { return std::make_unique<RefusingStore>(real, first); });
     const qint64 before = lastLogged();
     QVERIFY(h.deploy());
+    QVERIFY(h.waitForQueues()); // Recovery leaves all but the first to the source queue.
     QCOMPARE(arrivals.list(), QByteArrayList{"second"});
     QCOMPARE(h.load(first).connectorMessages[0].status, MessageStatus::Received);
     QVERIFY(h.load(second).processed);
