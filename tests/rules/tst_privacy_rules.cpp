@@ -66,8 +66,12 @@ private Q_SLOTS:
             "error_events.cpp: text", // The callers pass literals.
             "error_events.cpp: warning", // ConnectorMessage::warnings quote no content.
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
+            "global_script.cpp: script", // Its name.
+            "global_script.cpp: text", // A warning, which quotes no content.
             "natives.cpp: text", // What a script asks to log.
             "partial_write.cpp: offset", // A position in a file.
+            "script_contexts.cpp: text", // A warning, which quotes no content.
+            "script_contexts.cpp: warning", // See routingWarning().
             "source_queue.cpp: text", // The callers pass literals.
             "static_resources.cpp: encoded.warning", // Names only a charset.
         };
