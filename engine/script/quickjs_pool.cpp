@@ -119,6 +119,11 @@ ScriptFailure noRealmFailure()
     return {ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}};
 }
 
+ScriptFailure stoppedFailure()
+{
+    return {ScriptFailure::Kind::Stopped, u"Scripts are stopped"_s, {}, {}};
+}
+
 // Calls one function of a script, then runs pending promise jobs. Returns JS_EXCEPTION on failure.
 JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
 {
@@ -366,8 +371,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
                                   const char *loggerName, Body body)
 {
     if (*m_stop)
-        return {std::nullopt,
-                ScriptFailure{ScriptFailure::Kind::Stopped, u"Scripts are stopped"_s, {}, {}}};
+        return {std::nullopt, stoppedFailure()};
     ScriptOutcome<T> outcome;
     const auto task = [&] {
         ScriptOutcome<T> ended = runOnThisThread<T>(id, context, stage, loggerName, body);
@@ -386,8 +390,8 @@ ScriptOutcome<T> QuickJsPool::runOnThisThread(ScriptId id, ScriptContext &contex
                                               const Body &body)
 {
     const Lease realm(*this);
-    if (!realm)
-        return {std::nullopt, noRealmFailure()};
+    if (!realm) // A halt also interrupts the creation of a realm.
+        return {std::nullopt, *m_stop ? stoppedFailure() : noRealmFailure()};
 
     const CompiledScript *script = find(id);
     // Native functions and maps use memory outside the script's heap.
