@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_workspace
+millrace_add_module(millrace_workspace COLD
     DEPENDS
         millrace_events
         millrace_net
