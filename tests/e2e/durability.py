@@ -407,7 +407,7 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         until(lambda: site.status()["state"] == "STOPPING", "the stop to begin")
         released.set()
         stopping.join()
-        expect(site.status()["statistics"]["queued"], count - 2)
+        expect(json.loads(site.cli("status"))["undelivered"]["waiting"], count - 2)
         site.cli("start", "--channel", "main")
         site.wait_for_sent(count)
         return expect(site.delivered, every)
