@@ -408,6 +408,7 @@ def answered_batch_is_finished(site, listener, ending, mode="production", count=
         released.set()
         stopping.join()
         expect(json.loads(site.cli("status"))["undelivered"]["waiting"], count - 2)
+        expect(site.status()["statistics"]["queued"], count - 2)
         site.cli("start", "--channel", "main")
         site.wait_for_sent(count)
         return expect(site.delivered, every)

@@ -55,8 +55,9 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
     source.connectionCount = std::max(0, channel.compiled().source->connectionCount());
     // The store cannot count these: a message that its receiving thread processes is RECEIVED too.
     const qint64 queued = channel.sourceQueue().size();
-    source.statistics.current.queued += queued;
-    snapshot.statistics.current.queued += queued;
+    for (Counters *counters : {&source.statistics.current, &source.statistics.lifetime,
+                               &snapshot.statistics.current, &snapshot.statistics.lifetime})
+        counters->queued += queued;
 
     snapshot.storageProblem = channel.sourceHold();
     if (snapshot.storageProblem.isEmpty())
