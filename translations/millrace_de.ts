@@ -12851,6 +12851,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Close this notice</source>
         <translation>Diesen Hinweis schließen</translation>
     </message>
+    <message>
+        <source>Show the next notice</source>
+        <translation>Nächsten Hinweis anzeigen</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBrowser</name>

@@ -55,6 +55,7 @@ BulkStorageDialog::BulkStorageDialog(ChannelService &service, const ChannelDocum
     m_progress->hide();
     m_bar->setObjectName(u"bulkStorageBar"_s);
     m_bar->setDismissable(false);
+    m_bar->setRole(MessageBar::Role::Content);
     m_bar->show(
         MessageBar::Kind::Info, {},
         tr("A new mode applies from the next deployment. Pruned messages can't be restored."));

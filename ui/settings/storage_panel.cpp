@@ -36,7 +36,7 @@ StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
     row->addStretch();
 
     m_bar->setObjectName(u"storageResult"_s);
-    m_bar->hide();
+    m_bar->setRole(MessageBar::Role::Content);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_buttons);

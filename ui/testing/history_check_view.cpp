@@ -60,6 +60,7 @@ HistoryCheckView::HistoryCheckView(TestService &service, std::function<PreviewSe
 {
     m_bar->setObjectName(u"historyBar"_s);
     m_bar->setDismissable(false);
+    m_bar->setRole(MessageBar::Role::Content);
     m_table->header()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->header()->setSectionResizeMode(CountColumn, QHeaderView::ResizeToContents);
     m_table->setItemDelegateForColumn(CountColumn, new CountDelegate(m_table));

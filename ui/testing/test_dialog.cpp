@@ -43,6 +43,7 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
     m_deidentify->setToolTip(tr("Replace names, identifiers, addresses and dates in HL7 v2"));
     m_notice->setObjectName(u"testNotice"_s);
     m_notice->setDismissable(false);
+    m_notice->setRole(MessageBar::Role::Content);
     m_problem->setObjectName(u"testProblem"_s);
     m_problem->setDismissable(false);
 

@@ -20,6 +20,7 @@ TestResultView::TestResultView(QWidget *parent)
 {
     m_bar->setObjectName(u"testBar"_s);
     m_bar->setDismissable(false);
+    m_bar->setRole(MessageBar::Role::Content);
     m_table->setRootIsDecorated(false);
     m_table->header()->setSectionResizeMode(QHeaderView::Stretch);
     m_content->setFrameShape(QFrame::NoFrame);

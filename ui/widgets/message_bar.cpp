@@ -14,6 +14,8 @@
 #include <QPainter>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace millrace::ui {
 
 namespace {
@@ -57,7 +59,7 @@ constexpr double iconColumn = 36; // where the text starts
 
 MessageBar::MessageBar(QWidget *parent)
     : QFrame(parent), m_text(new QLabel(this)), m_links(new QHBoxLayout),
-      m_close(new QToolButton(this))
+      m_close(new QToolButton(this)), m_more(new QToolButton(this))
 {
     setAccessibleName(tr("Notice"));
     m_text->setObjectName(u"messageBarText"_s);
@@ -71,6 +73,16 @@ MessageBar::MessageBar(QWidget *parent)
     m_close->setAccessibleName(tr("Close this notice"));
     m_close->setAutoRaise(true);
     connect(m_close, &QToolButton::clicked, this, &MessageBar::cancel);
+    m_more->setObjectName(u"messageBarMore"_s);
+    m_more->setToolTip(tr("Show the next notice"));
+    m_more->setAccessibleName(m_more->toolTip());
+    m_more->setAutoRaise(true);
+    m_more->hide();
+    connect(m_more, &QToolButton::clicked, this, [this] {
+        m_isPostponed = true;
+        m_appeared = std::chrono::steady_clock::now();
+        showOneBanner(window());
+    });
 
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(scaled(iconColumn, this), scaled(6, this), scaled(8, this),
@@ -79,6 +91,7 @@ MessageBar::MessageBar(QWidget *parent)
     layout->addWidget(m_text, 1);
     m_links->setSpacing(scaled(8, this));
     layout->addLayout(m_links);
+    layout->addWidget(m_more);
     layout->addWidget(m_close, 0, Qt::AlignTop);
     hide();
 }
@@ -102,7 +115,19 @@ void MessageBar::show(Kind kind, const QString &lead, const QString &text, std::
     setFocusProxy(m_hasLinks ? m_links->itemAt(0)->widget() : nullptr);
     restyle();
     update(); // The frame's color depends on the kind.
-    QFrame::show();
+    // A bar that describes a state is renewed whenever a count changes, which is no news.
+    if (!std::exchange(m_hasMessage, true) || !m_close->isHidden()) {
+        m_appeared = std::chrono::steady_clock::now();
+        m_isPostponed = false;
+    }
+    if (m_role == Role::Content || !parentWidget()) {
+        QFrame::show();
+    } else {
+        parentWidget()->installEventFilter(this);
+        if (!parentWidget()->isVisible())
+            QFrame::show(); // It competes when its page is shown.
+        showOneBanner(window());
+    }
     QAccessibleEvent event(m_text, QAccessible::Alert);
     QAccessible::updateAccessibility(&event);
 }
@@ -117,6 +142,48 @@ void MessageBar::setLead(const QString &lead)
 void MessageBar::dismiss()
 {
     hide();
+    if (std::exchange(m_hasMessage, false))
+        showOneBanner(window());
+}
+
+void MessageBar::showOneBanner(const QWidget *window)
+{
+    QList<MessageBar *> bars = window->findChildren<MessageBar *>();
+    bars.removeIf([window](const MessageBar *bar) {
+        return !bar->m_hasMessage || bar->m_role == Role::Content || bar->window() != window
+            || !bar->parentWidget()->isVisible();
+    });
+    const bool isUrgent = std::ranges::any_of(bars, [](const MessageBar *bar) {
+        return bar->m_role == Role::Urgent && !bar->m_isPostponed;
+    });
+    // Postponed bars return in the order in which they were postponed.
+    const auto rank = [isUrgent](const MessageBar *bar) {
+        const bool canWait = bar->m_kind == Kind::Info || bar->m_kind == Kind::Good
+            || bar->m_close->isHidden();
+        const bool yields = isUrgent && bar->m_role != Role::Urgent && canWait;
+        const auto time = bar->m_appeared.time_since_epoch();
+        return std::tuple(!bar->m_isPostponed, !yields, bar->m_isPostponed ? -time : time);
+    };
+    const auto front = std::ranges::max_element(bars, {}, rank);
+    for (MessageBar *bar : std::as_const(bars)) {
+        bar->m_more->setText(tr("%1 more").arg(bars.size() - 1));
+        bar->m_more->setVisible(bars.size() > 1);
+        bar->setVisible(bar == *front);
+    }
+}
+
+bool MessageBar::eventFilter(QObject *watched, QEvent *event)
+{
+    if (!m_hasMessage || watched != parentWidget() || event->spontaneous())
+        return false;
+    if (event->type() == QEvent::Show) {
+        showOneBanner(window());
+    } else if (event->type() == QEvent::Hide) {
+        // Queued, because widgets are also hidden while they are destroyed.
+        QMetaObject::invokeMethod(
+            window(), [window = window()] { showOneBanner(window); }, Qt::QueuedConnection);
+    }
+    return false;
 }
 
 bool MessageBar::cancel()

@@ -3,6 +3,7 @@
 
 #include <QFrame>
 
+#include <chrono>
 #include <functional>
 #include <vector>
 
@@ -13,7 +14,10 @@ class QToolButton;
 namespace millrace::ui {
 
 /// An inline, nonmodal replacement for a message box, with actions as links. It shows one message
-/// at a time and is hidden when it has none. No operation can fail. UI thread only.
+/// at a time and is hidden when it has none.
+///
+/// A window shows one banner at most. The bar that appeared last covers the others, which return
+/// when it goes, and it has a button that leads to them. No operation can fail. UI thread only.
 class MessageBar : public QFrame
 {
     Q_OBJECT
@@ -21,6 +25,15 @@ class MessageBar : public QFrame
 public:
     /// Determines the color and icon.
     enum class Kind { Info, Good, Warning, Error };
+    /// How a bar competes with the others of its window.
+    enum class Role {
+        Banner,
+        /// Is covered only by a later warning or error that has a close button. A bar without
+        /// one describes a state, and so appears unasked.
+        Urgent,
+        /// Is part of a pane's content. It neither covers other bars nor is covered.
+        Content,
+    };
     /// A link and the function that it calls when clicked.
     struct Link
     {
@@ -43,6 +56,9 @@ public:
     /// Returns the headline and the text together.
     QString text() const;
     Kind kind() const { return m_kind; }
+    /// Returns whether there is a message, even if another bar covers it.
+    bool hasMessage() const { return m_hasMessage; }
+    void setRole(Role role) { m_role = role; }
     /// Returns whether the bar shows a question, that is, a warning with links.
     bool asks() const { return isVisible() && m_hasLinks && m_kind == Kind::Warning; }
     /// Sets whether the bar has a close button. It has one by default.
@@ -53,19 +69,26 @@ Q_SIGNALS:
     void dismissed();
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
+    static void showOneBanner(const QWidget *window);
     void restyle();
 
     Kind m_kind = Kind::Info;
+    Role m_role = Role::Banner;
+    bool m_hasMessage = false;
+    bool m_isPostponed = false; ///< The user has gone on to the next bar.
+    std::chrono::steady_clock::time_point m_appeared;
     bool m_hasLinks = false;
     QString m_lead;
     QString m_rest;
     QLabel *m_text;
     QHBoxLayout *m_links;
     QToolButton *m_close;
+    QToolButton *m_more;
 };
 
 } // namespace millrace::ui

@@ -117,6 +117,7 @@ void ContentPane::buildBody()
     m_responseError->setContentsMargins(scaled(12, this), scaled(2, this), 0, scaled(2, this));
     m_responseError->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_bar = new MessageBar(this);
+    m_bar->setRole(MessageBar::Role::Content);
     m_pages = new QStackedWidget(this);
     m_pages->setMinimumSize(1, 1); // A notice needs less room than the hidden views.
     m_text = new ContentText;
