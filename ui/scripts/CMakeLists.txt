@@ -19,7 +19,6 @@ millrace_add_module(millrace_ui_scripts AUTOMOC
         code_template_tree.cpp
         code_templates_page.cpp
         global_scripts_page.cpp
-        pane_header.cpp
         reference_page.cpp
         script_set.cpp
 )

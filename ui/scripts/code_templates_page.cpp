@@ -18,7 +18,7 @@
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
 #include "ui/scripts/code_template_tree.h"
-#include "ui/scripts/pane_header.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"

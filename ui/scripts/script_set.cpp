@@ -5,7 +5,7 @@
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/preview/script_workbench.h"
-#include "ui/scripts/pane_header.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"

@@ -20,9 +20,11 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         key_cap.cpp
         link_button.cpp
         message_bar.cpp
+        pane_header.cpp
         saved_state.cpp
         segmented_switch.cpp
         selection_highlight.cpp
         tag_chips.cpp
         text.cpp
+        text_tab_bar.cpp
 )

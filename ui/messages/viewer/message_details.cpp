@@ -17,6 +17,7 @@
 #include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/text_tab_bar.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -78,48 +79,10 @@ QString errorOfResponse(const ConnectorMessage &connector)
     return MessageDetails::tr("The status is %1.").arg(messageStatusLabel(response->status));
 }
 
-// Five tabs must fit into a third of a laptop's screen, so they have less padding than others.
-class DetailTabs : public QTabBar
-{
-public:
-    using QTabBar::QTabBar;
-
-    QSize minimumSizeHint() const override { return {0, tabSizeHint(0).height()}; }
-
-protected:
-    QSize tabSizeHint(int index) const override
-    {
-        return {QFontMetrics(semibold(font())).horizontalAdvance(tabText(index)) + scaled(12, this),
-                scaled(25, this)};
-    }
-    QSize minimumTabSizeHint(int) const override { return {scaled(28, this), scaled(25, this)}; }
-    void paintEvent(QPaintEvent *) override
-    {
-        QPainter painter(this);
-        const Tokens &tokens = Tokens::of(palette());
-        for (int tab = 0; tab < count(); ++tab) {
-            const QRect place = tabRect(tab);
-            const bool isCurrent = tab == currentIndex();
-            const bool isAlarming = tabData(tab).toBool();
-            painter.setFont(isCurrent ? semibold(font()) : font());
-            painter.setPen(
-                tokens[isAlarming ? Token::Error : (isCurrent ? Token::Text : Token::Text2)]);
-            painter.drawText(place, Qt::AlignCenter,
-                             painter.fontMetrics().elidedText(tabText(tab), Qt::ElideRight,
-                                                              place.width() - scaled(4, this)));
-            if (!isCurrent)
-                continue;
-            painter.fillRect(place.adjusted(0, place.height() - 2, 0, 0), tokens[Token::Accent]);
-            if (hasFocus())
-                paintFocusRing(&painter, place, tokens[Token::Accent], 4);
-        }
-    }
-};
-
 } // namespace
 
 MessageDetails::MessageDetails(QWidget *parent)
-    : QWidget(parent), m_tabs(new DetailTabs(this)), m_maximize(new QToolButton(this)),
+    : QWidget(parent), m_tabs(new TextTabBar(this)), m_maximize(new QToolButton(this)),
       m_pages(new QStackedWidget(this)), m_tree(new TreePage), m_maps(new MapsPage),
       m_errors(new QTextBrowser), m_attachments(new AttachmentsPage),
       m_info(createNameValueTree(2, tr("IDs, times and attempts"), this))

@@ -20,6 +20,9 @@ public:
     QLabel *title() const { return m_title; }
     /// Appends and returns a label for secondary text, which takes the remaining width.
     QLabel *addText();
+    /// Adds a TextTabBar at the left, for a header without a title.
+    void addTabs(QWidget *tabs);
+    /// Appends a button or link at the right.
     void addButton(QWidget *button);
 
 protected:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/scripts/pane_header.h"
+#include "ui/widgets/pane_header.h"
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
@@ -14,11 +14,12 @@ namespace millrace::ui {
 PaneHeader::PaneHeader(const QString &title, QWidget *parent)
     : QWidget(parent), m_layout(new QHBoxLayout(this)), m_title(new QLabel(title, this))
 {
-    setFixedHeight(scaled(35, this));
-    m_layout->setContentsMargins(scaled(12, this), 0, scaled(4, this), 0);
+    setFixedHeight(scaled(28, this));
+    m_layout->setContentsMargins(scaled(10, this), 0, scaled(4, this), 0);
     m_layout->setSpacing(0);
     m_title->setTextFormat(Qt::PlainText);
     m_title->setFont(semibold(font()));
+    m_title->setVisible(!title.isEmpty());
     m_layout->addWidget(m_title);
     m_layout->addStretch(0);
 }
@@ -32,14 +33,22 @@ QLabel *PaneHeader::addText()
     return text;
 }
 
+void PaneHeader::addTabs(QWidget *tabs)
+{
+    m_layout->setContentsMargins(scaled(4, this), 0, scaled(4, this), 0);
+    m_layout->insertWidget(1, tabs);
+}
+
 void PaneHeader::addButton(QWidget *button)
 {
+    button->setMaximumHeight(scaled(24, this));
     m_layout->addWidget(button);
 }
 
 void PaneHeader::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
+    painter.fillRect(rect(), Tokens::of(palette())[Token::Window]);
     painter.setPen(Tokens::of(palette())[Token::Line]);
     painter.drawLine(0, height() - 1, width() - 1, height() - 1);
 }
