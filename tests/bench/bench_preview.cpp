@@ -3,6 +3,7 @@
 // of the typing pause to the painted result, and the longest stall of the UI thread meanwhile.
 #include "tests/bench/stall_meter.h"
 #include "tests/ui/preview_channel.h"
+#include "tests/ui/targets.h"
 #include "ui/code/script_editor.h"
 #include "ui/preview/preview_session.h"
 #include "ui/shell/main_window.h"
@@ -54,7 +55,7 @@ int main(int argc, char **argv)
     MainWindow window(workspace.engine().services());
     window.resize(1440, 900);
     window.show();
-    window.navigateTo({u"steps"_s, id, {u"0"_s, u"transformer"_s, u"0"_s, u"3"_s}});
+    window.navigateTo(targetAt(u"steps"_s, id, {u"0"_s, u"transformer"_s, u"0"_s, u"3"_s}));
     PreviewSession &session = window.previews().session(id);
     awaitResult(session);
 

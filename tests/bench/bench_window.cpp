@@ -17,6 +17,7 @@
 #include "tests/bench/stall_meter.h"
 #include "tests/support/free_port.h"
 #include "tests/support/store_filler.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
@@ -46,6 +47,7 @@
 
 using namespace millrace;
 using namespace millrace::ui;
+using millrace::ui::test::targetAt;
 
 namespace {
 
@@ -469,7 +471,7 @@ void benchEditor()
     for (const char *part : {"summary", "destinations", "scripts"}) {
         for (int round = 0; round < 5; ++round) {
             const Stopwatch timer;
-            window->navigateTo({u"channel"_s, id, {QString::fromLatin1(part)}});
+            window->navigateTo(targetAt(u"channel"_s, id, {QString::fromLatin1(part)}));
             line(u"open a large channel's editor at %1"_s.arg(QLatin1String(part)), timer);
             settle(500);
             window->pages()->close({window->pages()->current()});
@@ -578,7 +580,7 @@ private:
 
     void dashboard()
     {
-        go(u"dashboard"_s, {u"dashboard"_s, {}, {}});
+        go(u"dashboard"_s, {PageId::Dashboard});
         for (int times = 0; times < 15; ++times)
             key(see<QTreeView>("dashboardTree"), times % 4 < 3 ? Qt::Key_Down : Qt::Key_Up);
     }
@@ -656,9 +658,9 @@ private:
 
     void editor(int round)
     {
-        go(u"editor: open a large channel"_s, {u"channel"_s, m_large, {u"summary"_s}});
+        go(u"editor: open a large channel"_s, targetAt(u"channel"_s, m_large, {u"summary"_s}));
         go(u"editor: destinations"_s,
-           {u"channel"_s, m_large, {u"destinations"_s, QString::number(round % 50 + 1)}});
+           targetAt(u"channel"_s, m_large, {u"destinations"_s, QString::number(round % 50 + 1)}));
         m_meter.setPhase(u"editor: type into a field"_s);
         QWidget *field = nullptr;
         for (QLineEdit *each : m_window.pages()->current()->findChildren<QLineEdit *>()) {
@@ -670,7 +672,7 @@ private:
             qFatal("no field");
         field->setFocus();
         type(field, u"abcdefghijklmnopqrst"_s);
-        go(u"editor: source"_s, {u"channel"_s, m_large, {u"source"_s}});
+        go(u"editor: source"_s, targetAt(u"channel"_s, m_large, {u"source"_s}));
         m_meter.setPhase(u"editor: undo"_s);
         for (int times = 0; times < 3; ++times)
             key(&m_window, Qt::Key_Z, {}, Qt::ControlModifier);
@@ -679,7 +681,7 @@ private:
     void steps(int round)
     {
         go(u"steps: open"_s,
-           {u"steps"_s, m_large, {u"0"_s, u"transformer"_s, QString::number(round % 60)}});
+           targetAt(u"steps"_s, m_large, {u"0"_s, u"transformer"_s, QString::number(round % 60)}));
         m_meter.setPhase(u"steps: from one to the next"_s);
         auto *tree = see<QTreeView>("stepTree");
         for (int times = 0; times < 10; ++times)
@@ -695,13 +697,13 @@ private:
 
     void scripts()
     {
-        go(u"editor: scripts"_s, {u"channel"_s, m_large, {u"scripts"_s}});
+        go(u"editor: scripts"_s, targetAt(u"channel"_s, m_large, {u"scripts"_s}));
         settle(300);
     }
 
     void codeTemplate()
     {
-        go(u"code template: open"_s, {u"codeTemplates"_s, {}, {m_template}});
+        go(u"code template: open"_s, targetAt(u"codeTemplates"_s, {}, {m_template}));
         m_meter.setPhase(u"code template: type"_s);
         QWidget *area = see<ScriptEditor>("templateCode")->focusProxy();
         area->setFocus();
@@ -772,7 +774,7 @@ void benchSaves(StallMeter &meter, int count)
     const auto engine = openEngine(folder.path());
     const ChannelId id = importExample(*engine);
     const auto window = openWindow(*engine);
-    window->navigateTo({u"channel"_s, id, {u"source"_s}});
+    window->navigateTo(targetAt(u"channel"_s, id, {u"source"_s}));
     const std::shared_ptr<ChannelDocument> document = window->documents().open(id);
     const QString phase = u"save with %1 channels"_s.arg(count);
     std::clock_t spent = 0;
@@ -894,15 +896,15 @@ void benchPages(StallMeter &meter)
 
     std::vector<std::pair<QString, NavigationTarget>> targets{
         {u"messages"_s, targetForMessage(id, message)},
-        {u"steps"_s, {u"steps"_s, id, {u"0"_s, u"transformer"_s}}}};
+        {u"steps"_s, targetAt(u"steps"_s, id, {u"0"_s, u"transformer"_s})}};
     for (const QString &tab : {u"summary"_s, u"source"_s, u"destinations"_s, u"scripts"_s})
-        targets.push_back({u"channel "_s + tab, {u"channel"_s, id, {tab}}});
+        targets.push_back({u"channel "_s + tab, targetAt(u"channel"_s, id, {tab})});
     for (const PageType &page : pageTypes()) {
         if (page.title)
-            targets.push_back({page.name, {page.name, {}, {}}});
+            targets.push_back({pageName(page.id), {page.id}});
     }
     for (const QString &page : {u"start"_s, u"help"_s, u"scriptReference"_s, u"search"_s})
-        targets.push_back({page, {page, {}, {}}});
+        targets.push_back({page, targetAt(page)});
     int listChanges = 0;
     QObject::connect(&engine->channels(), &ChannelService::channelListChanged, window.get(),
                      [&listChanges] { ++listChanges; });
@@ -917,9 +919,9 @@ void benchPages(StallMeter &meter)
         type(u"Ctrl+K"_s + round, u"locator"_s, u"adt trans"_s);
         for (const auto &[name, target] : targets) {
             measure(name + round, {[&, &target = target] { window->navigateTo(target); }});
-            if (target.page == u"scriptReference")
+            if (target.page == PageId::ScriptReference)
                 type(u"  type date"_s + round, u"referenceFilter"_s, u"date"_s);
-            else if (target.page == u"search")
+            else if (target.page == PageId::Search)
                 type(u"  type msg"_s + round, u"searchTerm"_s, u"msg"_s);
             window->pages()->close({window->pages()->current()});
             if (!millrace::test::waitForIdle())

@@ -2,6 +2,7 @@
 #include "tests/stories/monkey.h"
 
 #include "engine/base/literals.h"
+#include "tests/ui/targets.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/theme/fonts.h"
@@ -255,21 +256,21 @@ void Monkey::goSomewhere()
                                    u"files"_s,           u"search"_s,        u"settings"_s,
                                    u"scriptReference"_s, u"broker"_s,        u"as4"_s};
     static const QList<NavigationTarget> ofChannels{
-        {u"messages"_s, {}, {}},
-        {u"messages"_s, {}, {}},
-        {u"trace"_s, {}, {u"1"_s}},
-        {u"channel"_s, {}, {u"summary"_s}},
-        {u"channel"_s, {}, {u"source"_s}},
-        {u"channel"_s, {}, {u"destinations"_s, u"1"_s}},
-        {u"channel"_s, {}, {u"scripts"_s}},
-        {u"steps"_s, {}, {u"0"_s, u"transformer"_s, u"0"_s}},
-        {u"steps"_s, {}, {u"0"_s, u"filter"_s}},
-        {u"tests"_s, {}, {u"saved"_s}},
-        {u"tests"_s, {}, {u"history"_s, u"check"_s}},
-        {u"connectorText"_s, {}, {u"1"_s}},
-        {u"steps"_s, {}, {u"1"_s, u"response"_s}}};
+        {PageId::Messages},
+        {PageId::Messages},
+        targetAt(u"trace"_s, {}, {u"1"_s}),
+        targetAt(u"channel"_s, {}, {u"summary"_s}),
+        targetAt(u"channel"_s, {}, {u"source"_s}),
+        targetAt(u"channel"_s, {}, {u"destinations"_s, u"1"_s}),
+        targetAt(u"channel"_s, {}, {u"scripts"_s}),
+        targetAt(u"steps"_s, {}, {u"0"_s, u"transformer"_s, u"0"_s}),
+        targetAt(u"steps"_s, {}, {u"0"_s, u"filter"_s}),
+        targetAt(u"tests"_s, {}, {u"saved"_s}),
+        targetAt(u"tests"_s, {}, {u"history"_s, u"check"_s}),
+        targetAt(u"connectorText"_s, {}, {u"1"_s}),
+        targetAt(u"steps"_s, {}, {u"1"_s, u"response"_s})};
     const auto channels = m_workspace.engine().channels().snapshots();
-    NavigationTarget place{anyOf(ofAll), {}, {}};
+    NavigationTarget place = targetAt(anyOf(ofAll));
     if (!channels.empty() && chance(80)) {
         place = anyOf(ofChannels);
         place.subject = anyOf(channels).id;

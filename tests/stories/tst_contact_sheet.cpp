@@ -10,6 +10,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/cut_texts.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
@@ -128,7 +129,7 @@ void tst_ContactSheet::screens()
     open(theme, scale);
     if (state == QLatin1String("empty")) {
         look(u"start"_s);
-        m_window->navigateTo({u"dashboard"_s, {}, {}});
+        m_window->navigateTo({PageId::Dashboard});
         look(u"dashboard-without-channels"_s);
     }
     goThrough(fill(state));
@@ -350,37 +351,35 @@ void tst_ContactSheet::goThrough(const ChannelId &channel)
 
 void tst_ContactSheet::showPages(const ChannelId &channel)
 {
-    const QString channelPage = u"channel"_s;
-    const QString stepsPage = u"steps"_s;
     const std::pair<const char *, NavigationTarget> places[] = {
-        {"help", {u"help"_s, {}, {u"reference/connectors.md"_s}}},
-        {"dashboard", {u"dashboard"_s, {}, {channel}}},
-        {"summary", {channelPage, channel, {u"summary"_s}}},
-        {"source", {channelPage, channel, {u"source"_s}}},
-        {"destinations", {channelPage, channel, {u"destinations"_s, u"1"_s}}},
-        {"channel-scripts", {channelPage, channel, {u"scripts"_s, u"deploy"_s}}},
-        {"filter", {stepsPage, channel, {u"0"_s, u"filter"_s}}},
-        {"transformer", {stepsPage, channel, {u"0"_s, u"transformer"_s, u"0"_s}}},
-        {"tests", {u"tests"_s, channel, {u"saved"_s}}},
-        {"history-check", {u"tests"_s, channel, {u"history"_s, u"check"_s}}},
-        {"connector-script", {u"connectorText"_s, channel, {u"1"_s}}},
-        {"script-reference", {u"scriptReference"_s, {}, {}}},
-        {"code-templates", {u"codeTemplates"_s, {}, {}}},
-        {"global-scripts", {u"globalScripts"_s, {}, {u"deploy"_s}}},
-        {"configuration-map", {u"configurationMap"_s, {}, {}}},
-        {"certificates", {u"certificates"_s, {}, {}}},
-        {"resources", {u"resources"_s, {}, {}}},
-        {"alerts", {u"alerts"_s, {}, {}}},
-        {"events", {u"events"_s, {}, {}}},
-        {"broker", {u"broker"_s, {}, {u"destinations"_s}}},
-        {"as4", {u"as4"_s, {}, {u"transfers"_s}}},
-        {"test-peer", {u"testPeer"_s, {}, {}}},
-        {"trace", {u"trace"_s, channel, {u"1"_s}}},
-        {"history", {u"history"_s, {}, {u"0"_s, channel}}},
-        {"files", {u"files"_s, {}, {}}},
-        {"search", {u"search"_s, {}, {u"usages"_s, u"msg"_s}}},
-        {"settings", {u"settings"_s, {}, {}}},
-        {"keys", {u"keys"_s, {}, {}}},
+        {"help", targetAt(u"help"_s, {}, {u"reference/connectors.md"_s})},
+        {"dashboard", targetAt(u"dashboard"_s, {}, {channel})},
+        {"summary", targetAt(u"channel"_s, channel, {u"summary"_s})},
+        {"source", targetAt(u"channel"_s, channel, {u"source"_s})},
+        {"destinations", targetAt(u"channel"_s, channel, {u"destinations"_s, u"1"_s})},
+        {"channel-scripts", targetAt(u"channel"_s, channel, {u"scripts"_s, u"deploy"_s})},
+        {"filter", targetAt(u"steps"_s, channel, {u"0"_s, u"filter"_s})},
+        {"transformer", targetAt(u"steps"_s, channel, {u"0"_s, u"transformer"_s, u"0"_s})},
+        {"tests", targetAt(u"tests"_s, channel, {u"saved"_s})},
+        {"history-check", targetAt(u"tests"_s, channel, {u"history"_s, u"check"_s})},
+        {"connector-script", targetAt(u"connectorText"_s, channel, {u"1"_s})},
+        {"script-reference", {PageId::ScriptReference}},
+        {"code-templates", {PageId::CodeTemplates}},
+        {"global-scripts", targetAt(u"globalScripts"_s, {}, {u"deploy"_s})},
+        {"configuration-map", {PageId::ConfigurationMap}},
+        {"certificates", {PageId::Certificates}},
+        {"resources", {PageId::Resources}},
+        {"alerts", {PageId::Alerts}},
+        {"events", {PageId::Events}},
+        {"broker", targetAt(u"broker"_s, {}, {u"destinations"_s})},
+        {"as4", targetAt(u"as4"_s, {}, {u"transfers"_s})},
+        {"test-peer", {PageId::TestPeer}},
+        {"trace", targetAt(u"trace"_s, channel, {u"1"_s})},
+        {"history", targetAt(u"history"_s, {}, {u"0"_s, channel})},
+        {"files", {PageId::Files}},
+        {"search", targetAt(u"search"_s, {}, {u"usages"_s, u"msg"_s})},
+        {"settings", {PageId::Settings}},
+        {"keys", {PageId::Keys}},
     };
     for (const auto &[screen, place] : places) {
         m_window->navigateTo(place);
@@ -393,7 +392,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
 
 void tst_ContactSheet::showMessages(const ChannelId &channel)
 {
-    m_window->navigateTo({u"messages"_s, channel, {}});
+    m_window->navigateTo({PageId::Messages, channel});
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
     look(u"messages"_s);
@@ -407,13 +406,13 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
         QTest::keyClick(m_window->focusWidget() ? m_window->focusWidget() : m_window.get(),
                         Qt::Key_Escape);
     }
-    m_window->navigateTo({u"compare"_s, {}, {channel, u"1"_s, channel, u"2"_s}});
+    m_window->navigateTo(targetAt(u"compare"_s, {}, {channel, u"1"_s, channel, u"2"_s}));
     look(u"compare"_s);
 }
 
 void tst_ContactSheet::showPanels(const ChannelId &channel)
 {
-    m_window->navigateTo({u"dashboard"_s, {}, {channel}});
+    m_window->navigateTo(targetAt(u"dashboard"_s, {}, {channel}));
     for (const char *panel :
          {"problems", "log", "connections", "queues", "maps", "threads", "timings"}) {
         m_window->registry()->run(u"view.panel."_s + QLatin1String(panel));
@@ -429,7 +428,7 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
     look(u"locator"_s);
     QTest::keyClick(locator, Qt::Key_Escape);
     locator->hide();
-    m_window->navigateTo({u"dashboard"_s, {}, {channel}});
+    m_window->navigateTo(targetAt(u"dashboard"_s, {}, {channel}));
     for (const char *command : {"channel.sendMessage", "channel.clearStatistics"}) {
         QAction *action = m_window->registry()->find(QLatin1String(command));
         if (!action || !action->isEnabled())
@@ -437,9 +436,9 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
         action->trigger();
         closeDialog(QString::fromLatin1(command).section(QLatin1Char('.'), 1));
     }
-    m_window->navigateTo({u"channel"_s, channel, {u"summary"_s, u"dataTypes"_s}});
+    m_window->navigateTo(targetAt(u"channel"_s, channel, {u"summary"_s, u"dataTypes"_s}));
     closeDialog(u"data-types"_s);
-    m_window->navigateTo({u"start"_s, {}, {u"template"_s, u"0"_s}});
+    m_window->navigateTo(targetAt(u"start"_s, {}, {u"template"_s, u"0"_s}));
     look(u"new-from-template"_s);
 }
 
@@ -453,25 +452,26 @@ void tst_ContactSheet::showEditorVariants()
             if (type.mode != ConnectorMode::Destination)
                 continue;
             const MetaDataId added = addDestination(document, type.transportName, type);
-            screens.push_back({u"destination "_s + type.transportName,
-                               {u"channel"_s, id, {u"destinations"_s, QString::number(added)}}});
+            screens.push_back(
+                {u"destination "_s + type.transportName,
+                 targetAt(u"channel"_s, id, {u"destinations"_s, QString::number(added)})});
         }
         int row = 0;
         for (const StepKind kind : stepKinds(StepPart::Transformer, sourceMetaDataId)) {
             insertSteps(document, {}, {row}, {newStep(kind, StepPart::Transformer)});
             screens.push_back(
                 {u"step "_s + stepKindName(kind),
-                 {u"steps"_s, id, {u"0"_s, u"transformer"_s, QString::number(row++)}}});
+                 targetAt(u"steps"_s, id, {u"0"_s, u"transformer"_s, QString::number(row++)})});
         }
     });
-    screens.push_back({u"code template"_s, {u"codeTemplates"_s, {}, {u"c1"_s, u"3"_s}}});
+    screens.push_back({u"code template"_s, targetAt(u"codeTemplates"_s, {}, {u"c1"_s, u"3"_s})});
     for (const auto &[name, target] : screens) {
         m_window->navigateTo(target);
         look(name.toLower().replace(u' ', u'-'));
     }
 
     m_window->activateWindow();
-    m_window->navigateTo({u"globalScripts"_s, {}, {u"deploy"_s, u"1"_s}});
+    m_window->navigateTo(targetAt(u"globalScripts"_s, {}, {u"deploy"_s, u"1"_s}));
     QVERIFY(waitForIdle());
     QWidget *editor = m_window->focusWidget();
     QVERIFY(editor);
@@ -480,7 +480,7 @@ void tst_ContactSheet::showEditorVariants()
     QTest::keyClick(editor, Qt::Key_H, Qt::ControlModifier);
     look(u"script-replace"_s);
 
-    m_window->navigateTo({u"settings"_s, {}, {}});
+    m_window->navigateTo({PageId::Settings});
     QVERIFY(waitForIdle());
     Page *settings = m_window->pages()->current();
     settings->findChild<QAbstractButton *>(u"prunerEnabled"_s)->click();

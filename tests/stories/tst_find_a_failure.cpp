@@ -185,7 +185,7 @@ void tst_FindAFailure::fixScript()
 {
     auto *editor = m_person->see<ScriptEditor>("stepScript");
     QVERIFY(editor);
-    QCOMPARE(m_person->page()->location().page, u"steps"_s);
+    QCOMPARE(m_person->page()->location().page, PageId::Steps);
     QVERIFY(waitForIdle());
     QCOMPARE(editor->line(), 2);
     QVERIFY(editor->focusProxy()->hasFocus());

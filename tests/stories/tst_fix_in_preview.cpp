@@ -3,6 +3,7 @@
 // template with the debugger.
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
@@ -153,7 +154,7 @@ void tst_FixInPreview::savesTemplateAndReplyAsTest()
     m_channel = savePreviewChannel(engine(), document);
     m_person = std::make_unique<PreviewUser>(engine());
     PreviewSession &session = m_person->window()->pages()->context().previews.session(m_channel);
-    m_person->window()->navigateTo({u"steps"_s, m_channel, {u"2"_s, u"transformer"_s}});
+    m_person->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"2"_s, u"transformer"_s}));
     session.setSample({.connector = 2});
     QVERIFY(waitForIdle() && session.isFresh());
     QVERIFY(!m_person->find("preview.saveAsTest.tool")->isEnabled());
@@ -182,16 +183,16 @@ void tst_FixInPreview::stopsAtBreakpointInCodeTemplate()
     m_person = std::make_unique<PreviewUser>(engine());
     const auto pausedAt = [this] {
         const int line = m_person->editor()->overlay()->pausedLine();
-        return u"%1 %2"_s.arg(m_person->page()->location().page).arg(line);
+        return u"%1 %2"_s.arg(pageName(m_person->page()->location().page)).arg(line);
     };
-    m_person->window()->navigateTo({u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}});
+    m_person->window()->navigateTo(targetAt(u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}));
     VERIFY_CONTAINS(m_person->note(2), u"1944"_s);
     m_person->clickMargin(3);
     m_person->press(Qt::Key_End);
     m_person->type(u"\n// Unsaved."_s); // Moves the breakpoint down.
     QCOMPARE(m_person->editor()->overlay()->breakpoints(), std::set{4});
 
-    m_person->window()->navigateTo({u"steps"_s, m_channel, {u"0"_s, u"transformer"_s}});
+    m_person->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"0"_s, u"transformer"_s}));
     QVERIFY(waitForIdle());
     m_person->press(Qt::Key_F5);
     QCOMPARE(pausedAt(), u"codeTemplates 4"_s);

@@ -3,6 +3,7 @@
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/cut_texts.h"
+#include "tests/ui/targets.h"
 #include "ui/code/completion_popup.h"
 #include "ui/core/command_registry.h"
 #include "ui/messages/browser/messages_page.h"
@@ -45,7 +46,8 @@ class tst_LivePreview : public QObject
     void go(const QString &page, const QString &path)
     {
         const bool isShared = page == u"codeTemplates" || page == u"globalScripts";
-        m_person->window()->navigateTo({page, isShared ? QString() : m_channel, path.split(u'/')});
+        m_person->window()->navigateTo(
+            targetAt(page, isShared ? QString() : m_channel, path.split(u'/')));
         QVERIFY(waitForIdle());
     }
     void run(const char *command) { m_person->window()->registry()->run(QLatin1String(command)); }
@@ -300,7 +302,7 @@ private Q_SLOTS:
         m_person->window()->navigateTo(targetForMessage(m_channel, 1));
         QVERIFY(waitForIdle());
         QVERIFY(m_person->clickInErrors(u"step 1 'Use', line 2"_s));
-        QCOMPARE(m_person->page()->location().page, u"steps"_s);
+        QCOMPARE(m_person->page()->location().page, PageId::Steps);
         VERIFY_CONTAINS(m_person->note(2), u"Message 1 failed here: TypeError"_s);
         QCOMPARE(m_person->editor()->problems().size(), 1u);
     }
@@ -343,7 +345,7 @@ private Q_SLOTS:
 
         QVERIFY(m_person->openSection({u"Source"_s, u"Filter"_s}));
         QVERIFY(m_person->openSection({u"Source"_s, u"Transformer"_s}));
-        QCOMPARE(m_person->page()->location().subpath.last(), u"1"_s);
+        QCOMPARE(pathOf(m_person->page()->location()).last(), u"1"_s);
     }
 
     void referenceInsertsAndSettingsApply()

@@ -6,6 +6,7 @@
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/cut_texts.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/alerts/alerts_page.h"
 #include "ui/commands/channel_template.h"
@@ -149,8 +150,8 @@ private Q_SLOTS:
         deploy({.name = "Lab"});
         send(u"Lab"_s);
         open(u"view.dashboard"_s);
-        m_user->window()->navigateTo(
-            {u"messages"_s, u"Lab"_s, {u"filter"_s, u"-Sampleson"_s, u"message"_s, u"1"_s}});
+        m_user->window()->navigateTo(targetAt(
+            u"messages"_s, u"Lab"_s, {u"filter"_s, u"-Sampleson"_s, u"message"_s, u"1"_s}));
         QVERIFY(waitForIdle());
         QVERIFY(m_user->page()->location().toString().contains(u"Sampleson"));
         m_user.reset();
@@ -216,7 +217,7 @@ private Q_SLOTS:
                 .step = pause + "router.routeMessage('Billing', msg);"});
         send(u"ADT in"_s);
         open(u"view.dashboard"_s);
-        m_user->window()->navigateTo({u"messages"_s, u"Lab"_s, {}});
+        m_user->window()->navigateTo({PageId::Messages, u"Lab"_s});
         QVERIFY(waitForIdle());
         m_user->window()->registry()->run(u"messages.trace"_s);
         auto *view = m_user->see<QTreeWidget>("traceView");
@@ -233,7 +234,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(m_user->clickItem(view, m_user->row(view, u"Billing · Message 1"_s)));
         QVERIFY(showsFirstMessageOf(u"Billing"_s));
-        m_user->window()->navigateTo({u"trace"_s, u"Lab"_s, {u"9"_s}});
+        m_user->window()->navigateTo(targetAt(u"trace"_s, u"Lab"_s, {u"9"_s}));
         QVERIFY(m_user->see<QLabel>("traceNotice")->text().contains(u"no message 9"_s));
     }
 
@@ -268,7 +269,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 stopped"_s, pollTimeoutMs);
         QVERIFY(!m_user->find("tool.queue.retry")->isEnabled());
         QVERIFY(m_user->click("tool.queue.show"));
-        QVERIFY(m_user->page()->location().subpath.value(1).startsWith(u"status:Q"_s));
+        QVERIFY(pathOf(m_user->page()->location()).value(1).startsWith(u"status:Q"_s));
         m_user->window()->registry()->run(u"view.dashboard"_s);
         QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, u"Billing"_s)));
         QVERIFY(m_user->click("tool.queue.startOrStop"));
@@ -356,7 +357,7 @@ private:
     bool showsFirstMessageOf(const ChannelId &id) const
     {
         const NavigationTarget location = m_user->page()->location();
-        return location.isSamePage({u"messages"_s, id, {}})
+        return location.isSamePage({PageId::Messages, id})
             && location.toString().endsWith(u"/message/1"_s);
     }
     // Toggles the check box of a row with the keyboard.

@@ -3,6 +3,7 @@
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/command_registry.h"
@@ -50,7 +51,8 @@ class RevertAndSearchTest : public QObject
     }
     bool openStepAt(int line, int column)
     {
-        m_user->window()->navigateTo({u"steps"_s, id, {u"0"_s, u"transformer"_s, u"0"_s, u"1"_s}});
+        m_user->window()->navigateTo(
+            targetAt(u"steps"_s, id, {u"0"_s, u"transformer"_s, u"0"_s, u"1"_s}));
         if (!waitForIdle() || !focusedScriptEditor())
             return false;
         focusedScriptEditor()->goTo(line, column);
@@ -138,7 +140,7 @@ private Q_SLOTS:
     void restoresADeletedChannel()
     {
         QVERIFY(await(engine().channels().removeChannel(id)));
-        m_user->window()->navigateTo({u"history"_s, {}, {}});
+        m_user->window()->navigateTo({PageId::History});
         QVERIFY(m_user->choose("historySubject", u"One (deleted)"_s));
         QVERIFY(m_user->click("tool.history.revert") && waitForIdle());
         QCOMPARE(saved().value("name"), "One");
@@ -148,7 +150,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const QString script = folder.filePath(u"channels/one/source/transformer/count.js"_s);
-        m_user->window()->navigateTo({u"files"_s, {}, {}});
+        m_user->window()->navigateTo({PageId::Files});
         m_user->keepScreen("files-unlinked");
         qobject_cast<FilesPage *>(m_user->page())->link(folder.path());
         QVERIFY(m_user->see<QLabel>("filesSummary")->text().endsWith(u"are the same."));
@@ -193,7 +195,7 @@ private Q_SLOTS:
         const auto snapshot = [this] { return engine().channels().snapshots().front(); };
         require(engine().folder().link(folder.path()));
         require(engine().deployment().apply(ChannelAction::Deploy, id));
-        m_user->window()->navigateTo({u"files"_s, {}, {}});
+        m_user->window()->navigateTo({PageId::Files});
         QVERIFY(m_user->click("tool.files.trust") && m_user->clickLink(u"Trust"_s)
                 && waitForIdle());
 
@@ -269,7 +271,7 @@ private Q_SLOTS:
 
         QVERIFY(search(u"'a.l"_s) && waitForIdle());
         QVERIFY(press(Qt::Key_Return) && press(Qt::Key_Return));
-        QCOMPARE(m_user->page()->location().page, u"globalScripts"_s);
+        QCOMPARE(m_user->page()->location().page, PageId::GlobalScripts);
         QCOMPARE(focusedScriptEditor()->column(), 7);
     }
 
@@ -319,7 +321,7 @@ private Q_SLOTS:
         QVERIFY(openStepAt(2, 3) && press(Qt::Key_F12));
         QCOMPARE(focusedScriptEditor()->line(), 4);
         QVERIFY(openStepAt(3, 3) && press(Qt::Key_F12));
-        QCOMPARE(m_user->page()->location().subpath, {u"template-a"_s});
+        QCOMPARE(pathOf(m_user->page()->location()), {u"template-a"_s});
         QCOMPARE(focusedScriptEditor()->line(), 2);
         QVERIFY(press(Qt::Key_F12, Qt::ShiftModifier));
         QCOMPARE(hitLines().join(u'|'),

@@ -3,6 +3,7 @@
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/document/channel_documents.h"
@@ -45,13 +46,13 @@ class SeeEveryEditTest : public QObject
     }
     bool open(const QString &page, const QString &subpath, const QString &subject = id)
     {
-        m_user->window()->navigateTo({page, subject, subpath.split(u'/')});
+        m_user->window()->navigateTo(targetAt(page, subject, subpath.split(u'/')));
         return waitForIdle();
     }
     QString location() const
     {
         const NavigationTarget at = m_user->page()->location();
-        return at.page + u' ' + at.subpath.join(u'/');
+        return pageName(at.page) + u' ' + pathOf(at).join(u'/');
     }
     bool press(int key, Qt::KeyboardModifiers modifiers = {})
     {
@@ -217,9 +218,9 @@ private Q_SLOTS:
         QVERIFY(open(u"channel"_s, u"source"_s)
                 && m_user->choose("connectorType", u"HTTP Listener"_s));
         m_user->page()->goTo(
-            {u"channel"_s, id, {u"source"_s, u"pluginProperties/authentication"_s}});
+            targetAt(u"channel"_s, id, {u"source"_s, u"pluginProperties/authentication"_s}));
         QVERIFY(m_user->choose(authentication, u"Basic"_s));
-        m_user->page()->goTo({u"channel"_s, id, {u"source"_s, key}});
+        m_user->page()->goTo(targetAt(u"channel"_s, id, {u"source"_s, key}));
         QVERIFY(m_user->write(realm, u"Ward"_s));
         QVERIFY(m_user->choose(authentication, u"Digest"_s));
         QVERIFY(!writeProperties(document()->tree()).contains("Ward"));

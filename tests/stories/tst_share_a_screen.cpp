@@ -6,6 +6,7 @@
 #include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/admin/row_table.h"
 #include "ui/code/line_overlay.h"
@@ -201,9 +202,9 @@ class TestShareAScreen : public QObject
             (*m_window)->navigateTo(targetForComparison({id, 1}, {id, other}));
             look(u"compare-%1"_s.arg(other));
         }
-        (*m_window)->navigateTo({u"trace"_s, id, {u"2"_s}});
+        (*m_window)->navigateTo(targetAt(u"trace"_s, id, {u"2"_s}));
         look(u"trace"_s);
-        (*m_window)->navigateTo({u"tests"_s, id, {u"history"_s, u"check"_s}});
+        (*m_window)->navigateTo(targetAt(u"tests"_s, id, {u"history"_s, u"check"_s}));
         look(u"tests"_s);
         QVERIFY(m_window->open(u"broker"_s));
         auto *queue = m_window->find<RowTable>("brokerMessages");

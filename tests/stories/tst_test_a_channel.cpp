@@ -4,6 +4,7 @@
 #include "tests/stories/simulated_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/preview_channel.h"
+#include "tests/ui/targets.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_template.h"
 #include "ui/messages/browser/message_browser.h"
@@ -84,7 +85,7 @@ void tst_TestAChannel::cleanup()
 void tst_TestAChannel::breakTheStep()
 {
     m_user->window()->navigateTo(
-        {u"steps"_s, m_channel, {u"0"_s, u"transformer"_s, u"1"_s, u"2"_s}});
+        targetAt(u"steps"_s, m_channel, {u"0"_s, u"transformer"_s, u"1"_s, u"2"_s}));
     auto *editor = m_user->see<ScriptEditor>("stepScript");
     QVERIFY(editor);
     m_user->press(Qt::Key_End, Qt::ControlModifier);
@@ -162,7 +163,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     QVERIFY(m_user->clickLink(u"Delete"_s));
     QCOMPARE(summary(), u"2 passed, 1 failed"_s);
 
-    m_user->window()->navigateTo({u"tests"_s, {}, {}});
+    m_user->window()->navigateTo({PageId::Tests});
     QVERIFY(m_user->click("tool.tests.runAll"));
     QCOMPARE(summary(), u"2 passed, 1 failed"_s);
     m_user->keepScreen("tests-5-workspace");
@@ -170,7 +171,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
 
 void tst_TestAChannel::catchesARegressionInHistory()
 {
-    m_user->window()->navigateTo({u"channel"_s, m_channel, {}});
+    m_user->window()->navigateTo({PageId::Channel, m_channel});
     QVERIFY(m_user->openSection({u"Tests"_s}));
     QVERIFY(m_user->clickSegment("testsSwitch", u"Check against history"_s));
     QVERIFY(m_user->click("tool.tests.checkHistory"));
@@ -203,24 +204,24 @@ void tst_TestAChannel::usesEditedCodeTemplates()
 {
     QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({datesLibrary()}))
                 .ok());
-    m_user->window()->navigateTo({u"tests"_s, m_channel, {u"history"_s, u"check"_s}});
+    m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s, u"check"_s}));
     QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
 
-    m_user->window()->navigateTo({u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}});
+    m_user->window()->navigateTo(targetAt(u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}));
     QVERIFY(waitForIdle());
     m_user->type(u"if (typeof msg != 'undefined') throw 'edited'; "_s);
     QVERIFY(m_user->page()->isModified());
-    m_user->window()->navigateTo({u"tests"_s, m_channel, {u"history"_s}});
+    m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s}));
     QVERIFY2(barText("historyBar").contains(u"has changed"), qPrintable(barText("historyBar")));
     QVERIFY(m_user->clickLink(u"Check again"_s));
     QCOMPARE(barText("historyBar"), u"Differences in 5 of 5 messages."_s);
-    m_user->window()->navigateTo({u"tests"_s, m_channel, {u"saved"_s}});
+    m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"saved"_s}));
     QCOMPARE(summary(), u"0 passed, 3 failed"_s);
 }
 
 void tst_TestAChannel::dropsOutdatedResults()
 {
-    const NavigationTarget allTests{u"tests"_s, {}, {}};
+    const NavigationTarget allTests{PageId::Tests};
     m_user->window()->navigateTo(allTests);
     QVERIFY(m_user->click("tool.tests.runAll"));
     QCOMPARE(summary(), u"3 passed, 0 failed"_s);

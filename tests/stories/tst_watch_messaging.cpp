@@ -8,6 +8,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/admin/row_table.h"
 #include "ui/document/channel_edits.h"
@@ -113,7 +114,8 @@ private Q_SLOTS:
         QCOMPARE(queues->row(queues->index(0, 0)).cells.first(3),
                  QStringList({u"Outbound store"_s, u"local"_s, u"1"_s}));
         QVERIFY(window.clickLink(u"Outbound store"_s));
-        QCOMPARE(window->pages()->current()->location().subpath, QStringList{u"outbound"_s});
+        QCOMPARE(ui::test::pathOf(window->pages()->current()->location()),
+                 QStringList{u"outbound"_s});
     }
 
     // The UI may be on another machine, or run as another user.
@@ -179,7 +181,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(pathOf(window).endsWith(u"Accepted by the broker"_s),
                                  pollTimeoutMs);
         QVERIFY(clickStep(window, u"Broker"_s));
-        QCOMPARE(window.page()->location().page, u"broker"_s);
+        QCOMPARE(window.page()->location().page, PageId::Broker);
     }
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/literals.h"
+#include "tests/ui/targets.h"
 #include "ui/admin/admin_page.h"
 #include "ui/admin/feed.h"
 #include "ui/admin/form_dialog.h"
@@ -20,7 +21,7 @@ namespace millrace::ui::test {
 class AdminPageDriver
 {
 protected:
-    QString type() const { return m_page->location().page; }
+    QString type() const { return pageName(m_page->location().page); }
     // Each answer takes one pass, and no chain of requests is this long.
     static void settle()
     {
@@ -31,7 +32,7 @@ protected:
     }
     void show(const QString &tab)
     {
-        m_page->goTo({type(), {}, {tab}});
+        m_page->goTo(targetAt(type(), {}, {tab}));
         settle();
     }
     void poll()

@@ -6,6 +6,7 @@
 #include "tests/support/translation_file.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/bottom_panel.h"
@@ -208,7 +209,7 @@ void tst_German::mnemonicsDiffer()
     QFETCH(QString, language);
     QSettings().setValue(u"language"_s, language);
     open();
-    m_window->navigateTo({u"messages"_s, addChannel(), {}});
+    m_window->navigateTo({PageId::Messages, addChannel()});
     QStringList flaws;
     const auto check = [&flaws](const QString &menu, const QList<QAction *> &actions) {
         QHash<QChar, QString> used;
@@ -284,23 +285,23 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
     const QStringList parts = screen.split(QLatin1Char('/'));
     const QString page = parts.front();
     if (page == QLatin1String("panel")) {
-        m_window->navigateTo({u"dashboard"_s, {}, {id}});
+        m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
         m_window->registry()->run(u"view.panel."_s + parts[1]);
     } else if (page == QLatin1String("send")) {
-        m_window->navigateTo({u"dashboard"_s, {}, {id}});
+        m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
         m_window->registry()->run(u"channel.sendMessage"_s);
     } else if (page == QLatin1String("reprocess") || page == QLatin1String("compare")
                || page == QLatin1String("export") || page == QLatin1String("messages")) {
-        m_window->navigateTo({u"messages"_s, id, {}});
+        m_window->navigateTo({PageId::Messages, id});
         QVERIFY(waitForIdle());
-        QVERIFY(m_window->pages()->current()->location().subpath.contains(u"message"_s));
+        QVERIFY(pathOf(m_window->pages()->current()->location()).contains(u"message"_s));
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {
         const bool isOfChannel = QStringList{u"channel"_s, u"steps"_s, u"tests"_s,
                                              u"connectorText"_s, u"trace"_s}
                                      .contains(page);
-        m_window->navigateTo({page, isOfChannel ? id : QString(), parts.mid(1)});
+        m_window->navigateTo(targetAt(page, isOfChannel ? id : QString(), parts.mid(1)));
     }
     QCoreApplication::processEvents();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
@@ -64,8 +65,8 @@ public:
     {
         const bool isOfChannel = page == u"channel"_s || page == u"steps"_s
             || page == u"messages"_s;
-        m_window->navigateTo({page, isOfChannel ? m_id : QString(), subpath});
-        return millrace::test::waitForIdle() && this->page()->location().page == page;
+        m_window->navigateTo(targetAt(page, isOfChannel ? m_id : QString(), subpath));
+        return millrace::test::waitForIdle() && pageName(this->page()->location().page) == page;
     }
     bool run(const QString &command)
     {

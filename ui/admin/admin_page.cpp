@@ -17,12 +17,13 @@
 
 namespace millrace::ui {
 
-AdminPage::AdminPage(const QString &type, const QString &tabsName, QWidget *parent)
-    : Page(parent), m_type(type), m_timer(new QTimer(this)), m_bar(new MessageBar(this)),
+AdminPage::AdminPage(PageId page, const QString &tabsName, QWidget *parent)
+    : Page(parent), m_page(page), m_timer(new QTimer(this)), m_bar(new MessageBar(this)),
       m_problem(new ErrorLine(this)), m_tabBar(new QTabBar(this)), m_tabRow(new QHBoxLayout),
       m_commandRow(new QHBoxLayout), m_toolRows(new QStackedWidget(this)),
       m_bodies(new QStackedWidget(this))
 {
+    const QString type = pageName(page);
     setObjectName(type + u"Page"_s);
     m_bar->setObjectName(type + u"Bar"_s);
     m_problem->setObjectName(type + u"Problem"_s);
@@ -58,7 +59,7 @@ QToolButton *AdminPage::addButton(QBoxLayout *row, const QString &id, const QStr
                                   const QString &symbol)
 {
     auto *action = new QAction(icon(symbol), text, this);
-    action->setObjectName(m_type + u'.' + id);
+    action->setObjectName(pageName(m_page) + u'.' + id);
     addAction(action);
     auto *button = new QToolButton(this);
     button->setDefaultAction(action);
@@ -67,10 +68,10 @@ QToolButton *AdminPage::addButton(QBoxLayout *row, const QString &id, const QStr
     return button;
 }
 
-void AdminPage::addTab(const QString &id, const QString &title, AdminTab *tab)
+void AdminPage::addTab(AdminTabId id, const QString &title, AdminTab *tab)
 {
     m_tabs << tab;
-    m_tabBar->setTabData(m_tabBar->addTab(title), id);
+    m_tabBar->setTabData(m_tabBar->addTab(title), int(id));
     m_toolRows->addWidget(tab->tools());
     m_bodies->addWidget(tab);
     addActions(tab->actions());
@@ -130,13 +131,14 @@ void AdminPage::hideEvent(QHideEvent *event)
 
 NavigationTarget AdminPage::location() const
 {
-    return {m_type, {}, {m_tabBar->tabData(m_tabBar->currentIndex()).toString()}};
+    return {m_page, {}, TabPlace{AdminTabId(m_tabBar->tabData(m_tabBar->currentIndex()).toInt())}};
 }
 
 void AdminPage::goTo(const NavigationTarget &location)
 {
-    for (int index = 0; index < m_tabBar->count(); ++index) {
-        if (m_tabBar->tabData(index).toString() == location.subpath.value(0))
+    const auto *place = location.at<TabPlace>();
+    for (int index = 0; place && index < m_tabBar->count(); ++index) {
+        if (m_tabBar->tabData(index).toInt() == int(place->tab))
             m_tabBar->setCurrentIndex(index);
     }
 }

@@ -17,7 +17,7 @@ class Feed;
 class MessageBar;
 
 /// The base class of pages that administer a service in tabs, and poll it while they are visible.
-/// The subpath is the ID of the tab. UI thread only.
+/// UI thread only.
 class AdminPage : public Page
 {
     Q_OBJECT
@@ -27,9 +27,9 @@ public:
     void goTo(const NavigationTarget &location) override;
 
 protected:
-    /// `type` is the page type, which also begins the names of objects and commands. `tabsName` is
+    /// The name of `page` also begins the names of objects and commands. `tabsName` is
     /// the accessible name of the tab bar.
-    AdminPage(const QString &type, const QString &tabsName, QWidget *parent);
+    AdminPage(PageId page, const QString &tabsName, QWidget *parent);
 
     /// Returns the bar for questions, results and errors.
     MessageBar &bar() const { return *m_bar; }
@@ -37,10 +37,10 @@ protected:
     QBoxLayout *tabRow() const { return m_tabRow; }
     /// Returns the row of the current tab's buttons.
     QBoxLayout *commandRow() const { return m_commandRow; }
-    /// Adds the command "<type>.<id>" and a button for it at the end of `row`.
+    /// Adds the command "<page>.<id>" and a button for it at the end of `row`.
     QToolButton *addButton(QBoxLayout *row, const QString &id, const QString &text,
                            const QString &symbol);
-    void addTab(const QString &id, const QString &title, AdminTab *tab);
+    void addTab(AdminTabId id, const QString &title, AdminTab *tab);
     void setTabText(int index, const QString &text);
     /// Shows the first tab and follows `feed`, which must be a child. Call it after adding the
     /// tabs.
@@ -58,7 +58,7 @@ private:
     void showTab();
     void refresh();
 
-    const QString m_type;
+    const PageId m_page;
     Feed *m_feed = nullptr;
     QTimer *m_timer;
     MessageBar *m_bar;

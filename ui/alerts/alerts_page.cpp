@@ -135,12 +135,12 @@ void AlertsPage::makeList()
 NavigationTarget AlertsPage::location() const
 {
     const QString id = selectedId();
-    return {u"alerts"_s, {}, id.isEmpty() ? QStringList() : QStringList{id}};
+    return {PageId::Alerts, {}, id.isEmpty() ? Place() : ItemPlace{id}};
 }
 
 void AlertsPage::goTo(const NavigationTarget &location)
 {
-    showAlerts(location.subpath.value(0));
+    showAlerts(location.item());
     readCounts();
 }
 

@@ -16,7 +16,7 @@ class AlertForm;
 class ChannelList;
 class MessageBar;
 
-/// The page "alerts", which lists and edits the workspace's alerts. Its subpath is an alert's ID.
+/// The page "alerts", which lists and edits the workspace's alerts.
 ///
 /// Edits can be undone and take effect when saved. If saving fails, the error appears in the page's
 /// message bar and the edits are kept. UI thread only.

@@ -145,7 +145,7 @@ void As4Example::open()
     m_steps.push_back([this, isNew] {
         m_steps.clear(); // The user can cancel a review, and then nothing follows.
         deploy([this, isNew] {
-            Q_EMIT navigationRequested({u"as4"_s, {}, {u"transfers"_s}});
+            Q_EMIT navigationRequested({PageId::As4, {}, TabPlace{AdminTabId::Transfers}});
             showNotice();
             if (isNew)
                 sendFile();

@@ -12,7 +12,7 @@ namespace millrace::ui {
 
 As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
                  const ChannelList &channels, QWidget *parent)
-    : AdminPage(u"as4"_s, tr("Parts of the AS4 page"), parent)
+    : AdminPage(PageId::As4, tr("Parts of the AS4 page"), parent)
 {
     auto *feed = new As4Feed(service, this);
     const As4Context context{service, workspace, channels, *feed, bar()};
@@ -30,17 +30,17 @@ As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
     });
     m_transfers = new TransfersTab(context, this);
     connect(m_transfers, &TransfersTab::navigationRequested, this, &Page::navigationRequested);
-    addTab(u"transfers"_s, tr("Transfers"), m_transfers);
-    addTab(u"policies"_s, tr("Conformance policies"), new PoliciesTab(context, this));
-    addTab(u"profiles"_s, tr("Exchange profiles"), new ProfilesTab(context, this));
+    addTab(AdminTabId::Transfers, tr("Transfers"), m_transfers);
+    addTab(AdminTabId::Policies, tr("Conformance policies"), new PoliciesTab(context, this));
+    addTab(AdminTabId::Profiles, tr("Exchange profiles"), new ProfilesTab(context, this));
     follow(feed);
 }
 
 void As4Page::goTo(const NavigationTarget &location)
 {
     AdminPage::goTo(location);
-    if (const as4::TransferId transfer = location.subpath.value(1).toLongLong(); transfer > 0)
-        m_transfers->select(transfer);
+    if (const auto *place = location.at<TabPlace>(); place && place->transfer > 0)
+        m_transfers->select(place->transfer);
 }
 
 QString As4Page::title() const

@@ -13,8 +13,7 @@ namespace millrace::ui {
 class ChannelList;
 class TransfersTab;
 
-/// The page "as4", which shows AS4 transfers and edits the configuration. Its subpath is the tab:
-/// transfers, policies or profiles. The ID of a transfer to select may follow. UI thread only.
+/// The page "as4", which shows AS4 transfers and edits the configuration. UI thread only.
 class As4Page : public AdminPage
 {
     Q_OBJECT

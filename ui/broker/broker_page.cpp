@@ -34,17 +34,17 @@ QString withCount(const QString &title, qint64 count)
 } // namespace
 
 BrokerPage::BrokerPage(BrokerService &broker, PublisherService &publisher, QWidget *parent)
-    : AdminPage(u"broker"_s, tr("Parts of the Broker page"), parent), m_broker(broker),
+    : AdminPage(PageId::Broker, tr("Parts of the Broker page"), parent), m_broker(broker),
       m_publisher(publisher), m_feed(new BrokerFeed(broker, publisher, this))
 {
     addControls();
-    addTab(u"destinations"_s, tr("Destinations"), new DestinationsTab(context(), this));
-    addTab(u"dead"_s, tr("Dead messages"), new DeadMessagesTab(context(), this));
-    addTab(u"clients"_s, tr("Clients"), new ClientsTab(context(), this));
-    addTab(u"deliveries"_s, tr("Deliveries"), new DeliveriesTab(context(), this));
-    addTab(u"types"_s, tr("Document types"), new DocumentTypesTab(context(), this));
-    addTab(u"outbound"_s, tr("Outbound store"), new OutboundTab(context(), this));
-    addTab(u"audit"_s, tr("Audit log"), new AuditTab(context(), this));
+    addTab(AdminTabId::Destinations, tr("Destinations"), new DestinationsTab(context(), this));
+    addTab(AdminTabId::DeadMessages, tr("Dead messages"), new DeadMessagesTab(context(), this));
+    addTab(AdminTabId::Clients, tr("Clients"), new ClientsTab(context(), this));
+    addTab(AdminTabId::Deliveries, tr("Deliveries"), new DeliveriesTab(context(), this));
+    addTab(AdminTabId::DocumentTypes, tr("Document types"), new DocumentTypesTab(context(), this));
+    addTab(AdminTabId::OutboundStore, tr("Outbound store"), new OutboundTab(context(), this));
+    addTab(AdminTabId::AuditLog, tr("Audit log"), new AuditTab(context(), this));
     follow(m_feed);
 }
 

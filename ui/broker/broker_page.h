@@ -19,8 +19,7 @@ struct BrokerContext;
 /// The page "broker", which administers the embedded broker and the publisher. It polls them while
 /// it is visible, which does not start the broker.
 ///
-/// Its subpath is the tab: destinations, dead, clients, deliveries, types, outbound or audit. UI
-/// thread only.
+/// UI thread only.
 class BrokerPage : public AdminPage
 {
     Q_OBJECT

@@ -158,7 +158,7 @@ void ChannelHeader::showName()
     const std::vector<OutlineRow> rows = outlineRows(m_channel.config(), {});
     QStringList section;
     for (const size_t at : outlinePath(rows, m_page.location())) {
-        if (rows[at].depth == 1 && rows[at].target.page == u"channel")
+        if (rows[at].depth == 1 && rows[at].target.page == PageId::Channel)
             section.clear(); // A destination's label says what it is.
         section << u"› "_s + rows[at].text;
     }

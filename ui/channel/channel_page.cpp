@@ -38,11 +38,6 @@ namespace millrace::ui {
 
 namespace {
 
-const QString summaryView = u"summary"_s;
-const QString sourceView = u"source"_s;
-const QString destinationsView = u"destinations"_s;
-const QString scriptsView = u"scripts"_s;
-
 // Qt appends new widgets to the end of the window's tab order. Moves those in `made` to follow
 // `container`, which does not take the focus itself.
 void insertIntoTabOrder(QWidget *container, QWidget *made)
@@ -64,17 +59,12 @@ void insertIntoTabOrder(QWidget *container, QWidget *made)
     container->setFocusPolicy(Qt::NoFocus);
 }
 
-bool isViewName(const QString &name)
-{
-    return QStringList{summaryView, sourceView, destinationsView, scriptsView}.contains(name);
-}
-
 } // namespace
 
 ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                          ConfigurationService &configurationService, ChannelList &channels,
                          ProblemList &problems, const PathMappings &pathMappings,
-                         const QString &view, QWidget *parent)
+                         const Place &place, QWidget *parent)
     : Page(parent), m_document(std::move(document)), m_messageService(messageService),
       m_configurationService(configurationService), m_channels(channels), m_problems(problems),
       m_pathMappings(pathMappings), m_types(authoring::connectorTypes()),
@@ -90,7 +80,7 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageServi
     addDestinationCommands();
     addFileCommands();
     connectParts();
-    showView(isViewName(view) ? view : destinationsView);
+    showView(viewOf(place).value_or(View::Destinations));
     syncWithDocument();
 }
 
@@ -132,13 +122,22 @@ ChannelPage::~ChannelPage()
     delete m_views; // Destroy the editors before their document.
 }
 
-QWidget *ChannelPage::makeView(const QString &name)
+std::optional<ChannelPage::View> ChannelPage::viewOf(const Place &place)
 {
-    if (name == summaryView)
+    if (const auto *settings = std::get_if<ConnectorPlace>(&place))
+        return settings->connector == sourceMetaDataId ? View::Source : View::Destinations;
+    if (std::holds_alternative<SummaryPlace>(place))
+        return View::Summary;
+    return std::holds_alternative<ScriptPlace>(place) ? std::optional(View::Scripts) : std::nullopt;
+}
+
+QWidget *ChannelPage::makeView(View name)
+{
+    if (name == View::Summary)
         return makeSummary();
-    if (name == sourceView)
+    if (name == View::Source)
         return makeSource();
-    return name == destinationsView ? makeDestinations() : makeScripts();
+    return name == View::Destinations ? makeDestinations() : makeScripts();
 }
 
 QWidget *ChannelPage::makeSummary()
@@ -146,8 +145,8 @@ QWidget *ChannelPage::makeSummary()
     m_summary = new SummaryView(*m_document, m_messageService, m_configurationService, m_channels);
     connect(m_summary->storage(), &StorageView::sentenceChanged, this, &Page::statusTextChanged);
     connect(
-        m_summary->storage(), &StorageView::subpathRequested, this,
-        [this](const QStringList &subpath) { goTo({u"channel"_s, m_document->id(), subpath}); });
+        m_summary->storage(), &StorageView::settingRequested, this,
+        [this](const ConnectorPlace &place) { goTo({PageId::Channel, m_document->id(), place}); });
     return m_summary;
 }
 
@@ -207,16 +206,14 @@ void ChannelPage::enablePreview(Previews &previews)
 void ChannelPage::connectTextPage(ConnectorPane *pane)
 {
     connect(pane, &ConnectorPane::textPageRequested, this, [this, pane](const QByteArray &key) {
-        Q_EMIT navigationRequested({u"connectorText"_s,
-                                    m_document->id(),
-                                    {QString::number(pane->connector()), QString::fromUtf8(key)}});
+        Q_EMIT navigationRequested(
+            {PageId::ConnectorText, m_document->id(), ConnectorPlace{pane->connector(), key}});
     });
 }
 
-void ChannelPage::openSteps(MetaDataId connector, StepsPart part)
+void ChannelPage::openSteps(MetaDataId connector, StepPart part)
 {
-    Q_EMIT navigationRequested(
-        {u"steps"_s, m_document->id(), {QString::number(connector), stepsPartName(part)}});
+    Q_EMIT navigationRequested({PageId::Steps, m_document->id(), StepPlace{connector, part}});
 }
 
 // The table is created on first use and has the shortcuts, so the menus get commands of their own.
@@ -225,7 +222,7 @@ void ChannelPage::addDestinationCommands()
     auto *add = new QAction(icon(u"plus"_s), tr("Add destination…"), this);
     add->setObjectName(u"page.addDestination"_s);
     connect(add, &QAction::triggered, this, [this] {
-        showView(destinationsView);
+        showView(View::Destinations);
         m_destinations->chooseNewDestination();
     });
     addAction(add);
@@ -235,7 +232,7 @@ void ChannelPage::addDestinationCommands()
             action->setIcon(icon(command.iconName));
         action->setObjectName(u"page."_s + command.name);
         connect(action, &QAction::triggered, this, [this, at = m_destinationCommands.size()] {
-            showView(destinationsView);
+            showView(View::Destinations);
             m_destinations->commands()[at]->trigger();
         });
         m_destinationCommands += action;
@@ -271,9 +268,9 @@ void ChannelPage::addFileCommands()
 
 const ConnectorConfig *ChannelPage::shownConnector() const
 {
-    if (m_view == sourceView)
+    if (m_view == View::Source)
         return &m_document->channel().source;
-    return m_view == destinationsView && m_destinations
+    return m_view == View::Destinations && m_destinations
         ? m_document->channel().connector(m_destinations->current())
         : nullptr;
 }
@@ -337,7 +334,7 @@ void ChannelPage::enableDestinationCommands()
     }
 }
 
-void ChannelPage::showView(const QString &name)
+void ChannelPage::showView(View name)
 {
     if (name == m_view)
         return;
@@ -387,23 +384,22 @@ void ChannelPage::showProblems()
 
 NavigationTarget ChannelPage::location() const
 {
-    NavigationTarget location{u"channel"_s, m_document->id(), {m_view}};
-    if (m_view == destinationsView && m_destinations->current() >= 0) {
-        location.subpath += QString::number(m_destinations->current());
-        if (const QByteArray key = m_destinations->pane()->currentKey(); !key.isEmpty())
-            location.subpath += QString::fromUtf8(key);
-    } else if (m_view == scriptsView) {
-        location.subpath += m_scripts->subpath();
-    } else if (m_view == sourceView && !m_source->currentKey().isEmpty()) {
-        location.subpath += QString::fromUtf8(m_source->currentKey());
-    }
-    return location;
+    Place place = SummaryPlace();
+    if (m_view == View::Destinations && m_destinations->current() >= 0)
+        place = ConnectorPlace{m_destinations->current(), m_destinations->pane()->currentKey()};
+    else if (m_view == View::Destinations)
+        place = ConnectorPlace();
+    else if (m_view == View::Source)
+        place = ConnectorPlace{sourceMetaDataId, m_source->currentKey()};
+    else if (m_view == View::Scripts)
+        place = m_scripts->place();
+    return {PageId::Channel, m_document->id(), place};
 }
 
 void ChannelPage::goTo(const NavigationTarget &location)
 {
-    if (isViewName(location.subpath.value(0))) {
-        showView(location.subpath.front());
+    if (const std::optional<View> view = viewOf(location.place)) {
+        showView(*view);
         goToItem(location);
     }
     focusPart();
@@ -426,18 +422,17 @@ void ChannelPage::focusPart()
 
 void ChannelPage::goToItem(const NavigationTarget &location)
 {
-    const QString name = location.subpath.front();
-    if (name == summaryView && location.subpath.size() > 1) {
-        m_summary->goTo(location.subpath[1]);
-    } else if (name == scriptsView && location.subpath.size() > 1) {
-        m_scripts->goTo(location.subpath.mid(1));
-    } else if (name == sourceView && location.subpath.size() > 1) {
-        m_source->goTo(location.subpath[1].toUtf8());
-    } else if (name == destinationsView && location.subpath.size() > 1) {
-        m_destinations->select(location.subpath[1].toInt());
-        if (location.subpath.size() > 2)
-            m_destinations->pane()->goTo(location.subpath[2].toUtf8());
-    }
+    if (const auto *summary = location.at<SummaryPlace>(); summary && !summary->item.isEmpty())
+        m_summary->goTo(summary->item);
+    if (const auto *script = location.at<ScriptPlace>())
+        m_scripts->goTo(*script);
+    const auto *settings = location.at<ConnectorPlace>();
+    if (!settings || !settings->connector)
+        return;
+    if (m_view == View::Destinations)
+        m_destinations->select(*settings->connector);
+    if (!settings->key.isEmpty())
+        (m_view == View::Source ? m_source : m_destinations->pane())->goTo(settings->key);
 }
 
 QString ChannelPage::title() const
@@ -452,13 +447,13 @@ QString ChannelPage::iconName() const
 
 QString ChannelPage::statusText() const
 {
-    if (m_view == scriptsView)
+    if (m_view == View::Scripts)
         return m_scripts->statusText();
-    if (m_view == summaryView)
+    if (m_view == View::Summary)
         return tr("Storage: %1").arg(m_summary->storage()->sentence());
-    return m_view == sourceView      ? m_source->statusText()
-        : m_view == destinationsView ? m_destinations->pane()->statusText()
-                                     : QString();
+    return m_view == View::Source      ? m_source->statusText()
+        : m_view == View::Destinations ? m_destinations->pane()->statusText()
+                                       : QString();
 }
 
 QString ChannelPage::helpKeyword() const

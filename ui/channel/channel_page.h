@@ -24,24 +24,20 @@ class MessageBar;
 class Previews;
 class ProblemList;
 class SummaryView;
-enum class StepsPart;
 
 /// The page that edits a channel's summary, source, destinations and scripts. It shows one of these
 /// views at a time, and creates each on first use so that it opens quickly. Save errors appear in a
 /// message bar. UI thread only.
-///
-/// Navigation paths are {"summary", item}, {"source", key}, {"destinations", metaDataId, key} and
-/// {"scripts", ...}, where `key` is a property key.
 class ChannelPage : public Page
 {
     Q_OBJECT
 
 public:
-    /// Opens on `view`, or on the destinations if it is empty. The services, `channels` and
-    /// `problems` must outlive this object.
+    /// Opens on the view that has `place`, or else on the destinations. The services, `channels`
+    /// and `problems` must outlive this object.
     ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                 ConfigurationService &configurationService, ChannelList &channels,
-                ProblemList &problems, const PathMappings &pathMappings, const QString &view = {},
+                ProblemList &problems, const PathMappings &pathMappings, const Place &place = {},
                 QWidget *parent = nullptr);
     ~ChannelPage() override;
 
@@ -63,19 +59,22 @@ public:
     void exportConnector(const QString &fileName);
 
 private:
+    enum class View { Summary, Source, Destinations, Scripts };
+
+    static std::optional<View> viewOf(const Place &place);
     void connectParts();
-    QWidget *makeView(const QString &name);
+    QWidget *makeView(View name);
     QWidget *makeSummary();
     QWidget *makeSource();
     QWidget *makeDestinations();
     QWidget *makeScripts();
-    void openSteps(MetaDataId connector, StepsPart part);
+    void openSteps(MetaDataId connector, StepPart part);
     void connectTextPage(ConnectorPane *pane);
     void addDestinationCommands();
     void addFileCommands();
     const ConnectorConfig *shownConnector() const; ///< Null if the view shows none.
     void enableDestinationCommands();
-    void showView(const QString &name);
+    void showView(View name);
     void syncWithDocument();
     void showProblems();
     void goToItem(const NavigationTarget &location);
@@ -91,8 +90,8 @@ private:
     QString m_title;
     MessageBar *m_bar;
     QStackedWidget *m_views;
-    QString m_view; ///< The name of the current view.
-    std::map<QString, QWidget *> m_made; ///< The views created so far, by name.
+    std::optional<View> m_view; ///< The current view.
+    std::map<View, QWidget *> m_made; ///< The views created so far.
     SummaryView *m_summary = nullptr;
     ConnectorPane *m_source = nullptr;
     DestinationsView *m_destinations = nullptr;

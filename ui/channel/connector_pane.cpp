@@ -61,16 +61,6 @@ PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
 
 } // namespace
 
-QString stepsPartName(StepsPart part)
-{
-    switch (part) {
-    case StepsPart::Filter: return u"filter"_s;
-    case StepsPart::Transformer: return u"transformer"_s;
-    case StepsPart::Response: return u"response"_s;
-    }
-    return {};
-}
-
 ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTypeInfo> types,
                              const ChannelList &channels, QWidget *parent)
     : QWidget(parent), m_document(document), m_channels(channels), m_types(std::move(types)),

@@ -26,11 +26,6 @@ class PropertyForm;
 class RawSettingsView;
 struct FormGroup;
 
-/// The step editors of a connector.
-enum class StepsPart { Filter, Transformer, Response };
-/// Returns the name of `part` in navigation targets.
-QString stepsPartName(StepsPart part);
-
 /// Edits one connector: its type, a form generated from the type's property specs, and help for the
 /// current field. For the source it adds the inbound data type and batch settings. Problems appear
 /// at their fields, and an unsupported type shows its raw settings in place of the form.

@@ -64,25 +64,25 @@ ConnectorTextPage::~ConnectorTextPage()
 
 NavigationTarget ConnectorTextPage::location() const
 {
-    return {u"connectorText"_s,
-            m_document->id(),
-            {QString::number(m_connector), QString::fromUtf8(m_key)}};
+    return {PageId::ConnectorText, m_document->id(), ConnectorPlace{m_connector, m_key}};
 }
 
 void ConnectorTextPage::goTo(const NavigationTarget &location)
 {
-    const MetaDataId connector = location.subpath.value(0).toInt();
+    const ConnectorPlace place = location.at<ConnectorPlace>() ? *location.at<ConnectorPlace>()
+                                                               : ConnectorPlace{m_connector, m_key};
+    const MetaDataId connector = place.connector.value_or(sourceMetaDataId);
     if (std::exchange(m_connector, connector) != connector)
         delete std::exchange(m_field, nullptr);
-    m_key = location.subpath.value(1).toUtf8();
+    m_key = place.key;
     refresh();
     Q_EMIT moved();
     if (!m_field)
         return;
     m_field->editor()->setFocus();
     auto *editor = qobject_cast<ScriptEditor *>(m_field->editor());
-    if (const int line = location.subpath.value(2).toInt(); editor && line > 0)
-        editor->goTo(line);
+    if (editor && place.line > 0)
+        editor->goTo(place.line);
 }
 
 QString ConnectorTextPage::title() const

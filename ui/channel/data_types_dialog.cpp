@@ -137,12 +137,12 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
     Q_ASSERT(done.ok());
 }
 
-QString DataTypesDialog::typeName(const DataTypeSlot &subpath) const
+QString DataTypesDialog::typeName(const DataTypeSlot &slot) const
 {
-    const ConnectorConfig *connector = m_document.channel().connector(subpath.connector);
+    const ConnectorConfig *connector = m_document.channel().connector(slot.connector);
     if (!connector)
         return {};
-    switch (subpath.part) {
+    switch (slot.part) {
     case Part::In: return connector->transformer.inbound.name;
     case Part::Out: return connector->transformer.outbound.name;
     case Part::ResponseIn:
@@ -219,15 +219,15 @@ void DataTypesDialog::syncWithDocument()
 // Batch and acknowledgment properties apply only to inbound messages, and validation only to
 // responses.
 std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type,
-                                                    const DataTypeSlot &subpath) const
+                                                    const DataTypeSlot &slot) const
 {
-    const bool isIncoming = subpath.connector == sourceMetaDataId && subpath.part == Part::In;
+    const bool isIncoming = slot.connector == sourceMetaDataId && slot.part == Part::In;
     std::vector<PropertySpec> specs;
     for (const PropertySpec &spec : type.properties) {
         const bool isOfIncoming = spec.key.startsWith("batchProperties/")
             || spec.key.startsWith("responseGenerationProperties/");
         const bool isOfResponse = spec.key.startsWith("responseValidationProperties/");
-        if ((isOfIncoming && !isIncoming) || (isOfResponse && subpath.part != Part::ResponseIn))
+        if ((isOfIncoming && !isIncoming) || (isOfResponse && slot.part != Part::ResponseIn))
             continue;
         specs.push_back(spec);
     }

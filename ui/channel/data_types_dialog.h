@@ -67,9 +67,9 @@ private:
     void fill();
     void syncWithDocument();
     void showTypeSlot();
-    QString typeName(const DataTypeSlot &subpath) const;
+    QString typeName(const DataTypeSlot &slot) const;
     std::vector<PropertySpec> relevant(const DataTypeDescription &type,
-                                       const DataTypeSlot &subpath) const;
+                                       const DataTypeSlot &slot) const;
 
     ChannelDocument &m_document;
     std::vector<DataTypeDescription> m_types;

@@ -79,9 +79,9 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
             &DestinationsView::currentRowChanged);
     connect(m_table, &DestinationTable::moveRequested, this, &DestinationsView::moveRow);
     connect(m_table, &DestinationTable::linkActivated, this, [this](const QModelIndex &index) {
-        const StepsPart part = index.column() == DestinationTableModel::Filter ? StepsPart::Filter
-            : index.column() == DestinationTableModel::Transformer ? StepsPart::Transformer
-                                                                   : StepsPart::Response;
+        const StepPart part = index.column() == DestinationTableModel::Filter ? StepPart::Filter
+            : index.column() == DestinationTableModel::Transformer ? StepPart::Transformer
+                                                                   : StepPart::ResponseTransformer;
         Q_EMIT stepsRequested(m_model->idAt(index.row()), part);
     });
     connect(m_model, &QAbstractItemModel::rowsInserted, this,

@@ -61,7 +61,7 @@ public:
 
 Q_SIGNALS:
     void currentChanged(millrace::MetaDataId id);
-    void stepsRequested(millrace::MetaDataId id, millrace::ui::StepsPart part);
+    void stepsRequested(millrace::MetaDataId id, millrace::ui::StepPart part);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

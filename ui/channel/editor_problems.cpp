@@ -25,9 +25,7 @@ std::map<MetaDataId, int> EditorProblems::errorsByConnector() const
 
 NavigationTarget targetForConnector(const ChannelId &channel, MetaDataId connector)
 {
-    if (connector == sourceMetaDataId)
-        return {u"channel"_s, channel, {u"source"_s}};
-    return {u"channel"_s, channel, {u"destinations"_s, QString::number(connector)}};
+    return {PageId::Channel, channel, ConnectorPlace{connector}};
 }
 
 EditorProblems editorProblems(const ChannelConfig &channel, const ProblemList &problems)
@@ -56,7 +54,7 @@ EditorProblems editorProblems(const ChannelConfig &channel, const ProblemList &p
     checkFields(channel.source);
     for (const ConnectorConfig &destination : channel.destinations)
         checkFields(destination);
-    const NavigationTarget summary{u"channel"_s, channel.id, {u"summary"_s}};
+    const NavigationTarget summary{PageId::Channel, channel.id, SummaryPlace()};
     found.entries.insert(found.entries.end(), size_t(SummaryView::problemCount(channel)),
                          {summary});
 
@@ -69,7 +67,7 @@ EditorProblems editorProblems(const ChannelConfig &channel, const ProblemList &p
         if (isCounted)
             continue;
         const NavigationTarget target = ProblemList::targetFor(channel.id, problem);
-        const bool isOnSummary = target.subpath.front() == summary.subpath.front();
+        const bool isOnSummary = target.at<SummaryPlace>();
         found.entries.push_back(
             {target, problem.severity, isOnSummary ? std::nullopt : at.connector});
     }

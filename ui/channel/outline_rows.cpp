@@ -18,24 +18,41 @@ void addStepRows(std::vector<OutlineRow> &rows, const ChannelId &channel,
                  const ConnectorConfig &connector)
 {
     const int depth = rows.back().depth + 1;
-    const auto add = [&](const QString &text, StepsPart part, size_t count) {
-        const QStringList path{QString::number(connector.metaDataId), stepsPartName(part)};
-        rows.push_back({text, {u"steps"_s, channel, path}, depth, countDetail(count)});
+    const auto add = [&](const QString &text, StepPart part, size_t count) {
+        const StepPlace place{connector.metaDataId, part};
+        rows.push_back({text, {PageId::Steps, channel, place}, depth, countDetail(count)});
     };
-    add(ChannelOutline::tr("Filter"), StepsPart::Filter, connector.filter.rules.size());
-    add(ChannelOutline::tr("Transformer"), StepsPart::Transformer,
+    add(ChannelOutline::tr("Filter"), StepPart::Filter, connector.filter.rules.size());
+    add(ChannelOutline::tr("Transformer"), StepPart::Transformer,
         connector.transformer.steps.size());
     if (!connector.isSource())
-        add(ChannelOutline::tr("Response"), StepsPart::Response,
+        add(ChannelOutline::tr("Response"), StepPart::ResponseTransformer,
             connector.responseTransformer ? connector.responseTransformer->steps.size() : 0);
+}
+
+// Both targets are on the same page.
+bool sectionContains(const NavigationTarget &section, const NavigationTarget &target)
+{
+    if (section.at<std::monostate>())
+        return true;
+    if (section.place.index() != target.place.index())
+        return false;
+    if (const auto *steps = section.at<StepPlace>())
+        return steps->isSameList(*target.at<StepPlace>());
+    const auto *settings = section.at<ConnectorPlace>();
+    if (!settings)
+        return true;
+    const std::optional<MetaDataId> connector = target.at<ConnectorPlace>()->connector;
+    return settings->connector ? settings->connector == connector : connector != sourceMetaDataId;
 }
 
 } // namespace
 
 bool isChannelSection(const NavigationTarget &target)
 {
-    static const QStringList pages{u"channel"_s, u"steps"_s, u"connectorText"_s, u"messages"_s,
-                                   u"trace"_s,   u"tests"_s, u"history"_s};
+    using enum PageId;
+    static const QList<PageId> pages{Channel, Steps, ConnectorText, Messages,
+                                     Trace,   Tests, History};
     return !target.subject.isEmpty() && pages.contains(target.page);
 }
 
@@ -43,12 +60,12 @@ std::vector<OutlineRow> outlineRows(const ChannelConfig &channel, const EditorPr
 {
     const ChannelId &id = channel.id;
     std::vector<OutlineRow> rows{
-        {ChannelOutline::tr("Summary"), {u"channel"_s, id, {u"summary"_s}}},
+        {ChannelOutline::tr("Summary"), {PageId::Channel, id, SummaryPlace()}},
         {ChannelOutline::tr("Source"), targetForConnector(id, sourceMetaDataId), 0,
          channel.source.transportName}};
     addStepRows(rows, id, channel.source);
     rows.push_back({ChannelOutline::tr("Destinations"),
-                    {u"channel"_s, id, {u"destinations"_s}},
+                    {PageId::Channel, id, ConnectorPlace()},
                     0,
                     countDetail(channel.destinations.size())});
     for (const ConnectorConfig &destination : channel.destinations) {
@@ -58,10 +75,10 @@ std::vector<OutlineRow> outlineRows(const ChannelConfig &channel, const EditorPr
                         destination.enabled});
         addStepRows(rows, id, destination);
     }
-    rows.push_back({ChannelOutline::tr("Scripts"), {u"channel"_s, id, {u"scripts"_s}}});
-    rows.push_back({ChannelOutline::tr("Messages"), {u"messages"_s, id, {}}});
-    rows.push_back({ChannelOutline::tr("Tests"), {u"tests"_s, id, {}}});
-    rows.push_back({ChannelOutline::tr("Revisions"), {u"history"_s, id, {}}});
+    rows.push_back({ChannelOutline::tr("Scripts"), {PageId::Channel, id, ScriptPlace()}});
+    rows.push_back({ChannelOutline::tr("Messages"), {PageId::Messages, id}});
+    rows.push_back({ChannelOutline::tr("Tests"), {PageId::Tests, id}});
+    rows.push_back({ChannelOutline::tr("Revisions"), {PageId::History, id}});
     for (const EditorProblems::Entry &problem : problems.entries) {
         for (const size_t at : outlinePath(rows, problem.target))
             ++(problem.severity == ProblemSeverity::Error ? rows[at].errors : rows[at].warnings);
@@ -71,17 +88,20 @@ std::vector<OutlineRow> outlineRows(const ChannelConfig &channel, const EditorPr
 
 std::vector<size_t> outlinePath(const std::vector<OutlineRow> &rows, NavigationTarget target)
 {
-    if (target.page == u"connectorText")
-        target = targetForConnector(target.subject, target.subpath.value(0).toInt());
-    else if (target.page == u"trace")
-        target.page = u"messages"_s;
+    if (target.page == PageId::ConnectorText)
+        target = targetForConnector(
+            target.subject,
+            target.at<ConnectorPlace>()
+                ? target.at<ConnectorPlace>()->connector.value_or(sourceMetaDataId)
+                : sourceMetaDataId);
+    else if (target.page == PageId::Trace)
+        target.page = PageId::Messages;
     // A row that matches follows any less specific one that does.
     std::vector<size_t> path;
     for (size_t at = rows.size(); at-- > 0;) {
         const NavigationTarget &own = rows[at].target;
-        const bool isOnPath = path.empty()
-            ? own.isSamePage(target) && target.subpath.mid(0, own.subpath.size()) == own.subpath
-            : rows[at].depth < rows[path.front()].depth;
+        const bool isOnPath = path.empty() ? own.isSamePage(target) && sectionContains(own, target)
+                                           : rows[at].depth < rows[path.front()].depth;
         if (isOnPath)
             path.insert(path.begin(), at);
     }

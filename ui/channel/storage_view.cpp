@@ -206,7 +206,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     m_slider->setAccessibleName(tr("Message storage"));
     m_bar->setObjectName(u"storageBar"_s);
     m_bar->setDismissable(false);
-    m_bar->hide();
+    m_bar->setRole(MessageBar::Role::Content);
     m_total->setFont(semibold(font()));
     auto *layout = new QVBoxLayout(this);
     const int edge = scaled(16, this);
@@ -402,14 +402,14 @@ void StorageView::showConflicts()
     }
     const QString mode = StorageTableModel::modeTitle(channel.storageMode);
     QStringList who;
-    QStringList subpath;
+    ConnectorPlace place;
     QString linkText;
     const bool isSource = m_model->index(int(StorageRow::SourceQueue), 0)
                               .data(StorageTableModel::ConflictRole)
                               .toBool();
     if (isSource) {
         who += tr("The source queue is on.");
-        subpath = QStringList{u"source"_s, u"sourceConnectorProperties/respondAfterProcessing"_s};
+        place = {sourceMetaDataId, "sourceConnectorProperties/respondAfterProcessing"};
         linkText = tr("Go to the source queue");
     }
     for (const ConnectorConfig &destination : channel.destinations) {
@@ -420,9 +420,8 @@ void StorageView::showConflicts()
         const QString name = connectorLabel(destination.metaDataId, destination.name);
         who += settings.sendFirst ? tr("%1 queues on failure.").arg(name)
                                   : tr("%1 always queues.").arg(name);
-        if (subpath.isEmpty()) {
-            subpath = QStringList{u"destinations"_s, QString::number(destination.metaDataId),
-                                  u"destinationConnectorProperties/queueEnabled"_s};
+        if (!place.connector) {
+            place = {destination.metaDataId, "destinationConnectorProperties/queueEnabled"};
             linkText = tr("Go to the queue of D%1").arg(destination.metaDataId);
         }
     }
@@ -442,7 +441,7 @@ void StorageView::showConflicts()
                     ? tr("%1 does not support a source queue.").arg(mode)
                     : tr("%1 does not support a destination queue.").arg(mode),
                 who.join(QLatin1Char(' ')),
-                {{linkText, [this, subpath] { Q_EMIT subpathRequested(subpath); }},
+                {{linkText, [this, place] { Q_EMIT settingRequested(place); }},
                  {tr("Use %1").arg(StorageTableModel::modeTitle(enough)),
                   [this, enough] { m_slider->setValue(modeIndex(enough)); }}});
 }

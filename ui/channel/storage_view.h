@@ -3,6 +3,7 @@
 
 #include "engine/api/message_service.h"
 #include "engine/model/storage_settings.h"
+#include "ui/core/navigation_target.h"
 
 #include <QWidget>
 
@@ -44,7 +45,7 @@ public:
 
 Q_SIGNALS:
     void sentenceChanged();
-    void subpathRequested(const QStringList &subpath); ///< Asks ChannelPage to navigate there.
+    void settingRequested(const millrace::ui::ConnectorPlace &place); ///< Asks to go there.
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

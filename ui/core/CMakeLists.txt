@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
         millrace_model
         millrace_authoring
         millrace_api
+        millrace_ui_document
         millrace_ui_theme
         millrace_ui_widgets
         Qt6::Concurrent

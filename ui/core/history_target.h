@@ -1,14 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/literals.h"
-#include "engine/model/history.h"
 #include "ui/core/navigation_target.h"
 
 namespace millrace::ui {
-
-/// What the Revisions page compares the newest revision with.
-enum class HistoryComparison { Previous, Editor };
 
 /// Returns the target that shows the revisions of `subject`, for a channel in its own tab.
 /// Thread-safe.
@@ -16,12 +11,7 @@ inline NavigationTarget targetForHistory(const HistorySubject &subject,
                                          HistoryComparison comparison = HistoryComparison::Previous)
 {
     const bool isChannel = subject.kind == HistorySubject::Kind::Channel;
-    NavigationTarget target{u"history"_s,
-                            isChannel ? subject.id : QString(),
-                            {QString::number(int(subject.kind)), subject.id}};
-    if (comparison == HistoryComparison::Editor)
-        target.subpath << u"editor"_s;
-    return target;
+    return {PageId::History, isChannel ? subject.id : QString(), HistoryPlace{subject, comparison}};
 }
 
 } // namespace millrace::ui

@@ -24,7 +24,7 @@ public:
 
     /// Returns the current position, for the navigation history and the saved session.
     virtual NavigationTarget location() const = 0;
-    /// Navigates within the page. If the subpath no longer exists, goes to the nearest match.
+    /// Navigates within the page. If the place no longer exists, goes to the nearest match.
     virtual void goTo(const NavigationTarget &location) = 0;
     /// Returns the tab's title.
     virtual QString title() const = 0;

@@ -25,13 +25,11 @@ NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId connector,
         element = std::ranges::find_if(*elements, isMeant);
     if (element == elements->end())
         return {};
-    const QString part = location.kind == SourceLocation::Kind::Rule ? u"filter"_s
-        : location.context == CodeContext::ResponseTransformer       ? u"response"_s
-                                                                     : u"transformer"_s;
-    return {u"steps"_s,
-            channel.id,
-            {QString::number(connector), part, element->sequenceNumber,
-             QString::number(location.line)}};
+    const StepPart part = location.kind == SourceLocation::Kind::Rule ? StepPart::Filter
+        : location.context == CodeContext::ResponseTransformer ? StepPart::ResponseTransformer
+                                                               : StepPart::Transformer;
+    return {PageId::Steps, channel.id,
+            StepPlace{connector, part, element->sequenceNumber, location.line}};
 }
 
 } // namespace
@@ -53,21 +51,21 @@ NavigationTarget scriptTarget(const ChannelConfig &channel,
                               const std::vector<CodeTemplateLibrary> &libraries,
                               MetaDataId connector, const SourceLocation &location)
 {
-    const QString line = QString::number(location.line);
+    const int line = location.line;
     if (location.kind == SourceLocation::Kind::CodeTemplate) {
         for (const CodeTemplate &one : codeTemplatesOf(libraries)) {
             if (one.name == location.name)
-                return {u"codeTemplates"_s, {}, {one.id, line}};
+                return {PageId::CodeTemplates, {}, ScriptPlace{one.id, line}};
         }
         return {};
     }
     if (location.kind != SourceLocation::Kind::Script)
         return stepTarget(channel, connector, location);
     const auto own = [&](const QString &script) -> NavigationTarget {
-        return {u"channel"_s, channel.id, {u"scripts"_s, script, line}};
+        return {PageId::Channel, channel.id, ScriptPlace{script, line}};
     };
     const auto global = [&](const QString &script) -> NavigationTarget {
-        return {u"globalScripts"_s, {}, {script, line}};
+        return {PageId::GlobalScripts, {}, ScriptPlace{script, line}};
     };
     switch (location.context) {
     case CodeContext::Deploy: return own(u"deploy"_s);
@@ -79,11 +77,12 @@ NavigationTarget scriptTarget(const ChannelConfig &channel,
     case CodeContext::GlobalPreprocessor: return global(u"preprocessor"_s);
     case CodeContext::GlobalPostprocessor: return global(u"postprocessor"_s);
     case CodeContext::Attachment:
-        return {u"channel"_s, channel.id, {u"summary"_s, u"attachments"_s}};
+        return {PageId::Channel, channel.id, SummaryPlace{u"attachments"_s}};
     case CodeContext::Batch:
-    case CodeContext::SourceReceiver: return {u"channel"_s, channel.id, {u"source"_s}};
+    case CodeContext::SourceReceiver:
+        return {PageId::Channel, channel.id, ConnectorPlace{sourceMetaDataId}};
     case CodeContext::DestinationDispatcher:
-        return {u"connectorText"_s, channel.id, {QString::number(connector), {}, line}};
+        return {PageId::ConnectorText, channel.id, ConnectorPlace{connector, {}, line}};
     default: return {};
     }
 }

@@ -62,12 +62,15 @@ NavigationTarget UndeliveredFeed::target(const UndeliveredItem &item)
 {
     switch (item.store) {
     case UndeliveredStore::SourceQueue:
-    case UndeliveredStore::DestinationQueue: return {u"messages"_s, item.channelId, {}};
-    case UndeliveredStore::Broker: return {u"broker"_s, {}, {u"destinations"_s}};
-    case UndeliveredStore::DeadMessageQueue: return {u"broker"_s, {}, {u"dead"_s}};
+    case UndeliveredStore::DestinationQueue: return {PageId::Messages, item.channelId};
+    case UndeliveredStore::Broker: return {PageId::Broker, {}, TabPlace{AdminTabId::Destinations}};
+    case UndeliveredStore::DeadMessageQueue:
+        return {PageId::Broker, {}, TabPlace{AdminTabId::DeadMessages}};
     case UndeliveredStore::OutboundStore:
-        return {u"broker"_s, {}, {item.failed > 0 ? u"audit"_s : u"outbound"_s}};
-    case UndeliveredStore::As4: return {u"as4"_s, {}, {u"transfers"_s}};
+        return {PageId::Broker,
+                {},
+                TabPlace{item.failed > 0 ? AdminTabId::AuditLog : AdminTabId::OutboundStore}};
+    case UndeliveredStore::As4: return {PageId::As4, {}, TabPlace{AdminTabId::Transfers}};
     }
     Q_UNREACHABLE();
 }

@@ -268,15 +268,15 @@ void DashboardPage::showMenu(const QPoint &position)
 
 NavigationTarget DashboardPage::location() const
 {
-    return {u"dashboard"_s, {}, {}};
+    return {PageId::Dashboard};
 }
 
 void DashboardPage::goTo(const NavigationTarget &location)
 {
-    if (!location.subpath.isEmpty()) {
-        m_commands.setSelection({location.subpath[0]});
-        selectChannel(location.subpath[0]);
-        expandChannel(location.subpath[0]);
+    if (const QString channel = location.item(); !channel.isEmpty()) {
+        m_commands.setSelection({channel});
+        selectChannel(channel);
+        expandChannel(channel);
     } else if (m_commands.selection().empty() && !m_channels.all().empty()) {
         // Select a channel so that the commands have a target.
         m_commands.setSelection({m_channels.all().front().id});
@@ -398,7 +398,7 @@ void DashboardPage::showProblem()
                               : runs ? tr("%1 was not deployed.")
                                      : tr("%1 is not running."))
                              .arg(channel->name);
-    if (m_problem->isVisible() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
+    if (m_problem->hasMessage() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
         return;
     if (isCurrent)
         return m_problem->show(MessageBar::Kind::Warning, lead, channel->problem);
@@ -416,7 +416,7 @@ void DashboardPage::showStorageProblem()
     });
     if (waiting == all.end()) {
         m_storageProblem->dismiss();
-    } else if (m_storageProblem->isHidden()
+    } else if (!m_storageProblem->hasMessage()
                || !m_storageProblem->text().endsWith(waiting->storageProblem)) {
         m_storageProblem->show(MessageBar::Kind::Error, tr("New messages cannot be received."),
                                waiting->storageProblem);
@@ -437,7 +437,7 @@ void DashboardPage::showAttention(const UndeliveredWork &work)
         if (count == 0)
             return;
         parts += text.arg(grouped(count));
-        targets.push_back({u"messages"_s, {}, {u"filter"_s, filter, u"scope"_s, QString()}});
+        targets.push_back({PageId::Messages, {}, MessagesPlace{filter, QString()}});
         links.push_back(
             {link, [this, target = targets.back()] { Q_EMIT navigationRequested(target); }});
     };

@@ -22,8 +22,8 @@ class MessageBar;
 class SegmentedSwitch;
 
 /// The page "dashboard", which shows the state and statistics of all channels. Counters link to
-/// their messages, and the selection determines what ChannelCommands acts on. The subpath {channel
-/// ID} selects and expands that channel.
+/// their messages, and the selection determines what ChannelCommands acts on. An ItemPlace
+/// selects and expands a channel.
 ///
 /// The selected channel's deployment error appears in a message bar on the page. UI thread only.
 class DashboardPage : public Page

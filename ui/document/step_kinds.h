@@ -7,15 +7,13 @@
 
 #include "engine/base/ids.h"
 #include "engine/model/property_tree.h"
+#include "ui/document/step_part.h"
 
 #include <QString>
 
 #include <vector>
 
 namespace millrace::ui {
-
-/// Selects one of a connector's lists of rules or steps.
-enum class StepPart { Filter, Transformer, ResponseTransformer };
 
 /// The type of a rule or step.
 enum class StepKind {

@@ -9,37 +9,34 @@ namespace millrace::ui {
 
 namespace {
 
-// The heading that describes a page, or a tab as "page/tab". The first match counts.
-constexpr std::pair<const char *, const char *> pageHeadings[] = {
-    {"start", "User guide"},
-    {"dashboard", "Dashboard"},
-    {"messages", "Message Browser"},
-    {"compare", "Comparing messages"},
-    {"channel/scripts", "Scripting"},
-    {"channel/summary", "Summary"},
-    {"files", "Files for git"},
-    {"tests", "Saved tests"},
-    {"channel", "Channel editor"},
-    {"steps", "Scripting"},
-    {"connectorText", "Preview and debugger"},
-    {"scriptReference", "Writing scripts"},
-    {"codeTemplates", "Code templates and global scripts"},
-    {"globalScripts", "Code templates and global scripts"},
-    {"configurationMap", "Configuration map"},
-    {"certificates", "The certificate store"},
-    {"resources", "Resources"},
-    {"settings", "Workspace settings"},
-    {"keys", "User interface"},
-};
-
+// Returns the heading that describes the page.
 QString headingOf(const NavigationTarget &location)
 {
-    const QString tab = location.page + u'/' + location.subpath.value(0);
-    for (const auto &[place, heading] : pageHeadings) {
-        if (QLatin1String(place) == tab || QLatin1String(place) == location.page)
-            return QLatin1String(heading);
+    switch (location.page) {
+    case PageId::Start: return u"User guide"_s;
+    case PageId::Messages: return u"Message Browser"_s;
+    case PageId::Compare: return u"Comparing messages"_s;
+    case PageId::Files: return u"Files for git"_s;
+    case PageId::Tests: return u"Saved tests"_s;
+    case PageId::Channel:
+        if (location.at<ScriptPlace>())
+            return u"Scripting"_s;
+        return location.at<SummaryPlace>() ? u"Summary"_s : u"Channel editor"_s;
+    case PageId::Steps: return u"Scripting"_s;
+    case PageId::ConnectorText: return u"Preview and debugger"_s;
+    case PageId::ScriptReference: return u"Writing scripts"_s;
+    case PageId::CodeTemplates:
+    case PageId::GlobalScripts: return u"Code templates and global scripts"_s;
+    case PageId::ConfigurationMap: return u"Configuration map"_s;
+    case PageId::Certificates: return u"The certificate store"_s;
+    case PageId::Settings: return u"Workspace settings"_s;
+    case PageId::Connections:
+    case PageId::GlobalMaps:
+    case PageId::Threads:
+    case PageId::Timings: return u"Monitor"_s;
+    case PageId::Keys: return u"User interface"_s;
+    default: return pageName(location.page);
     }
-    return location.page;
 }
 
 } // namespace
@@ -54,7 +51,7 @@ NavigationTarget contextHelp(const Page *page)
             link = library.findHeading(headingOf(page->location()));
     }
     const HelpLink target = link.value_or(HelpLink{u"README.md"_s});
-    return {u"help"_s, {}, {target.file, target.anchor}};
+    return {PageId::Help, {}, HelpPlace{target.file, target.anchor}};
 }
 
 } // namespace millrace::ui

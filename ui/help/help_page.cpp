@@ -213,13 +213,13 @@ void HelpPage::follow(const HelpLink &link)
 
 NavigationTarget HelpPage::location() const
 {
-    return {u"help"_s, {}, {m_view->position().file, m_view->position().anchor}};
+    return {PageId::Help, {}, HelpPlace{m_view->position().file, m_view->position().anchor}};
 }
 
 void HelpPage::goTo(const NavigationTarget &location)
 {
-    if (m_library.topic(location.subpath.value(0)))
-        follow({location.subpath.value(0), location.subpath.value(1)});
+    if (const auto *place = location.at<HelpPlace>(); place && m_library.topic(place->file))
+        follow({place->file, place->anchor});
     else if (m_view->position().file.isEmpty())
         follow({m_library.topics().front().file});
 }

@@ -16,7 +16,7 @@ class FilterEdit;
 class HelpView;
 
 /// The page "help": the topics of the documentation or the results of a search, beside the text.
-/// The subpath is {file, anchor}; an unknown file is ignored. UI thread only.
+/// An unknown file is ignored. UI thread only.
 class HelpPage : public Page
 {
     Q_OBJECT

@@ -26,7 +26,7 @@ public:
     /// `service` must outlive the page.
     explicit FilesPage(FolderService &service, QWidget *parent = nullptr);
 
-    NavigationTarget location() const override { return {u"files"_s, {}, {}}; }
+    NavigationTarget location() const override { return {PageId::Files}; }
     void goTo(const NavigationTarget &) override { reload(); }
     QString title() const override { return tr("Files for git"); }
     QString iconName() const override { return u"file"_s; }

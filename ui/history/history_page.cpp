@@ -156,17 +156,14 @@ QWidget *HistoryPage::makeComparison()
 
 NavigationTarget HistoryPage::location() const
 {
-    return {u"history"_s, m_channel,
-            m_subject ? targetForHistory(*m_subject).subpath : QStringList()};
+    return {PageId::History, m_channel, m_subject ? HistoryPlace{*m_subject} : Place()};
 }
 
 void HistoryPage::goTo(const NavigationTarget &location)
 {
-    if (!location.subpath.isEmpty()) {
-        const HistorySubject subject{HistorySubject::Kind(location.subpath[0].toInt()),
-                                     location.subpath.value(1)};
-        chooseSubject(subject);
-        if (location.subpath == targetForHistory(subject, HistoryComparison::Editor).subpath)
+    if (const auto *place = location.at<HistoryPlace>()) {
+        chooseSubject(place->subject);
+        if (place->comparison == HistoryComparison::Editor)
             m_other->setCurrentIndex(m_other->findData(editedVersion));
     }
     reload();

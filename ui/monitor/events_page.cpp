@@ -168,7 +168,7 @@ void EventsPage::makeTable()
 
 NavigationTarget EventsPage::location() const
 {
-    return {u"events"_s, {}, {}};
+    return {PageId::Events};
 }
 
 void EventsPage::goTo(const NavigationTarget &)

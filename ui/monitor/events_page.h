@@ -17,7 +17,7 @@ class ChannelList;
 class EventModel;
 class MessageBar;
 
-/// The page "events", which searches and exports the event log. It has no subpaths. Errors appear
+/// The page "events", which searches and exports the event log. Errors appear
 /// in its message bar. UI thread only.
 class EventsPage : public Page
 {

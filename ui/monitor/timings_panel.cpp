@@ -34,26 +34,24 @@ QString millisecondsText(qint64 nanoseconds)
 NavigationTarget editorTargetOf(const ChannelTiming &timing)
 {
     using enum ChannelTiming::Stage;
-    const QString connector = QString::number(timing.metaDataId);
-    const auto inChannel = [&timing](const QStringList &path) {
-        return NavigationTarget{u"channel"_s, timing.channelId, path};
+    const auto inChannel = [&timing](const Place &place) {
+        return NavigationTarget{PageId::Channel, timing.channelId, place};
     };
     switch (timing.stage) {
     case AttachmentHandler:
-    case Storage: return inChannel({u"summary"_s});
-    case Preprocessor: return inChannel({u"scripts"_s, u"preprocessor"_s});
-    case Postprocessor: return inChannel({u"scripts"_s, u"postprocessor"_s});
-    case Sending: return inChannel({u"destinations"_s, connector});
+    case Storage: return inChannel(SummaryPlace());
+    case Preprocessor: return inChannel(ScriptPlace{u"preprocessor"_s});
+    case Postprocessor: return inChannel(ScriptPlace{u"postprocessor"_s});
+    case Sending: return inChannel(ConnectorPlace{timing.metaDataId});
     case Transformer:
     case ResponseTransformer: break;
     }
-    QStringList path{connector,
-                     timing.stage == ResponseTransformer                     ? u"response"_s
-                         : timing.element.kind == SourceLocation::Kind::Rule ? u"filter"_s
-                                                                             : u"transformer"_s};
-    if (!isWholeStage(timing))
-        path << QString::number(timing.element.index);
-    return {u"steps"_s, timing.channelId, path};
+    const StepPart part = timing.stage == ResponseTransformer ? StepPart::ResponseTransformer
+        : timing.element.kind == SourceLocation::Kind::Rule   ? StepPart::Filter
+                                                              : StepPart::Transformer;
+    return {PageId::Steps, timing.channelId,
+            StepPlace{timing.metaDataId, part,
+                      isWholeStage(timing) ? QString() : QString::number(timing.element.index)}};
 }
 
 } // namespace

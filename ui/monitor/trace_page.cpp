@@ -63,12 +63,13 @@ TracePage::TracePage(MonitorService &monitor, const ChannelList &channels, const
 
 NavigationTarget TracePage::location() const
 {
-    return {u"trace"_s, m_channel, {QString::number(m_message)}};
+    return {PageId::Trace, m_channel, MessagesPlace{.message = m_message}};
 }
 
 void TracePage::goTo(const NavigationTarget &location)
 {
-    const MessageId message = location.subpath.value(0).toLongLong();
+    const auto *place = location.at<MessagesPlace>();
+    const MessageId message = place ? place->message : 0;
     if (message > 0 && std::exchange(m_message, message) != message)
         m_view->setTrace({}, 0);
     read();

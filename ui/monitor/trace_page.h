@@ -11,8 +11,8 @@ namespace millrace::ui {
 class ChannelList;
 class TraceView;
 
-/// The page "trace", which shows the path of a message through all channels. Its subject is the
-/// channel and its subpath the message ID. An error replaces the diagram. UI thread only.
+/// The page "trace", which shows the path of a message through all channels. An error replaces the
+/// diagram. UI thread only.
 class TracePage : public Page
 {
     Q_OBJECT

@@ -27,8 +27,9 @@ bool concerns(const ProblemLocation &place, const ChannelConfig &channel,
     const SourceLocation &location = script.location;
     if (place.part == ProblemPart::Scripts) {
         const NavigationTarget target = scriptTarget(channel, {}, script.connector, location);
-        return target.subpath.value(0) == u"scripts"
-            && target.subpath.value(1).compare(place.item, Qt::CaseInsensitive) == 0;
+        const auto *own = target.at<ScriptPlace>();
+        return target.page == PageId::Channel && own
+            && own->script.compare(place.item, Qt::CaseInsensitive) == 0;
     }
     if (place.connector != script.connector)
         return false;

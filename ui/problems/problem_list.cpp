@@ -30,12 +30,12 @@ bool mayBeConflict(const ChannelProblem &problem)
         || (problem.kind == ProblemKind::Property && problem.isError());
 }
 
-QString stepsPart(ProblemPart part)
+StepPart stepsPart(ProblemPart part)
 {
     switch (part) {
-    case ProblemPart::Filter: return u"filter"_s;
-    case ProblemPart::ResponseTransformer: return u"response"_s;
-    default: return u"transformer"_s;
+    case ProblemPart::Filter: return StepPart::Filter;
+    case ProblemPart::ResponseTransformer: return StepPart::ResponseTransformer;
+    default: return StepPart::Transformer;
     }
 }
 
@@ -125,30 +125,24 @@ QString ProblemList::countText(const Count &count)
 NavigationTarget ProblemList::targetFor(const ChannelId &id, const ChannelProblem &problem)
 {
     const ProblemLocation &location = problem.location;
-    const QString page = u"channel"_s;
     switch (location.part) {
     case ProblemPart::Summary:
     case ProblemPart::Storage:
     case ProblemPart::DataTypes:
     case ProblemPart::Attachments:
-    case ProblemPart::Dependencies: return {page, id, {u"summary"_s, summaryItem(location)}};
+    case ProblemPart::Dependencies:
+        return {PageId::Channel, id, SummaryPlace{summaryItem(location)}};
     case ProblemPart::Properties:
-        if (location.connector == sourceMetaDataId)
-            return {page, id, {u"source"_s, location.item}};
-        return {
-            page,
-            id,
-            {u"destinations"_s, QString::number(location.connector.value_or(0)), location.item}};
+        return {PageId::Channel, id, ConnectorPlace{location.connector, location.item.toUtf8()}};
     case ProblemPart::Scripts:
-        return {page, id, {u"scripts"_s, location.item, QString::number(location.line)}};
+        return {PageId::Channel, id, ScriptPlace{location.item, location.line}};
     case ProblemPart::Filter:
     case ProblemPart::Transformer:
     case ProblemPart::ResponseTransformer: break;
     }
-    return {u"steps"_s,
-            id,
-            {QString::number(location.connector.value_or(0)), stepsPart(location.part),
-             location.item, QString::number(location.line)}};
+    return {PageId::Steps, id,
+            StepPlace{location.connector.value_or(sourceMetaDataId), stepsPart(location.part),
+                      location.item, location.line}};
 }
 
 void ProblemList::watch(ChannelDocument *document)

@@ -109,7 +109,7 @@ NavigationTarget ProblemModel::targetAt(const QModelIndex &index) const
     if (!index.isValid())
         return {};
     if (isChannel(index))
-        return {u"channel"_s, channelAt(index), {}};
+        return {PageId::Channel, channelAt(index)};
     const Group &group = m_groups[size_t(rowOfKey(index.internalId()))];
     return ProblemList::targetFor(group.id, group.problems[size_t(index.row())]);
 }

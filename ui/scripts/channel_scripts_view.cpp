@@ -133,14 +133,14 @@ void ChannelScriptsView::updateCompletions()
         });
 }
 
-QStringList ChannelScriptsView::subpath() const
+ScriptPlace ChannelScriptsView::place() const
 {
-    return m_scripts->subpath();
+    return m_scripts->place();
 }
 
-void ChannelScriptsView::goTo(const QStringList &subpath)
+void ChannelScriptsView::goTo(const ScriptPlace &place)
 {
-    m_scripts->goTo(subpath);
+    m_scripts->goTo(place);
 }
 
 QString ChannelScriptsView::statusText() const

@@ -3,6 +3,7 @@
 
 #include "engine/api/configuration_service.h"
 #include "ui/code/channel_names.h"
+#include "ui/core/navigation_target.h"
 #include "ui/document/channel_document.h"
 
 #include <QTimer>
@@ -30,11 +31,11 @@ public:
     /// Adds a preview and returns its commands. `previews` must outlive the view.
     QList<QAction *> enablePreview(Previews &previews);
 
-    /// Returns the navigation path: "preprocessor", "postprocessor", "deploy" or "undeploy", then
-    /// line and column.
-    QStringList subpath() const;
-    /// Shows the given navigation path. An unknown script is ignored.
-    void goTo(const QStringList &subpath);
+    /// Returns the current script, "preprocessor", "postprocessor", "deploy" or "undeploy", and the
+    /// position of its caret.
+    ScriptPlace place() const;
+    /// Shows a script. An unknown script is ignored.
+    void goTo(const ScriptPlace &place);
     /// Returns the cursor position for the status bar.
     QString statusText() const;
     int problemCount() const;

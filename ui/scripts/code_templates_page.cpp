@@ -18,12 +18,12 @@
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
 #include "ui/scripts/code_template_tree.h"
-#include "ui/widgets/pane_header.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/selection_highlight.h"
 
 #include <QAction>
@@ -327,10 +327,7 @@ void CodeTemplatesPage::followWorkspace()
 
 NavigationTarget CodeTemplatesPage::location() const
 {
-    NavigationTarget location{u"codeTemplates"_s, {}, {}};
-    if (const QString id = currentId(); !id.isEmpty())
-        location.subpath = {id};
-    return location;
+    return {PageId::CodeTemplates, {}, ScriptPlace{currentId()}};
 }
 
 bool CodeTemplatesPage::hasEditsUsedBy(const QString &channelId) const
@@ -368,12 +365,12 @@ void CodeTemplatesPage::recover(const QJsonObject &state)
 
 void CodeTemplatesPage::goTo(const NavigationTarget &location)
 {
-    if (location.subpath.isEmpty() || !m_model->indexOf(location.subpath.front()).isValid())
+    const auto *place = location.at<ScriptPlace>();
+    if (!place || !m_model->indexOf(place->script).isValid())
         return;
-    choose(location.subpath.front());
-    if (location.subpath.size() > 1)
-        m_templateForm->editor()->goTo(location.subpath[1].toInt(),
-                                       std::max(1, location.subpath.value(2).toInt()));
+    choose(place->script);
+    if (place->line > 0)
+        m_templateForm->editor()->goTo(place->line, place->column);
 }
 
 QString CodeTemplatesPage::statusText() const

@@ -87,9 +87,9 @@ QString GlobalScriptsPage::statusText() const
     return m_scripts->statusText();
 }
 
-QStringList GlobalScriptsPage::subpath() const
+NavigationTarget GlobalScriptsPage::location() const
 {
-    return m_scripts->subpath();
+    return {PageId::GlobalScripts, {}, m_scripts->place()};
 }
 
 QJsonObject GlobalScriptsPage::recoveryState() const
@@ -109,7 +109,8 @@ void GlobalScriptsPage::recover(const QJsonObject &state)
 
 void GlobalScriptsPage::goTo(const NavigationTarget &location)
 {
-    m_scripts->goTo(location.subpath);
+    if (const auto *place = location.at<ScriptPlace>())
+        m_scripts->goTo(*place);
 }
 
 ChannelScripts GlobalScriptsPage::texts() const

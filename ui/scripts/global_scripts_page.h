@@ -32,7 +32,7 @@ public:
     /// `previews` must outlive the page.
     void enablePreview(Previews &previews);
 
-    NavigationTarget location() const override { return {u"globalScripts"_s, {}, subpath()}; }
+    NavigationTarget location() const override;
     void goTo(const NavigationTarget &location) override;
     QString title() const override { return tr("Global scripts"); }
     QString iconName() const override { return u"globe"_s; }
@@ -52,7 +52,6 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    QStringList subpath() const;
     void showScripts(const ChannelScripts &scripts);
     void edited();
     void updateCompletions();

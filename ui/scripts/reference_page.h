@@ -8,7 +8,7 @@
 namespace millrace::ui {
 
 /// The page "scriptReference": a ReferenceList of everything that scripts can use, including the
-/// saved code templates. It has no subpaths and cannot fail. UI thread only.
+/// saved code templates. It cannot fail. UI thread only.
 class ReferencePage : public Page
 {
     Q_OBJECT
@@ -17,7 +17,7 @@ public:
     /// `configurationService` must outlive this object.
     explicit ReferencePage(ConfigurationService &configurationService, QWidget *parent = nullptr);
 
-    NavigationTarget location() const override { return {u"scriptReference"_s, {}, {}}; }
+    NavigationTarget location() const override { return {PageId::ScriptReference}; }
     void goTo(const NavigationTarget &) override {}
     QString title() const override { return tr("Script reference"); }
     QString iconName() const override { return u"book"_s; }

@@ -5,10 +5,10 @@
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/preview/script_workbench.h"
-#include "ui/widgets/pane_header.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/pane_header.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -284,11 +284,10 @@ int ScriptSet::problemCount() const
     return count;
 }
 
-QStringList ScriptSet::subpath() const
+ScriptPlace ScriptSet::place() const
 {
     const ScriptEditor *editor = m_editors[size_t(current())];
-    return {m_model->part(current()).id, QString::number(editor->line()),
-            QString::number(editor->column())};
+    return {m_model->part(current()).id, editor->line(), editor->column()};
 }
 
 QString ScriptSet::statusText() const
@@ -297,15 +296,14 @@ QString ScriptSet::statusText() const
     return tr("Line %1, column %2").arg(editor->line()).arg(editor->column());
 }
 
-void ScriptSet::goTo(const QStringList &subpath)
+void ScriptSet::goTo(const ScriptPlace &place)
 {
     for (int index = 0; index < count(); ++index) {
-        if (m_model->part(index).id.compare(subpath.value(0), Qt::CaseInsensitive) != 0)
+        if (m_model->part(index).id.compare(place.script, Qt::CaseInsensitive) != 0)
             continue;
         setCurrent(index);
-        if (subpath.size() > 1)
-            m_editors[size_t(index)]->goTo(subpath.value(1).toInt(),
-                                           std::max(1, subpath.value(2).toInt()));
+        if (place.line > 0)
+            m_editors[size_t(index)]->goTo(place.line, place.column);
     }
 }
 

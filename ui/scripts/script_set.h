@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/model/code_template.h"
+#include "ui/core/navigation_target.h"
 
 #include <QAbstractListModel>
 #include <QWidget>
@@ -84,10 +85,10 @@ public:
     /// Returns the number of problems in all scripts.
     int problemCount() const;
 
-    /// Returns the navigation path: the script's ID, then line and column.
-    QStringList subpath() const;
-    /// Shows the given navigation path. An unknown ID is ignored.
-    void goTo(const QStringList &subpath);
+    /// Returns the current script and the position of its caret.
+    ScriptPlace place() const;
+    /// Shows a script. An unknown ID is ignored.
+    void goTo(const ScriptPlace &place);
     /// Returns the cursor position for the status bar.
     QString statusText() const;
 

@@ -20,7 +20,6 @@ namespace millrace::ui {
 namespace {
 
 constexpr size_t maxHits = 2000;
-const QString usagesMode = u"usages"_s;
 
 // The segments of the options switch.
 enum SearchSegment { CaseSegment, WordSegment, RegexSegment, CodeSegment };
@@ -140,16 +139,15 @@ QLayout *SearchPage::makeFields()
 
 NavigationTarget SearchPage::targetForUsages(const QString &name)
 {
-    return {u"search"_s, {}, {usagesMode, name}};
+    return {PageId::Search, {}, ItemPlace{name}};
 }
 
 void SearchPage::goTo(const NavigationTarget &location)
 {
-    const bool showsUsages = location.subpath.value(0) == usagesMode;
-    if (showsUsages) {
+    if (const auto *usages = location.at<ItemPlace>()) {
         for (const int segment : {CaseSegment, WordSegment, RegexSegment, CodeSegment})
             m_options->setOn(segment, segment != RegexSegment);
-        m_term->setText(location.subpath.value(1));
+        m_term->setText(usages->id);
     }
     m_term->selectAll();
     m_term->setFocus(Qt::OtherFocusReason);

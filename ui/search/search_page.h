@@ -38,7 +38,7 @@ public:
     /// Returns the target that lists where the code uses the identifier `name`.
     static NavigationTarget targetForUsages(const QString &name);
 
-    NavigationTarget location() const override { return {u"search"_s, {}, {}}; }
+    NavigationTarget location() const override { return {PageId::Search}; }
     void goTo(const NavigationTarget &location) override;
     QString title() const override { return tr("Search"); }
     QString iconName() const override { return u"search"_s; }

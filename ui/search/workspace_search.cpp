@@ -108,13 +108,15 @@ QString SearchHit::place() const
 
 NavigationTarget SearchHit::target() const
 {
-    const QString line = QString::number(position.line);
-    const QString column = QString::number(position.column);
     switch (owner->subject.kind) {
     case HistorySubject::Kind::Library:
-        return {u"codeTemplates"_s, {}, {field->templateId, line, column}};
+        return {PageId::CodeTemplates,
+                {},
+                ScriptPlace{field->templateId, position.line, position.column}};
     case HistorySubject::Kind::GlobalScripts:
-        return {u"globalScripts"_s, {}, {field->location.item, line, column}};
+        return {PageId::GlobalScripts,
+                {},
+                ScriptPlace{field->location.item, position.line, position.column}};
     case HistorySubject::Kind::Channel: break;
     }
     ChannelProblem place;

@@ -93,7 +93,7 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
 
 NavigationTarget CertificatesPage::location() const
 {
-    return {u"certificates"_s, {}, {}};
+    return {PageId::Certificates};
 }
 
 void CertificatesPage::goTo(const NavigationTarget &)

@@ -11,7 +11,7 @@ namespace millrace::ui {
 
 class MessageBar;
 
-/// The page "certificates", which manages the workspace's certificate store. It has no subpaths.
+/// The page "certificates", which manages the workspace's certificate store.
 /// Changes are saved at once. UI thread only.
 class CertificatesPage : public Page
 {

@@ -189,7 +189,7 @@ QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text
 
 NavigationTarget ConfigurationPage::location() const
 {
-    return {u"configurationMap"_s, {}, {}};
+    return {PageId::ConfigurationMap};
 }
 
 QJsonObject ConfigurationPage::recoveryState() const

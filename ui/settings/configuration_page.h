@@ -15,8 +15,7 @@ namespace millrace::ui {
 class ConfigurationModel;
 class MessageBar;
 
-/// The page "configurationMap", which edits the values that scripts read with `$cfg('key')`. It has
-/// no subpaths.
+/// The page "configurationMap", which edits the values that scripts read with `$cfg('key')`.
 ///
 /// Edits can be undone and take effect when saved. If saving fails, the error appears in the page's
 /// message bar and the edits are kept. UI thread only.

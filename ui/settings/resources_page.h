@@ -12,7 +12,7 @@ class ColorLabel;
 class MessageBar;
 
 /// The page "resources", which manages the workspace's folders of Java libraries and lists their
-/// JAR files. It has no subpaths. Changes are saved at once. UI thread only.
+/// JAR files. Changes are saved at once. UI thread only.
 class ResourcesPage : public Page
 {
     Q_OBJECT
@@ -21,7 +21,7 @@ public:
     /// `service` must outlive this object.
     explicit ResourcesPage(ConfigurationService &service, QWidget *parent = nullptr);
 
-    NavigationTarget location() const override { return {u"resources"_s, {}, {}}; }
+    NavigationTarget location() const override { return {PageId::Resources}; }
     void goTo(const NavigationTarget &location) override;
     QString title() const override { return tr("Resources"); }
     QString iconName() const override { return u"folder"_s; }

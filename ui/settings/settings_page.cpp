@@ -143,7 +143,7 @@ SettingsPage::~SettingsPage()
 
 NavigationTarget SettingsPage::location() const
 {
-    return {u"settings"_s, {}, {}};
+    return {PageId::Settings};
 }
 
 QJsonObject SettingsPage::recoveryState() const
@@ -182,8 +182,7 @@ void SettingsPage::recover(const QJsonObject &state)
 
 void SettingsPage::goTo(const NavigationTarget &location)
 {
-    QWidget *field = location.subpath.isEmpty() ? nullptr
-                                                : findChild<QWidget *>(location.subpath.front());
+    QWidget *field = location.item().isEmpty() ? nullptr : findChild<QWidget *>(location.item());
     if (!field) {
         m_deployAtStart->setFocus(Qt::OtherFocusReason);
         return;

@@ -26,8 +26,8 @@ class LinkButton;
 class MessageBar;
 class MetaDataColumnsTable;
 
-/// The page "settings", for workspace settings, the Data Pruner and backups. The subpath
-/// is the name of a Field.
+/// The page "settings", for workspace settings, the Data Pruner and backups. An ItemPlace
+/// has the name of a Field.
 ///
 /// Edits can be undone and take effect when saved. Errors appear in the page's message bar or below
 /// the schedule field, and the edits are kept. UI thread only.

@@ -97,11 +97,11 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
         m_channels.reload();
-        Q_EMIT navigationRequested({u"dashboard"_s, {}, {id}});
+        Q_EMIT navigationRequested({PageId::Dashboard, {}, ItemPlace{id}});
     });
     connect(&maker, &ChannelMaker::editable, this, [this](const QString &id) {
         m_channels.reload();
-        Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s, u"name"_s}});
+        Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
     connect(&maker, &ChannelMaker::finished, this, &ChannelDialogs::showMade);
 }
@@ -113,7 +113,7 @@ void ChannelDialogs::showMade(const ChannelId &id)
     if (!channel)
         return;
     if (id == exampleChannelId(Example::Broker)) {
-        Q_EMIT navigationRequested({u"broker"_s, {}, {u"outbound"_s}});
+        Q_EMIT navigationRequested({PageId::Broker, {}, TabPlace{AdminTabId::OutboundStore}});
         m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
                        tr("Take the broker offline to watch the outbound store fill."));
         return;
@@ -254,7 +254,7 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
             imported.push_back(*channel);
     }
     const authoring::PathProposal paths = m_pathMappings.proposalFor(imported);
-    const NavigationTarget dashboard{u"dashboard"_s, {}, {}};
+    const NavigationTarget dashboard{PageId::Dashboard};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
         m_commands.setSelection({outcome.channels.front()});

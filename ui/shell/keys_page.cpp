@@ -187,12 +187,12 @@ QWidget *KeysPage::makeForm()
 
 NavigationTarget KeysPage::location() const
 {
-    return {u"keys"_s, {}, {}};
+    return {PageId::Keys};
 }
 
 void KeysPage::goTo(const NavigationTarget &location)
 {
-    if (const QModelIndex index = m_model->indexOf(location.subpath.value(0)); index.isValid()) {
+    if (const QModelIndex index = m_model->indexOf(location.item()); index.isValid()) {
         m_filter->clear();
         m_view->setCurrentIndex(m_proxy->mapFromSource(index));
     }

@@ -19,8 +19,7 @@ class FilterEdit;
 class KeysModel;
 class MessageBar;
 
-/// The page "keys", which lists all commands and lets the user change their shortcuts. Its subpath
-/// is {command ID}.
+/// The page "keys", which lists all commands and lets the user change their shortcuts.
 ///
 /// Changes apply immediately. A conflict is shown in a message bar that offers to reassign the
 /// shortcut. UI thread only.

@@ -58,8 +58,7 @@ void LocatorIndex::indexNextChannel()
 void LocatorIndex::noteTitle()
 {
     if (const Page *page = m_pages.current()) {
-        NavigationTarget location = page->location();
-        location.subpath.clear();
+        const NavigationTarget location = page->location().withoutPlace();
         m_titles[location.toString()] = {
             page->title(), tr("Recent"), page->iconName(), {}, location};
     }
@@ -115,7 +114,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
         best.push_back(std::move(item));
     }
     best.insert(best.end(), lines.begin(), lines.end());
-    if (!isCommandSearch && !m_channels.all().empty() && m_pages.hasPageType(u"messages"_s)) {
+    if (!isCommandSearch && !m_channels.all().empty()) {
         best.push_back({tr("Search the messages of all channels"),
                         {},
                         u"search"_s,
@@ -129,8 +128,8 @@ LocatorIndex::Items LocatorIndex::recent() const
 {
     Items items;
     const Page *current = m_pages.current();
-    for (NavigationTarget location : m_pages.history().recent()) {
-        location.subpath.clear();
+    for (const NavigationTarget &visited : m_pages.history().recent()) {
+        const NavigationTarget location = visited.withoutPlace();
         const auto title = m_titles.find(location.toString());
         const bool isKnown = std::any_of(
             items.begin(), items.end(),
@@ -162,7 +161,7 @@ const LocatorIndex::Items &LocatorIndex::settings()
 {
     if (!m_settings.empty())
         return m_settings;
-    const NavigationTarget target{u"settings"_s, {}, {}};
+    const NavigationTarget target{PageId::Settings};
     const std::unique_ptr<Page> made = m_pages.makeUnopened(target);
     if (const auto *page = qobject_cast<const SettingsPage *>(made.get())) {
         for (const SettingsPage::Field &field : page->fields())
@@ -170,7 +169,7 @@ const LocatorIndex::Items &LocatorIndex::settings()
                                   tr("%1 · %2").arg(page->title(), field.section),
                                   page->iconName(),
                                   {},
-                                  {target.page, {}, {field.name}}});
+                                  {target.page, {}, ItemPlace{field.name}}});
     }
     return m_settings;
 }
@@ -180,14 +179,13 @@ const LocatorIndex::Items &LocatorIndex::itemsOf(const ChannelSnapshot &channel)
     Parts &parts = m_parts[channel.id];
     if (!parts.items.empty() && parts.revision == channel.revision)
         return parts.items;
-    const QString page = m_pages.hasPageType(u"channel"_s) ? u"channel"_s : u"messages"_s;
     parts = {channel.revision, partsOf(channel)};
-    const Items own{{channel.name, tr("Channel"), u"channel"_s, {}, {page, channel.id, {}}},
+    const Items own{{channel.name, tr("Channel"), u"channel"_s, {}, {PageId::Channel, channel.id}},
                     {tr("%1 · Messages").arg(channel.name),
                      tr("Messages"),
                      u"search"_s,
                      {},
-                     {u"messages"_s, channel.id, {}}}};
+                     {PageId::Messages, channel.id}}};
     parts.items.insert(parts.items.begin(), own.begin(), own.end());
     return parts.items;
 }
@@ -199,46 +197,38 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
     const Result<ChannelConfig> config = m_channelService.channelConfig(channel.id);
     if (!config)
         return items;
-    const bool hasEditor = m_pages.hasPageType(u"channel"_s);
-    const bool hasSteps = m_pages.hasPageType(u"steps"_s);
-    const auto addSteps = [&](const std::vector<ScriptElement> &elements, const QString &metaDataId,
-                              const char *part, const QString &where) {
+    const auto addSteps = [&](const std::vector<ScriptElement> &elements, MetaDataId connector,
+                              StepPart part, const QString &where) {
         for (const ScriptElement &element : elements) {
-            items.push_back({element.name.isEmpty() ? stepKind(element.className) : element.name,
-                             where,
-                             u"script"_s,
-                             {},
-                             {u"steps"_s,
-                              channel.id,
-                              {metaDataId, QLatin1String(part), element.sequenceNumber}}});
+            items.push_back(
+                {element.name.isEmpty() ? stepKind(element.className) : element.name,
+                 where,
+                 u"script"_s,
+                 {},
+                 {PageId::Steps, channel.id, StepPlace{connector, part, element.sequenceNumber}}});
         }
     };
     const auto addConnector = [&](const ConnectorConfig &connector) {
-        const QString id = QString::number(connector.metaDataId);
+        const MetaDataId id = connector.metaDataId;
         const QString name = connector.isSource() ? tr("Source") : connector.name;
-        if (hasEditor) {
-            const QStringList subpath = connector.isSource() ? QStringList{u"source"_s}
-                                                             : QStringList{u"destinations"_s, id};
-            items.push_back({name,
-                             tr("%1 · %2").arg(channel.name, connector.transportName),
-                             u"plug"_s,
-                             {},
-                             {u"channel"_s, channel.id, subpath}});
-        }
-        if (!hasSteps)
-            return;
+        items.push_back({name,
+                         tr("%1 · %2").arg(channel.name, connector.transportName),
+                         u"plug"_s,
+                         {},
+                         {PageId::Channel, channel.id, ConnectorPlace{id}}});
         const QString where = tr("%1 · %2").arg(channel.name, name);
-        for (const auto &[part, text] :
-             {std::pair("filter", tr("Filter")), std::pair("transformer", tr("Transformer"))})
+        for (const auto &[part, text] : {std::pair(StepPart::Filter, tr("Filter")),
+                                         std::pair(StepPart::Transformer, tr("Transformer"))})
             items.push_back({tr("%1 of %2").arg(text, name),
                              channel.name,
-                             QLatin1String(part[0] == 'f' ? "filter" : "code"),
+                             part == StepPart::Filter ? u"filter"_s : u"code"_s,
                              {},
-                             {u"steps"_s, channel.id, {id, QLatin1String(part)}}});
-        addSteps(connector.filter.rules, id, "filter", tr("%1 · Filter").arg(where));
-        addSteps(connector.transformer.steps, id, "transformer", tr("%1 · Transformer").arg(where));
+                             {PageId::Steps, channel.id, StepPlace{id, part}}});
+        addSteps(connector.filter.rules, id, StepPart::Filter, tr("%1 · Filter").arg(where));
+        addSteps(connector.transformer.steps, id, StepPart::Transformer,
+                 tr("%1 · Transformer").arg(where));
         if (connector.responseTransformer)
-            addSteps(connector.responseTransformer->steps, id, "response",
+            addSteps(connector.responseTransformer->steps, id, StepPart::ResponseTransformer,
                      tr("%1 · Response").arg(where));
     };
     addConnector(config->source);
@@ -251,12 +241,12 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
         {tr("Deploy script"), u"deploy"_s, scripts.deploy},
         {tr("Undeploy script"), u"undeploy"_s, scripts.undeploy}};
     for (const auto &[text, name, script] : named) {
-        if (hasEditor && !script.trimmed().isEmpty())
+        if (!script.trimmed().isEmpty())
             items.push_back({text,
                              channel.name,
                              u"script"_s,
                              {},
-                             {u"channel"_s, channel.id, {u"scripts"_s, name}}});
+                             {PageId::Channel, channel.id, ScriptPlace{name}}});
     }
     return items;
 }
@@ -274,7 +264,7 @@ LocatorIndex::Items LocatorIndex::message(const QString &number) const
              channel->name,
              u"search"_s,
              {},
-             {u"messages"_s, channel->id, {u"message"_s, QString::number(id)}}}};
+             {PageId::Messages, channel->id, MessagesPlace{.message = id}}}};
 }
 
 } // namespace millrace::ui

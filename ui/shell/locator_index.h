@@ -92,7 +92,7 @@ private:
     Items m_settings; ///< Collected on first use.
     QTimer m_indexTimer; ///< Fills m_parts in small steps, ahead of the first search.
     size_t m_indexedCount = 0;
-    std::map<QString, LocatorItem> m_titles; ///< Visited pages, by target without subpath.
+    std::map<QString, LocatorItem> m_titles; ///< Visited pages, by target without place.
 };
 
 } // namespace millrace::ui

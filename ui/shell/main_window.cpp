@@ -76,9 +76,8 @@ const QString workspaceKey = u"window/workspace"_s;
 const QString foldedKey = u"window/bottomFolded"_s;
 const QString paneKey = u"window/bottomPane"_s;
 
-const QString channelPage = u"channel"_s;
-const NavigationTarget startPageTarget{u"start"_s, {}, {}};
-const NavigationTarget dashboardTarget{u"dashboard"_s, {}, {}};
+const NavigationTarget startPageTarget{PageId::Start};
+const NavigationTarget dashboardTarget{PageId::Dashboard};
 
 } // namespace
 
@@ -179,7 +178,7 @@ void MainWindow::makeCentralWidget()
     m_newChannelMenu = new QMenu(tr("New channel from a &template"), this);
     for (size_t at = 0; at < channelTemplates().size(); ++at) {
         m_newChannelMenu->addAction(channelTemplates()[at].title, this, [this, at] {
-            navigateTo({startPageTarget.page, {}, {u"template"_s, QString::number(at)}});
+            navigateTo({PageId::Start, {}, TemplatePlace{int(at)}});
         });
     }
     m_columns = new QSplitter(Qt::Horizontal, this);
@@ -196,6 +195,8 @@ void MainWindow::makeCentralWidget()
     m_importQuestion->setObjectName(u"importQuestion"_s);
     m_question = new MessageBar(right);
     m_question->setObjectName(u"question"_s);
+    for (MessageBar *bar : {m_connection, m_recovery, m_importQuestion, m_question})
+        bar->setRole(MessageBar::Role::Urgent);
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
     const auto hasUnsavedEdits = [this](const ChannelId &id) { return m_unsaved->affect(id); };
@@ -280,7 +281,7 @@ void MainWindow::makeCommands()
     m_registry->add(
         u"file.newChannel"_s,
         {tr("&New channel…"), u"plus"_s, u"Ctrl+N"_s, tr("New channel from a template")},
-        [this] { navigateTo({startPageTarget.page, {}, {u"template"_s}}); });
+        [this] { navigateTo({PageId::Start, {}, TemplatePlace()}); });
     QAction *import = m_registry->add(u"file.import"_s,
                                       {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
                                        tr("Import channel files from OIE or Mirth Connect")},
@@ -344,7 +345,7 @@ void MainWindow::makeCommands()
                      u"book"_s,
                      {},
                      tr("List the variables and functions that scripts can use")},
-                    [this] { navigateTo({u"scriptReference"_s, {}, {}}); });
+                    [this] { navigateTo({PageId::ScriptReference}); });
     m_registry->add(u"help.about"_s, {tr("&About Millrace"), {}, {}, tr("Version and license")},
                     [this] { showAbout(); });
     m_registry->add(
@@ -357,9 +358,9 @@ void MainWindow::makeCommands()
         [this] { m_locator->open(u"> "_s); });
     for (const PageType &type : pageTypes()) {
         if (type.title)
-            m_registry->add(u"tools."_s + type.name,
+            m_registry->add(u"tools."_s + pageName(type.id),
                             {type.title(), {}, {}, tr("Open the page “%1”").arg(type.title())},
-                            [this, name = type.name] { navigateTo({name, {}, {}}); });
+                            [this, page = type.id] { navigateTo({page}); });
     }
     m_registry->add(m_workspace->newGroupAction());
     m_registry->add(m_workspace->editTagsAction());
@@ -605,18 +606,16 @@ void MainWindow::connectParts()
         if (!m_bottom->isFolded())
             m_bottomHeight = m_bottom->height();
     });
-    connect(m_workspace, &WorkspacePane::channelOpened, this, [this](const QString &id) {
-        navigateTo(m_pages->hasPageType(channelPage) ? NavigationTarget{channelPage, id, {}}
-                                                     : targetForMessages(id));
-    });
+    connect(m_workspace, &WorkspacePane::channelOpened, this,
+            [this](const QString &id) { navigateTo({PageId::Channel, id}); });
     connect(m_workspace, &WorkspacePane::groupExportRequested, m_dialogs,
             &ChannelDialogs::chooseGroupExport);
     connect(m_workspace, &WorkspacePane::newChannelRequested, this,
             [this] { m_registry->run(u"file.newChannel"_s); });
     connect(&m_commands, &ChannelCommands::editRequested, this,
-            [this](const QString &id) { navigateTo({channelPage, id, {}}); });
+            [this](const QString &id) { navigateTo({PageId::Channel, id}); });
     connect(&m_commands, &ChannelCommands::renameRequested, this, [this](const QString &id) {
-        navigateTo({channelPage, id, {u"summary"_s, u"name"_s}});
+        navigateTo({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
     connect(&m_commands, &ChannelCommands::cloneRequested, &m_maker, &ChannelMaker::clone);
     connect(&m_commands, &ChannelCommands::selectionChanged, m_workspace, [this] {
@@ -652,7 +651,7 @@ void MainWindow::warnOfExpiringCertificates()
     }
     if (aliases.isEmpty())
         return;
-    const auto openPage = [this] { navigateTo({u"certificates"_s, {}, {}}); };
+    const auto openPage = [this] { navigateTo({PageId::Certificates}); };
     m_notice->show(MessageBar::Kind::Warning,
                    tr("These certificates are not valid or expire soon:"), aliases.join(u", "_s),
                    {{tr("Show certificates"), openPage}});
@@ -710,7 +709,7 @@ void MainWindow::offerRecovery()
         const auto recover = [this, id]() -> Result<void> {
             // The page holds the document, and reports a conflict with the saved version.
             if (m_channels.find(id))
-                navigateTo({channelPage, id, {}});
+                navigateTo({PageId::Channel, id});
             const auto document = m_documents.recover(id);
             return document ? Result<void>() : document.error();
         };
@@ -780,7 +779,7 @@ void MainWindow::setConnectionProblem(const QString &problem, const std::functio
         ? tr("The login was refused. What you see may be out of date; unsaved edits are kept.")
         : tr("Trying again. What you see may be out of date; unsaved edits are kept.");
     const QString text = state + u'\n' + problem;
-    if (m_connection->isVisible() && m_connection->text().endsWith(text))
+    if (m_connection->hasMessage() && m_connection->text().endsWith(text))
         return;
     std::vector<MessageBar::Link> links;
     if (retry)
@@ -820,7 +819,7 @@ QString MainWindow::shutdownConsequence()
 // Asks one question about unsaved edits and running channels, if there are any.
 void MainWindow::confirmShutdown(const QString &actionText, const std::function<void()> &then)
 {
-    if (m_connection->isVisible() && !m_pages->modifiedPages().isEmpty()) {
+    if (m_connection->hasMessage() && !m_pages->modifiedPages().isEmpty()) {
         const auto keep = [this, then] {
             m_question->dismiss();
             writeRecoveryCopies();

@@ -49,12 +49,6 @@ PageArea::~PageArea()
     delete m_panes; // Pages use this object during destruction.
 }
 
-bool PageArea::hasPageType(const QString &page) const
-{
-    return std::any_of(m_types.begin(), m_types.end(),
-                       [&page](const PageType &type) { return type.name == page; });
-}
-
 QList<Page *> PageArea::pages() const
 {
     return m_panes->pages();
@@ -76,7 +70,7 @@ Page *PageArea::find(const NavigationTarget &location) const
 
 std::unique_ptr<Page> PageArea::makeUnopened(const NavigationTarget &location)
 {
-    const auto type = std::ranges::find(m_types, location.page, &PageType::name);
+    const auto type = std::ranges::find(m_types, location.page, &PageType::id);
     return std::unique_ptr<Page>(type == m_types.end() ? nullptr
                                                        : type->make(location, m_context, this));
 }

@@ -37,8 +37,6 @@ public:
     std::unique_ptr<Page> makeUnopened(const NavigationTarget &location);
     /// Returns the current page, or null if none is open.
     Page *current() const;
-    /// Returns whether `page` names a registered page type.
-    bool hasPageType(const QString &page) const;
     QList<Page *> pages() const;
     const PageContext &context() const { return m_context; }
     /// Returns the pages with unsaved edits, only one for each shared document.

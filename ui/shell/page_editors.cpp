@@ -9,23 +9,23 @@ namespace millrace::ui {
 
 std::vector<CodeTemplateLibrary> PageEditors::libraries() const
 {
-    auto *page = qobject_cast<CodeTemplatesPage *>(m_pages.find({u"codeTemplates"_s, {}, {}}));
+    auto *page = qobject_cast<CodeTemplatesPage *>(m_pages.find({PageId::CodeTemplates}));
     return page && page->isModified() ? page->libraries().all()
                                       : m_configurationService.codeTemplateLibraries();
 }
 
 ChannelScripts PageEditors::globalScripts() const
 {
-    auto *page = qobject_cast<GlobalScriptsPage *>(m_pages.find({u"globalScripts"_s, {}, {}}));
+    auto *page = qobject_cast<GlobalScriptsPage *>(m_pages.find({PageId::GlobalScripts}));
     return page && page->isModified() ? page->texts() : m_configurationService.globalScripts();
 }
 
-Page *PageEditors::openInBackground(const QString &type)
+Page *PageEditors::openInBackground(PageId type)
 {
-    if (Page *page = m_pages.find({type, {}, {}}))
+    if (Page *page = m_pages.find({type}))
         return page;
     const Page *current = m_pages.current();
-    Page *page = m_pages.open({type, {}, {}});
+    Page *page = m_pages.open({type});
     if (current)
         m_pages.open(current->location());
     return page;
@@ -34,14 +34,14 @@ Page *PageEditors::openInBackground(const QString &type)
 void PageEditors::editLibraries(const QString &undoText,
                                 const std::vector<CodeTemplateLibrary> &libraries)
 {
-    qobject_cast<CodeTemplatesPage *>(openInBackground(u"codeTemplates"_s))
+    qobject_cast<CodeTemplatesPage *>(openInBackground(PageId::CodeTemplates))
         ->libraries()
         .edit(undoText, [&libraries](CodeLibraries::Libraries &edited) { edited = libraries; });
 }
 
 void PageEditors::editGlobalScripts(const ChannelScripts &scripts)
 {
-    qobject_cast<GlobalScriptsPage *>(openInBackground(u"globalScripts"_s))->edit(scripts);
+    qobject_cast<GlobalScriptsPage *>(openInBackground(PageId::GlobalScripts))->edit(scripts);
 }
 
 } // namespace millrace::ui

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "ui/core/navigation_target.h"
 #include "ui/document/shared_code_editors.h"
 
 namespace millrace::ui {
@@ -26,7 +27,7 @@ public:
     void editGlobalScripts(const ChannelScripts &scripts) override;
 
 private:
-    Page *openInBackground(const QString &type);
+    Page *openInBackground(PageId type);
 
     PageArea &m_pages;
     const ConfigurationService &m_configurationService;

@@ -19,18 +19,19 @@ PageRail::PageRail(QWidget *parent) : QToolBar(parent)
     setMovable(false);
     setContextMenuPolicy(Qt::PreventContextMenu);
     setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
-    addButton(tr("Dashboard"), u"columns"_s, {u"dashboard"_s});
-    addButton(tr("Messages"), u"search"_s, {u"messages"_s});
+    addButton(tr("Dashboard"), u"columns"_s, {PageId::Dashboard});
+    addButton(tr("Messages"), u"search"_s, {PageId::Messages});
     addButton(tr("Code"), u"code"_s,
-              {u"codeTemplates"_s, u"globalScripts"_s, u"history"_s, u"files"_s});
-    addButton(tr("Tests"), u"flask"_s, {u"tests"_s});
-    addButton(tr("Sender"), u"send"_s, {u"testPeer"_s});
-    addButton(tr("Broker"), u"stack"_s, {u"broker"_s});
-    addButton(tr("AS4"), u"globe"_s, {u"as4"_s});
-    addButton(tr("Alerts"), u"bell"_s, {u"alerts"_s});
-    addButton(tr("Events"), u"clock"_s, {u"events"_s});
+              {PageId::CodeTemplates, PageId::GlobalScripts, PageId::History, PageId::Files});
+    addButton(tr("Tests"), u"flask"_s, {PageId::Tests});
+    addButton(tr("Sender"), u"send"_s, {PageId::TestPeer});
+    addButton(tr("Broker"), u"stack"_s, {PageId::Broker});
+    addButton(tr("AS4"), u"globe"_s, {PageId::As4});
+    addButton(tr("Alerts"), u"bell"_s, {PageId::Alerts});
+    addButton(tr("Events"), u"clock"_s, {PageId::Events});
     addButton(tr("Settings"), u"settings"_s,
-              {u"settings"_s, u"configurationMap"_s, u"certificates"_s, u"resources"_s, u"keys"_s});
+              {PageId::Settings, PageId::ConfigurationMap, PageId::Certificates, PageId::Resources,
+               PageId::Keys});
     int widest = 0;
     for (QAction *action : actions())
         widest = std::max(widest, widgetForAction(action)->sizeHint().width());
@@ -39,24 +40,24 @@ PageRail::PageRail(QWidget *parent) : QToolBar(parent)
     layout()->setContentsMargins(0, scaled(4, this), 0, 0);
 }
 
-void PageRail::addButton(const QString &text, const QString &iconName, const QStringList &pages)
+void PageRail::addButton(const QString &text, const QString &iconName, const QList<PageId> &pages)
 {
     QAction *action = addAction(icon(iconName), text);
     action->setCheckable(true);
-    action->setData(pages);
+    action->setData(QVariant::fromValue(pages));
     auto *button = static_cast<QToolButton *>(widgetForAction(action));
-    button->setObjectName(u"rail."_s + pages.front());
+    button->setObjectName(u"rail."_s + pageName(pages.front()));
     button->setAccessibleName(text);
     button->setFont(counterFont(font()));
     button->setFixedHeight(scaled(48, this));
-    const auto open = [this](const QString &page) {
+    const auto open = [this](PageId page) {
         setLocation(m_location); // A click has toggled the button.
-        Q_EMIT navigationRequested({page, {}, {}});
+        Q_EMIT navigationRequested({page});
     };
     QStringList titles;
     auto *menu = pages.size() > 1 ? new QMenu(button) : nullptr;
-    for (const QString &page : pages) {
-        const auto type = std::ranges::find(pageTypes(), page, &PageType::name);
+    for (PageId page : pages) {
+        const auto type = std::ranges::find(pageTypes(), page, &PageType::id);
         titles << (type->title ? type->title() : text);
         if (menu)
             menu->addAction(titles.last(), this, [open, page] { open(page); });
@@ -75,7 +76,7 @@ void PageRail::setLocation(const NavigationTarget &location)
     m_location = location;
     for (QAction *action : actions())
         action->setChecked(location.subject.isEmpty()
-                           && action->data().toStringList().contains(location.page));
+                           && action->data().value<QList<PageId>>().contains(location.page));
 }
 
 } // namespace millrace::ui

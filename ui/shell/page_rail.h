@@ -23,7 +23,7 @@ Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
-    void addButton(const QString &text, const QString &iconName, const QStringList &pages);
+    void addButton(const QString &text, const QString &iconName, const QList<PageId> &pages);
 
     NavigationTarget m_location;
 };

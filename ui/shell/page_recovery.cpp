@@ -23,34 +23,34 @@ PageRecovery::PageRecovery(PageArea *pages, const QString &dataDir, const Secret
     connect(pages, &PageArea::currentTextChanged, this, &PageRecovery::discardSavedCopies);
     connect(pages, &PageArea::currentChanged, this, &PageRecovery::discardSavedCopies);
     connect(pages, &PageArea::editsDiscarded, this, [this](const Page *page) {
-        if (const QString name = page->location().page; m_ownCopies.contains(name))
-            discard(name);
+        if (const PageId id = page->location().page; m_ownCopies.contains(id))
+            discard(id);
     });
 }
 
-QString PageRecovery::fileOf(const QString &page) const
+QString PageRecovery::fileOf(PageId page) const
 {
-    return u"%1/%2.page"_s.arg(m_folder, page);
+    return u"%1/%2.page"_s.arg(m_folder, pageName(page));
 }
 
 std::optional<PageRecovery::Copy> PageRecovery::nextCopy() const
 {
     for (const PageType &type : pageTypes()) {
-        const QFileInfo file(fileOf(type.name));
-        if (type.title && !m_ownCopies.contains(type.name) && file.exists())
-            return Copy{type.name, type.title(), file.lastModified()};
+        const QFileInfo file(fileOf(type.id));
+        if (type.title && !m_ownCopies.contains(type.id) && file.exists())
+            return Copy{type.id, type.title(), file.lastModified()};
     }
     return std::nullopt;
 }
 
-Result<void> PageRecovery::recover(const QString &page)
+Result<void> PageRecovery::recover(PageId page)
 {
     QFile file(fileOf(page));
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
     ASSIGN_OR_RETURN(const QByteArray json, m_key.decryptText(file.readAll()));
     const QJsonObject state = QJsonDocument::fromJson(json).object();
-    Page *opened = state.isEmpty() ? nullptr : m_pages->open({page, {}, {}});
+    Page *opened = state.isEmpty() ? nullptr : m_pages->open({page});
     if (!opened)
         return Error{ErrorCode::Corrupt, tr("%1 is damaged.").arg(file.fileName())};
     opened->recover(state);
@@ -59,7 +59,7 @@ Result<void> PageRecovery::recover(const QString &page)
     return {};
 }
 
-void PageRecovery::discard(const QString &page)
+void PageRecovery::discard(PageId page)
 {
     QFile::remove(fileOf(page));
     m_ownCopies.erase(page);
@@ -68,31 +68,31 @@ void PageRecovery::discard(const QString &page)
 void PageRecovery::discardSavedCopies()
 {
     for (const PageType &type : pageTypes()) {
-        if (!m_ownCopies.contains(type.name))
+        if (!m_ownCopies.contains(type.id))
             continue;
-        if (const Page *page = m_pages->find({type.name, {}, {}}); !page || !page->isModified())
-            discard(type.name);
+        if (const Page *page = m_pages->find({type.id}); !page || !page->isModified())
+            discard(type.id);
     }
 }
 
 void PageRecovery::writeCopies()
 {
     for (const Page *page : m_pages->modifiedPages()) {
-        const QString name = page->location().page;
+        const PageId id = page->location().page;
         const QJsonObject state = page->recoveryState();
-        const auto own = m_ownCopies.find(name);
-        const bool keepsFile = own == m_ownCopies.end() ? QFile::exists(fileOf(name))
+        const auto own = m_ownCopies.find(id);
+        const bool keepsFile = own == m_ownCopies.end() ? QFile::exists(fileOf(id))
                                                         : own->second == state;
         if (state.isEmpty() || keepsFile)
             continue;
-        if (const Result<void> written = write(name, state))
-            m_ownCopies[name] = state;
+        if (const Result<void> written = write(id, state))
+            m_ownCopies[id] = state;
         else
             Q_EMIT failed(written.error().message);
     }
 }
 
-Result<void> PageRecovery::write(const QString &page, const QJsonObject &state) const
+Result<void> PageRecovery::write(PageId page, const QJsonObject &state) const
 {
     ASSIGN_OR_RETURN(const QByteArray content, m_key.encryptText(QJsonDocument(state).toJson()));
     RETURN_IF_ERROR(createFolders(m_folder, FileAccess::OwnerOnly));

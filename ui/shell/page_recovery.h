@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
+#include "ui/core/navigation_target.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -16,7 +17,7 @@ namespace millrace::ui {
 class PageArea;
 
 /// Copies the Page::recoveryState() of modified pages to the workspace's "recovery" folder every
-/// ten seconds, encrypted, so that it survives a crash. Pages are identified by their type's name.
+/// ten seconds, encrypted, so that it survives a crash.
 ///
 /// A copy left by an earlier run is kept until it is recovered or discarded. UI thread only.
 class PageRecovery : public QObject
@@ -30,16 +31,16 @@ public:
     /// A copy left by an earlier run.
     struct Copy
     {
-        QString page;
+        PageId page = PageId::None;
         QString title;
         QDateTime written;
     };
     /// Returns the next copy to offer, if any.
     std::optional<Copy> nextCopy() const;
     /// Opens the page and applies its copy. Fails if the file can't be read or decrypted.
-    Result<void> recover(const QString &page);
+    Result<void> recover(PageId page);
     /// Deletes the page's copy, whichever run wrote it.
-    void discard(const QString &page);
+    void discard(PageId page);
     /// Writes the copies that are out of date now.
     void writeCopies();
 
@@ -48,14 +49,14 @@ Q_SIGNALS:
     void failed(const QString &reason);
 
 private:
-    QString fileOf(const QString &page) const;
-    Result<void> write(const QString &page, const QJsonObject &state) const;
+    QString fileOf(PageId page) const;
+    Result<void> write(PageId page, const QJsonObject &state) const;
     void discardSavedCopies();
 
     PageArea *m_pages;
     const QString m_folder;
     const SecretKey m_key;
-    std::map<QString, QJsonObject> m_ownCopies; ///< What this run last wrote, by page.
+    std::map<PageId, QJsonObject> m_ownCopies; ///< What this run last wrote, by page.
 };
 
 } // namespace millrace::ui

@@ -102,7 +102,7 @@ Page *withChannelHeader(const NavigationTarget &location, const PageContext &con
         return page;
     TestStatus *tests = makeTestStatus(header->channel(), context);
     QObject::connect(tests, &TestStatus::clicked, page, [page, id = location.subject] {
-        Q_EMIT page->navigationRequested({u"tests"_s, id, {u"saved"_s}});
+        Q_EMIT page->navigationRequested({PageId::Tests, id, TestsPlace()});
     });
     header->addStatus(tests);
     return page;
@@ -185,7 +185,7 @@ Page *makeChannel(const NavigationTarget &location, const PageContext &context, 
                                       context.services.configuration, context.channels,
                                       context.problems,
                                       {context.services.configuration, context.services.dataDir},
-                                      location.subpath.value(0), parent),
+                                      location.place, parent),
                       context)
         : nullptr;
 }
@@ -352,35 +352,39 @@ Page *makeSteps(const NavigationTarget &location, const PageContext &context, QW
 const std::vector<PageType> &pageTypes()
 {
     static const std::vector<PageType> types{
-        {u"start"_s, makeStart},
-        {u"help"_s, makeHelp},
-        {u"dashboard"_s, makeDashboard},
-        {u"messages"_s, makeMessages, [] { return MessagesPage::tr("Messages of all channels"); }},
-        {u"compare"_s, makeCompare},
-        {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
-        {u"channel"_s, withChannelHeader<makeChannel>},
-        {u"tests"_s, withChannelHeader<makeTests>, [] { return TestsPage::tr("Tests"); }},
-        {u"connectorText"_s, withChannelHeader<makeConnectorText>},
-        {u"scriptReference"_s, makeScriptReference},
-        {u"globalScripts"_s, makeGlobalScripts,
+        {PageId::Start, makeStart},
+        {PageId::Help, makeHelp},
+        {PageId::Dashboard, makeDashboard},
+        {PageId::Messages, makeMessages,
+         [] { return MessagesPage::tr("Messages of all channels"); }},
+        {PageId::Compare, makeCompare},
+        {PageId::Keys, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
+        {PageId::Channel, withChannelHeader<makeChannel>},
+        {PageId::Tests, withChannelHeader<makeTests>, [] { return TestsPage::tr("Tests"); }},
+        {PageId::ConnectorText, withChannelHeader<makeConnectorText>},
+        {PageId::ScriptReference, makeScriptReference},
+        {PageId::GlobalScripts, makeGlobalScripts,
          [] { return GlobalScriptsPage::tr("Global scripts"); }},
-        {u"codeTemplates"_s, makeCodeTemplates,
+        {PageId::CodeTemplates, makeCodeTemplates,
          [] { return CodeTemplatesPage::tr("Code templates"); }},
-        {u"configurationMap"_s, makeConfiguration,
+        {PageId::ConfigurationMap, makeConfiguration,
          [] { return ConfigurationPage::tr("Configuration map"); }},
-        {u"certificates"_s, makeCertificates, [] { return CertificatesPage::tr("Certificates"); }},
-        {u"resources"_s, makeResources, [] { return ResourcesPage::tr("Resources"); }},
-        {u"alerts"_s, makeAlerts, [] { return AlertsPage::tr("Alerts"); }},
-        {u"events"_s, makeEvents, [] { return EventsPage::tr("Events"); }},
-        {u"broker"_s, makeBroker, [] { return BrokerPage::tr("Broker"); }},
-        {u"as4"_s, makeAs4, [] { return As4Page::tr("AS4"); }},
-        {u"testPeer"_s, makeTestPeer, [] { return TestPeerPage::tr("Test sender and listener"); }},
-        {u"trace"_s, makeTrace},
-        {u"history"_s, withChannelHeader<makeHistory>, [] { return HistoryPage::tr("Revisions"); }},
-        {u"files"_s, makeFiles, [] { return FilesPage::tr("Files for git"); }},
-        {u"search"_s, makeSearch},
-        {u"settings"_s, makeSettings, [] { return SettingsPage::tr("Settings"); }},
-        {u"steps"_s, withChannelHeader<makeSteps>},
+        {PageId::Certificates, makeCertificates,
+         [] { return CertificatesPage::tr("Certificates"); }},
+        {PageId::Resources, makeResources, [] { return ResourcesPage::tr("Resources"); }},
+        {PageId::Alerts, makeAlerts, [] { return AlertsPage::tr("Alerts"); }},
+        {PageId::Events, makeEvents, [] { return EventsPage::tr("Events"); }},
+        {PageId::Broker, makeBroker, [] { return BrokerPage::tr("Broker"); }},
+        {PageId::As4, makeAs4, [] { return As4Page::tr("AS4"); }},
+        {PageId::TestPeer, makeTestPeer,
+         [] { return TestPeerPage::tr("Test sender and listener"); }},
+        {PageId::Trace, makeTrace},
+        {PageId::History, withChannelHeader<makeHistory>,
+         [] { return HistoryPage::tr("Revisions"); }},
+        {PageId::Files, makeFiles, [] { return FilesPage::tr("Files for git"); }},
+        {PageId::Search, makeSearch},
+        {PageId::Settings, makeSettings, [] { return SettingsPage::tr("Settings"); }},
+        {PageId::Steps, withChannelHeader<makeSteps>},
     };
     return types;
 }

@@ -46,13 +46,13 @@ struct PageContext
 /// Describes one kind of page and how to create it.
 struct PageType
 {
-    QString name; ///< Matches NavigationTarget::page.
+    PageId id = PageId::None;
     /// Creates the page. Returns null if the target's subject does not exist. `parent` is the
     /// PageArea.
     std::function<Page *(const NavigationTarget &location, const PageContext &context,
                          QWidget *parent)>
         make;
-    /// If set, the page has no subject and gets a command "tools.<name>" with this title in the
+    /// If set, the page has no subject and gets a command "tools.<pageName>" with this title in the
     /// Tools menu and the locator.
     QString (*title)() = nullptr;
 };

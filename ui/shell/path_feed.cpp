@@ -76,10 +76,12 @@ MessageStatus transferStatus(as4::TransferState state)
 }
 
 PathStep brokerStep(const Handover &handover, std::optional<MessageStatus> status,
-                    const QString &state, const QString &tab = u"destinations"_s)
+                    const QString &state, AdminTabId tab = AdminTabId::Destinations)
 {
-    return {
-        PathFeedTr::tr("Broker: %1").arg(handover.name), status, state, {u"broker"_s, {}, {tab}}};
+    return {PathFeedTr::tr("Broker: %1").arg(handover.name),
+            status,
+            state,
+            {PageId::Broker, {}, TabPlace{tab}}};
 }
 
 PathStep acceptedStep(const Handover &handover)
@@ -139,8 +141,8 @@ void PathFeed::takeTrace(const MessageTrace &trace)
         addRouted(trace, at, steps.empty(), steps);
     }
     // The trace explains why a message is missing.
-    const NavigationTarget explanation{
-        u"trace"_s, m_message.first, {QString::number(m_message.second)}};
+    const NavigationTarget explanation{PageId::Trace, m_message.first,
+                                       MessagesPlace{.message = m_message.second}};
     for (const TraceGap &gap : trace.gaps) {
         using enum TraceGap::Kind;
         const PathStep step{gap.otherChannel, {}, PathFeedTr::tr("Not stored"), explanation};
@@ -184,7 +186,7 @@ void PathFeed::readTransfer(const Handover &handover)
                  PathStep step{u"AS4"_s,
                                {},
                                PathFeedTr::tr("Not stored"),
-                               {u"as4"_s, {}, {u"transfers"_s, QString::number(handover.number)}}};
+                               {PageId::As4, {}, TabPlace{AdminTabId::Transfers, handover.number}}};
                  if (detail) {
                      step.label += u": "_s + detail->transfer.profile;
                      step.status = transferStatus(detail->transfer.state);
@@ -209,7 +211,8 @@ void PathFeed::findStored(const Handover &handover, QStringList connections)
                  else
                      add(handover,
                          brokerStep(handover, MessageStatus::Queued,
-                                    PathFeedTr::tr("In the outbound store"), u"outbound"_s));
+                                    PathFeedTr::tr("In the outbound store"),
+                                    AdminTabId::OutboundStore));
              });
 }
 
@@ -231,7 +234,7 @@ void PathFeed::findAudited(const Handover &handover, const publisher::AuditQuery
                      add(handover,
                          brokerStep(handover,
                                     hasFailed ? std::optional(MessageStatus::Error) : std::nullopt,
-                                    state, u"audit"_s));
+                                    state, AdminTabId::AuditLog));
                  } else if (std::ssize(*entries) == query.limit && !m_isOutdated) {
                      findAudited(handover, {.status = query.status, .before = entries->back().id});
                  } else if (query.status == Deleted) {

@@ -32,7 +32,8 @@ TestDialog *openTestDialog(const PageContext &context, const ChannelId &id, cons
     QObject::connect(dialog, &TestDialog::saved, bar, [previews, bar, id](const QString &folder) {
         const auto showTests = [previews, bar, id, folder] {
             bar->dismiss();
-            Q_EMIT previews->navigationRequested({u"tests"_s, id, {u"saved"_s, folder}});
+            Q_EMIT previews->navigationRequested(
+                {PageId::Tests, id, TestsPlace{TestsPlace::View::Saved, folder}});
         };
         bar->show(MessageBar::Kind::Good, TestsPage::tr("The test was saved."), {},
                   {{TestsPage::tr("Show tests"), showTests}});
@@ -67,13 +68,12 @@ SetupLookup testSetupLookup(const Previews &previews)
 void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *notice)
 {
     ChannelCommands *commands = &context.commands;
-    const auto add = [&](const QString &id, const CommandAppearance &face,
-                         const QStringList &path) {
+    const auto add = [&](const QString &id, const CommandAppearance &face, TestsPlace::View view) {
         QAction *action = context.registry.add(
-            id, face, [commands, pages, path, &folder = context.services.folder] {
+            id, face, [commands, pages, view, &folder = context.services.folder] {
                 const ChannelId channel = commands->selection().front();
                 whenSameAsFiles(folder, {channel}, pages,
-                                [=] { pages->open({u"tests"_s, channel, path}); });
+                                [=] { pages->open({PageId::Tests, channel, TestsPlace{view}}); });
             });
         const auto update = [commands, action] {
             action->setEnabled(commands->selection().size() == 1);
@@ -84,11 +84,11 @@ void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *no
     add(u"channel.tests"_s,
         {TestsPage::tr("Run tests"), u"flask"_s, u"Ctrl+Shift+T"_s,
          TestsPage::tr("Run the saved tests of the channel, with its unsaved changes")},
-        {u"saved"_s});
+        TestsPlace::View::Saved);
     add(u"channel.checkHistory"_s,
         {TestsPage::tr("Check against history"), u"difference"_s, u"Ctrl+Shift+Y"_s,
          TestsPage::tr("Run the channel over its stored messages and show what changes")},
-        {u"history"_s, u"check"_s});
+        TestsPlace::View::HistoryCheck);
 
     QObject::connect(&context.previews, &Previews::testRequested, pages,
                      [context, pages, notice](const ChannelId &id) {

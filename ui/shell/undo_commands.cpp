@@ -101,13 +101,11 @@ void UndoCommands::showChange(ChannelDocument &document, const ChangeLocation &c
     ChannelProblem place;
     place.location = location;
     NavigationTarget target = ProblemList::targetFor(document.id(), place);
-    if (target.page == u"steps")
-        target.subpath << QString::fromUtf8(location.field);
+    if (auto *step = std::get_if<StepPlace>(&target.place))
+        step->field = location.field;
     // A connector's script or template also has a page of its own.
-    const NavigationTarget textPage{
-        u"connectorText"_s,
-        document.id(),
-        {QString::number(location.connector.value_or(-1)), location.item}};
+    const NavigationTarget textPage{PageId::ConnectorText, document.id(),
+                                    ConnectorPlace{location.connector, location.item.toUtf8()}};
     const bool isOnTextPage = location.part == ProblemPart::Properties
         && m_pages->current()->location() == textPage;
     m_pages->open(isOnTextPage ? textPage : target);
@@ -124,16 +122,17 @@ void UndoCommands::showDataType(ChannelDocument &document, const ChangeLocation 
     const NavigationTarget current = m_pages->current()->location();
     ChannelProblem place;
     place.location = {location.connector, location.part};
-    NavigationTarget steps = ProblemList::targetFor(document.id(), place);
-    steps.subpath.resize(2); // The current step stays selected.
-    const bool isOnSteps = current.isSamePage(steps) && current.subpath.mid(0, 2) == steps.subpath;
-    const bool isOnSource = current.page == u"channel" && current.subpath.value(0) == u"source";
+    // It names no step, so the current one stays selected.
+    const NavigationTarget steps = ProblemList::targetFor(document.id(), place);
+    const bool isOnSteps = current.isSamePage(steps) && steps.at<StepPlace>()
+        && steps.at<StepPlace>()->isSameList(*current.at<StepPlace>());
+    const bool isOnSource = current.page == PageId::Channel && current.at<ConnectorPlace>()
+        && current.at<ConnectorPlace>()->connector == sourceMetaDataId;
     const bool isName = !key.contains('/');
     if (location.connector == sourceMetaDataId && isInbound
         && (isName ? !isOnSteps : isOnSource && key.contains("/batchProperties/"))) {
-        m_pages->open({u"channel"_s,
-                       document.id(),
-                       {u"source"_s, u"transformer/"_s + QString::fromUtf8(key)}});
+        m_pages->open({PageId::Channel, document.id(),
+                       ConnectorPlace{sourceMetaDataId, "transformer/" + key}});
     } else if (isName) {
         m_pages->open(steps);
     } else {

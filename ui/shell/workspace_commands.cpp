@@ -25,7 +25,7 @@ WorkspaceCommands::WorkspaceCommands(const EngineServices &services, CommandRegi
     registry.add(u"edit.search"_s,
                  {tr("&Search in workspace…"), u"search"_s, u"Ctrl+Shift+F"_s,
                   tr("Find and replace text in all scripts and settings")},
-                 [this] { Q_EMIT navigationRequested({u"search"_s, {}, {}}); });
+                 [this] { Q_EMIT navigationRequested({PageId::Search}); });
     registry.add(u"edit.definition"_s,
                  {tr("Go to &definition"),
                   {},
@@ -122,8 +122,9 @@ void WorkspaceCommands::goToDefinitionElsewhere(const QString &name, const Navig
         if (hit.owner->subject.kind == HistorySubject::Kind::Library)
             return library != libraries.end() && library->isEnabledFor(from.subject) ? 2 : 1;
         const NavigationTarget target = hit.target();
-        const bool isSameList = from.page == u"steps" && target.isSamePage(from)
-            && target.subpath.mid(0, 2) == from.subpath.mid(0, 2);
+        const auto *steps = target.at<StepPlace>();
+        const bool isSameList = steps && target.isSamePage(from)
+            && steps->isSameList(*from.at<StepPlace>());
         return isSameList ? 3 : 0;
     };
     std::optional<SearchHit> best;
@@ -144,11 +145,11 @@ void WorkspaceCommands::showHistory()
 {
     const Page *page = m_pages.current();
     const NavigationTarget location = page ? page->location() : NavigationTarget();
-    NavigationTarget target{u"history"_s, {}, {}};
-    if (location.page == u"globalScripts") {
+    NavigationTarget target{PageId::History};
+    if (location.page == PageId::GlobalScripts) {
         target = targetForHistory({HistorySubject::Kind::GlobalScripts});
-    } else if (location.page == u"codeTemplates") {
-        const QString id = location.subpath.value(0);
+    } else if (location.page == PageId::CodeTemplates) {
+        const QString id = location.at<ScriptPlace>()->script;
         for (const CodeTemplateLibrary &library : m_editors->libraries()) {
             if (library.id == id || std::ranges::count(library.templates, id, &CodeTemplate::id))
                 target = targetForHistory({HistorySubject::Kind::Library, library.id});
@@ -162,7 +163,7 @@ void WorkspaceCommands::showHistory()
 
 void WorkspaceCommands::showFolderStatus()
 {
-    const NavigationTarget filesPage{u"files"_s, {}, {}};
+    const NavigationTarget filesPage{PageId::Files};
     const FolderStatus status = m_folder.status();
     if (m_notice.text() == m_folderNotice)
         m_notice.dismiss();

@@ -118,7 +118,7 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
 
 NavigationTarget StartPage::tutorial()
 {
-    return {u"help"_s, {}, {u"guide/tutorial.md"_s}};
+    return {PageId::Help, {}, HelpPlace{u"guide/tutorial.md"_s}};
 }
 
 QWidget *StartPage::makeChoices()
@@ -334,15 +334,16 @@ void StartPage::showEvent(QShowEvent *event)
 
 NavigationTarget StartPage::location() const
 {
-    return {u"start"_s, {}, {}};
+    return {PageId::Start};
 }
 
 void StartPage::goTo(const NavigationTarget &location)
 {
-    if (location.subpath.value(0) != QLatin1String("template"))
+    const auto *place = location.at<TemplatePlace>();
+    if (!place)
         return;
-    if (location.subpath.size() > 1)
-        askForName(std::clamp(location.subpath[1].toInt(), 0, int(channelTemplates().size()) - 1));
+    if (place->index)
+        askForName(std::clamp(*place->index, 0, int(channelTemplates().size()) - 1));
     else
         m_templateButtons.first()->setFocus(Qt::TabFocusReason);
 }

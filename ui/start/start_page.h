@@ -17,10 +17,7 @@ class StartChoice;
 
 /// The page "start", shown for an empty workspace. It offers examples, channel templates, import
 /// and switching workspaces, and emits a signal for the user's choice. An invalid channel name is
-/// reported below its field.
-///
-/// The subpath {"template"} focuses the template buttons, and {"template", index} opens that
-/// template's form. UI thread only.
+/// reported below its field. UI thread only.
 class StartPage : public Page
 {
     Q_OBJECT

@@ -37,24 +37,6 @@ constexpr double minWidthForThreeColumns = 1400;
 const QString sideRowsKey = u"steps/rows"_s;
 const QString showTreesKey = u"steps/showTrees"_s;
 
-QString partText(StepPart part)
-{
-    switch (part) {
-    case StepPart::Filter: return u"filter"_s;
-    case StepPart::Transformer: return u"transformer"_s;
-    case StepPart::ResponseTransformer: return u"response"_s;
-    }
-    return {};
-}
-
-StepPart partOf(const QString &text)
-{
-    if (text == QLatin1String("filter"))
-        return StepPart::Filter;
-    return text == QLatin1String("response") ? StepPart::ResponseTransformer
-                                             : StepPart::Transformer;
-}
-
 // Returns all enabled steps, including those inside Iterators.
 std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &document,
                                                        const StepList &list, StepPath around = {})
@@ -78,13 +60,7 @@ std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &docum
 NavigationTarget StepsPage::targetFor(const ChannelId &channel, const StepList &list,
                                       const QString &sequenceNumber, int line)
 {
-    NavigationTarget location{
-        u"steps"_s, channel, {QString::number(list.connector), partText(list.part)}};
-    if (!sequenceNumber.isEmpty())
-        location.subpath << sequenceNumber;
-    if (!sequenceNumber.isEmpty() && line > 0)
-        location.subpath << QString::number(line);
-    return location;
+    return {PageId::Steps, channel, StepPlace{list.connector, list.part, sequenceNumber, line}};
 }
 
 StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
@@ -309,14 +285,14 @@ NavigationTarget StepsPage::location() const
 
 void StepsPage::goTo(const NavigationTarget &location)
 {
-    const QString connector = location.subpath.value(0);
-    const StepList list{connector.isEmpty() ? sourceMetaDataId : connector.toInt(),
-                        location.subpath.size() > 1 ? partOf(location.subpath[1]) : m_list.part};
-    if (list != m_list)
-        setList(list);
-    if (location.subpath.value(2).isEmpty())
+    const auto *place = location.at<StepPlace>();
+    if (!place)
         return;
-    const StepPath path = stepPathOf(m_document->tree(), m_list, location.subpath[2]);
+    if (const StepList list{place->connector, place->part}; list != m_list)
+        setList(list);
+    if (place->step.isEmpty())
+        return;
+    const StepPath path = stepPathOf(m_document->tree(), m_list, place->step);
     const bool isInStep = path == m_steps->current()
         && m_step->isAncestorOf(QApplication::focusWidget());
     m_isMoving = true;
@@ -324,10 +300,10 @@ void StepsPage::goTo(const NavigationTarget &location)
     m_isMoving = false;
     if (!isInStep)
         m_steps->view()->setFocus();
-    if (const QString field = location.subpath.value(4); !field.isEmpty())
-        m_step->form()->goToField(field.toUtf8());
-    if (const int line = location.subpath.value(3).toInt(); line > 0)
-        m_preview->goToLine(line);
+    if (!place->field.isEmpty())
+        m_step->form()->goToField(place->field);
+    if (place->line > 0)
+        m_preview->goToLine(place->line);
 }
 
 QString StepsPage::title() const

@@ -40,9 +40,7 @@ public:
               QWidget *parent = nullptr);
     ~StepsPage() override;
 
-    /// Returns the target that opens `list`, optionally at a step and script line. Its path is
-    /// {metadata ID, "filter" | "transformer" | "response", sequence number, line, element name of
-    /// a field}; only the first item is required.
+    /// Returns the target that opens `list`, optionally at a step and script line.
     static NavigationTarget targetFor(const ChannelId &channel, const StepList &list,
                                       const QString &sequenceNumber = {}, int line = 0);
 

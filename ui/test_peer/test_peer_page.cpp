@@ -36,7 +36,7 @@ TestPeerPage::TestPeerPage(TestPeerService &service, const ChannelList &channels
 
 NavigationTarget TestPeerPage::location() const
 {
-    return {u"testPeer"_s, {}, {}};
+    return {PageId::TestPeer};
 }
 
 QString TestPeerPage::title() const

@@ -11,8 +11,8 @@ namespace millrace::ui {
 
 class ChannelList;
 
-/// The page "testPeer", with the test sender and the test listener side by side. It has no subpaths
-/// and stores nothing. Closing it stops the listener. UI thread only.
+/// The page "testPeer", with the test sender and the test listener side by side. It stores nothing.
+/// Closing it stops the listener. UI thread only.
 class TestPeerPage : public Page
 {
     Q_OBJECT

@@ -18,9 +18,6 @@ namespace millrace::ui {
 
 namespace {
 
-const QString savedTestsPath = u"saved"_s;
-const QString historyCheckPath = u"history"_s;
-
 std::shared_ptr<ChannelDocument> openDocument(const ChannelDocuments &documents,
                                               const ChannelId &id)
 {
@@ -57,15 +54,14 @@ TestsPage::TestsPage(TestService &testService, const SetupLookup &lookup,
     m_saved = new SavedTestsView(testService, channels, lookup, channel);
     addView(m_saved, m_saved->tools(), tr("Saved tests"));
     connect(m_saved, &SavedTestsView::messagesRequested, this,
-            [this](const QString &id) { Q_EMIT navigationRequested({u"messages"_s, id, {}}); });
+            [this](const QString &id) { Q_EMIT navigationRequested({PageId::Messages, id}); });
     m_switch->setVisible(!channel.isEmpty());
     if (!channel.isEmpty()) {
         m_history = new HistoryCheckView(testService,
                                          [lookup, channel] { return lookup(channel); });
         addView(m_history, m_history->tools(), tr("Check against history"));
         connect(m_history, &HistoryCheckView::messageRequested, this, [this](MessageId id) {
-            Q_EMIT navigationRequested(
-                {u"messages"_s, m_channel, {u"message"_s, QString::number(id)}});
+            Q_EMIT navigationRequested({PageId::Messages, m_channel, MessagesPlace{.message = id}});
         });
     }
     connect(m_switch, &SegmentedSwitch::currentChanged, this, [this](int index) {
@@ -148,21 +144,21 @@ void TestsPage::setPatientText(PatientText shown)
 
 NavigationTarget TestsPage::location() const
 {
-    return {u"tests"_s, m_channel, {m_switch->current() == 0 ? savedTestsPath : historyCheckPath}};
+    return {
+        PageId::Tests, m_channel,
+        TestsPlace{m_switch->current() == 0 ? TestsPlace::View::Saved : TestsPlace::View::History}};
 }
 
 void TestsPage::goTo(const NavigationTarget &location)
 {
-    const QStringList &path = location.subpath;
-    if (path.value(0) == savedTestsPath) {
+    const auto *place = location.at<TestsPlace>();
+    if (place && place->view == TestsPlace::View::Saved) {
         m_switch->setCurrent(0);
-        if (path.size() > 1)
-            m_saved->reload(path[1]);
-        else if (isVisible())
-            m_saved->reload({});
-    } else if (path.value(0) == historyCheckPath && m_history) {
+        if (!place->test.isEmpty() || isVisible())
+            m_saved->reload(place->test);
+    } else if (place && m_history) {
         m_switch->setCurrent(1);
-        if (path.value(1) == u"check")
+        if (place->view == TestsPlace::View::HistoryCheck)
             m_history->check();
     }
     m_views->currentWidget()->setFocus(Qt::OtherFocusReason);

@@ -4,6 +4,7 @@
 #include "tests/ui/admin_page_driver.h"
 #include "tests/ui/broker/fake_services.h"
 #include "tests/ui/cut_texts.h"
+#include "tests/ui/targets.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/admin/row_table.h"
 #include "ui/broker/broker_feed.h"
@@ -55,7 +56,7 @@ private Q_SLOTS:
         open();
         for (const QString &tab : tabs) {
             show(tab);
-            QCOMPARE(m_page->location().subpath, QStringList{tab});
+            QCOMPARE(pathOf(m_page->location()), QStringList{tab});
         }
         QCOMPARE(find<QLabel>("brokerState")->text(), u"Stopped"_s);
         QCOMPARE(m_broker.loads, 0);

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/channel_outline.h"
@@ -216,9 +217,9 @@ private Q_SLOTS:
     void scriptsAreATabOfTheEditor()
     {
         openTab(u"Scripts"_s);
-        QCOMPARE(m_page->location().subpath.value(0), u"scripts"_s);
-        m_page->goTo({u"channel"_s, m_id, {u"scripts"_s, u"Deploy"_s, u"1"_s}});
-        QCOMPARE(m_page->location().subpath,
+        QCOMPARE(ui::test::pathOf(m_page->location()).value(0), u"scripts"_s);
+        m_page->goTo(ui::test::targetAt(u"channel"_s, m_id, {u"scripts"_s, u"Deploy"_s, u"1"_s}));
+        QCOMPARE(ui::test::pathOf(m_page->location()),
                  (QStringList{u"scripts"_s, u"deploy"_s, u"1"_s, u"1"_s}));
         auto *area = qobject_cast<CodeArea *>(m_page->focusWidget());
         QVERIFY(area);
@@ -231,13 +232,13 @@ private Q_SLOTS:
     {
         QCOMPARE(size_t(section(u"Destinations"_s)->childCount()), channel().destinations.size());
         openTab(u"Source"_s);
-        QCOMPARE(m_page->location().subpath, QStringList{u"source"_s});
+        QCOMPARE(ui::test::pathOf(m_page->location()), QStringList{u"source"_s});
         const MetaDataId second = channel().destinations[1].metaDataId;
         QTreeWidgetItem *row = section(u"Destinations"_s)->child(1);
         m_outline->setCurrentItem(row);
         QTest::keyClick(m_outline.get(), Qt::Key_Return);
         QCOMPARE(destinations()->current(), second);
-        QCOMPARE(m_page->location().subpath.value(1), QString::number(second));
+        QCOMPARE(ui::test::pathOf(m_page->location()).value(1), QString::number(second));
         QVERIFY(row->isExpanded());
 
         clickCell(0, DestinationTableModel::Type);
@@ -416,9 +417,10 @@ private Q_SLOTS:
         const auto inWindow = [this](const QStringList &shown) {
             auto window = std::make_unique<QWidget>();
             auto *layout = new QVBoxLayout(window.get());
-            auto *page = new ChannelPage(document(), m_workspace->engine().messages(),
-                                         m_workspace->engine().configuration(), *m_channels,
-                                         *m_problems, pathMappings(), shown.front(), window.get());
+            auto *page = new ChannelPage(
+                document(), m_workspace->engine().messages(), m_workspace->engine().configuration(),
+                *m_channels, *m_problems, pathMappings(),
+                ui::test::targetAt(u"channel"_s, {}, {shown.front()}).place, window.get());
             layout->addWidget(page);
             auto *behind = new QLineEdit(window.get());
             behind->setObjectName(u"behind"_s);
@@ -426,7 +428,7 @@ private Q_SLOTS:
             window->resize(1200, 760);
             window->show();
             for (const QString &tab : shown)
-                page->goTo({u"channel"_s, m_id, {tab}});
+                page->goTo(ui::test::targetAt(u"channel"_s, m_id, {tab}));
             return window;
         };
         const auto keysPath = [](QWidget *window) {
@@ -464,7 +466,7 @@ private Q_SLOTS:
     {
         m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().messages(),
                                                m_workspace->engine().configuration(), *m_channels,
-                                               *m_problems, pathMappings(), u"summary"_s);
+                                               *m_problems, pathMappings(), SummaryPlace());
         QVERIFY(!destinations());
         const auto command = [this](const char *name) {
             return m_page->findChild<QAction *>(u"page."_s + QLatin1String(name));
@@ -704,18 +706,18 @@ private Q_SLOTS:
     void locationsOpenFields()
     {
         const MetaDataId second = channel().destinations[1].metaDataId;
-        m_page->goTo({u"channel"_s,
-                      m_id,
-                      {u"destinations"_s, QString::number(second),
-                       u"destinationConnectorProperties/threadAssignmentVariable"_s}});
+        m_page->goTo(
+            ui::test::targetAt(u"channel"_s, m_id,
+                               {u"destinations"_s, QString::number(second),
+                                u"destinationConnectorProperties/threadAssignmentVariable"_s}));
         QCOMPARE(destinations()->current(), second);
         // It is shown only with a queue: as near as can be.
-        m_page->goTo({u"channel"_s, m_id, {u"source"_s, u"bufferSize"_s}});
+        m_page->goTo(ui::test::targetAt(u"channel"_s, m_id, {u"source"_s, u"bufferSize"_s}));
         QLineEdit *bufferSize = line("bufferSize");
         QVERIFY(bufferSize); // behind "More", unfolded now
         QVERIFY(waitForIdle());
         QVERIFY(bufferSize->hasFocus());
-        QCOMPARE(m_page->location().subpath, (QStringList{u"source"_s, u"bufferSize"_s}));
+        QCOMPARE(ui::test::pathOf(m_page->location()), (QStringList{u"source"_s, u"bufferSize"_s}));
     }
 };
 

@@ -253,11 +253,11 @@ private Q_SLOTS:
         QVERIFY2(bar->text().contains(u"queues on failure"_s), qPrintable(bar->text()));
         QCOMPARE(SummaryView::problemCount(m_document->channel()), 1);
         shoot(u"conflict"_s);
-        QSignalSpy spots(m_view->storage(), &StorageView::subpathRequested);
+        QSignalSpy spots(m_view->storage(), &StorageView::settingRequested);
         const auto links = bar->findChildren<LinkButton *>();
         QCOMPARE(links.size(), 2);
         QTest::mouseClick(links[0], Qt::LeftButton);
-        QCOMPARE(spots.first().first().toStringList().value(1), QString::number(id));
+        QCOMPARE(spots.first().first().value<ConnectorPlace>().connector, id);
         QCOMPARE(links[1]->text(), u"Use Production"_s);
         QTest::mouseClick(links[1], Qt::LeftButton);
         QCOMPARE(channel().storageMode, StorageMode::Production);

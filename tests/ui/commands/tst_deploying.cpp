@@ -115,7 +115,7 @@ private Q_SLOTS:
         QVERIFY(window.press(Qt::Key_F9) && window.clickLink(u"Save and deploy"_s));
         QCOMPARE(window.snapshot().state, ChannelState::Undeployed);
         QVERIFY(window.clickLink(u"Show"_s));
-        QCOMPARE(window.page()->location().page, u"codeTemplates"_s);
+        QCOMPARE(window.page()->location().page, PageId::CodeTemplates);
 
         // Correcting the error withdraws the deployment.
         QTest::keyClicks(name, u"again"_s);

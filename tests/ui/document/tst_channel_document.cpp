@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/navigation_target.h"
@@ -425,7 +426,8 @@ private Q_SLOTS:
 
     void locationsRoundTripAsText()
     {
-        const NavigationTarget place{u"channel"_s, u"a/b c"_s, {u"destinations"_s, u"2"_s}};
+        const NavigationTarget place = ui::test::targetAt(u"channel"_s, u"a/b c"_s,
+                                                          {u"destinations"_s, u"2"_s});
         QCOMPARE(place.toString(), u"channel/a%2Fb%20c/destinations/2"_s);
         QVERIFY(NavigationTarget::fromString(place.toString()) == place);
         QVERIFY(NavigationTarget::fromString({}).isNull());

@@ -2,6 +2,7 @@
 #include "engine/authoring/connector_types.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/help/help_library.h"
 #include "ui/help/help_view.h"
@@ -85,20 +86,20 @@ private Q_SLOTS:
             {u"dashboard"_s, {}, u"reference/workspace.md#dashboard"_s},
             {u"channel"_s, {u"summary"_s}, u"reference/channel_editor.md#summary"_s},
             {u"channel"_s, {u"source"_s}, u"reference/connectors/tcp.md#tcp-listener"_s},
-            {u"channel"_s, {u"scripts"_s}, u"reference/scripting.md#"_s},
+            {u"channel"_s, {u"scripts"_s}, u"reference/scripting.md"_s},
             {u"certificates"_s, {}, u"reference/tls.md#the-certificate-store"_s},
             {u"resources"_s, {}, u"reference/java.md#resources"_s},
             {u"settings"_s, {}, u"reference/workspace.md#workspace-settings"_s}};
         for (const auto &[page, subpath, expected] : expectations) {
             QVERIFY(window.open(page, subpath) && window.press(Qt::Key_F1));
-            QCOMPARE(window.page()->location().subpath.join(u'#'), expected);
+            QCOMPARE(pathOf(window.page()->location()).join(u'#'), expected);
         }
         for (const PageType &type : pageTypes()) {
-            if (type.name == u"help"_s || !window.open(type.name))
+            if (pageName(type.id) == u"help"_s || !window.open(pageName(type.id)))
                 continue;
             QVERIFY(window.press(Qt::Key_F1));
-            QVERIFY2(window.page()->location().subpath.front() != u"README.md"_s,
-                     qPrintable(type.name + u" has no heading; see context_help.cpp"_s));
+            QVERIFY2(pathOf(window.page()->location()).front() != u"README.md"_s,
+                     qPrintable(pageName(type.id) + u" has no heading; see context_help.cpp"_s));
         }
     }
 

@@ -296,7 +296,7 @@ void tst_Problems::eachPartHasLocation_data()
     QTest::newRow("filter") << ProblemLocation{0, ProblemPart::Filter, u"1"_s, 2}
                             << u"steps/id/0/filter/1/2"_s;
     QTest::newRow("transformer") << ProblemLocation{3, ProblemPart::Transformer, u"0-1"_s}
-                                 << u"steps/id/3/transformer/0-1/0"_s;
+                                 << u"steps/id/3/transformer/0-1"_s;
     QTest::newRow("response") << ProblemLocation{3, ProblemPart::ResponseTransformer, u"0"_s, 1}
                               << u"steps/id/3/response/0/1"_s;
 }

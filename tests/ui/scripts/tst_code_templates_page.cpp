@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
 #include "ui/code/script_editor.h"
@@ -151,7 +152,7 @@ private Q_SLOTS:
         new QAbstractItemModelTester(tree()->model(), m_page.get());
         QCOMPARE(tree()->model()->rowCount(), 1);
         QCOMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 2);
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         click("codeTemplates.duplicate.button");
         QCOMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 3);
         QCOMPARE(tree()->currentIndex().data().toString(), u"toIso copy"_s);
@@ -163,7 +164,7 @@ private Q_SLOTS:
     void contexts()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         QVERIFY(find<QCheckBox>("SOURCE_FILTER_TRANSFORMER")->isChecked());
         QCOMPARE(find<QCheckBox>("contexts3")->checkState(), Qt::PartiallyChecked); // the source
         QCOMPARE(find<QCheckBox>("contexts1")->checkState(), Qt::Unchecked);
@@ -191,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(imported.ok());
         const ChannelId id = imported->channels.front();
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"lib1"_s}));
         auto *list = find<QListWidget>("libraryChannels");
         QCOMPARE(list->count(), 1);
         QCOMPARE(list->item(0)->checkState(), Qt::Checked);
@@ -212,7 +213,7 @@ private Q_SLOTS:
     void editsToDifferentTemplatesCombine()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         QTest::keyClicks(area(), u"mine;"_s);
         auto libraries = engine().configuration().codeTemplateLibraries();
         libraries.front().templates.at(1).code = "theirs;";
@@ -228,7 +229,7 @@ private Q_SLOTS:
     void namesMustDiffer()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t2"_s}));
         auto *name = find<QLineEdit>("templateName");
         name->setFocus();
         name->selectAll();
@@ -249,7 +250,7 @@ private Q_SLOTS:
     void piecesAreNotChecked()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t2"_s}));
         auto *editor = find<ScriptEditor>("templateCode");
         auto *type = find<QComboBox>("templateType");
         QCOMPARE(type->currentText(), u"Drag-and-drop code"_s);
@@ -267,7 +268,7 @@ private Q_SLOTS:
     void deletesByKeyAndUndoBringsBack()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"lib1"_s}));
         tree()->setFocus();
         QTest::keyClick(tree(), Qt::Key_Delete);
         QVERIFY(find<QLabel>("codeTemplatesEmpty")->isVisible());
@@ -284,7 +285,7 @@ private Q_SLOTS:
         QVERIFY(
             ui::test::await(engine().configuration().saveCodeTemplateLibraries({library})).ok());
         open();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         const QString path = m_workspace->file(u"dates.xml"_s, {});
         m_page->exportTo(path);
         QVERIFY(waitForIdle());
@@ -298,7 +299,7 @@ private Q_SLOTS:
     void exportsAndImports()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         const QString path = m_workspace->file(u"dates.xml"_s, {});
         m_page->exportTo(path);
         QVERIFY(waitForIdle());
@@ -306,7 +307,7 @@ private Q_SLOTS:
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("<name>toIso</name>"));
-        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"lib1"_s}));
         tree()->setFocus();
         QTest::keyClick(tree(), Qt::Key_Delete);
         // Unsaved: first it asks.
@@ -336,7 +337,7 @@ private Q_SLOTS:
     void ownSaveIsNotAConflict()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s}));
         QTest::keyClicks(area(), u" "_s);
         QVERIFY(m_page->isModified());
         m_page->save();
@@ -360,9 +361,9 @@ private Q_SLOTS:
             "<code>function pad(n) { return n; }</code></properties></codeTemplate>";
         const QString path = m_workspace->file(u"pad.xml"_s, xml);
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"lib1"_s}));
         m_page->importFile(path);
-        QCOMPARE(m_page->location().subpath, QStringList(u"t9"_s));
+        QCOMPARE(ui::test::pathOf(m_page->location()), QStringList(u"t9"_s));
         QCOMPARE(area()->text(), u"function pad(n) { return n; }"_s);
         QVERIFY(m_page->isModified());
         save();
@@ -386,7 +387,7 @@ private Q_SLOTS:
         m_page->importFile(m_workspace->file(
             u"pad2.xml"_s, QByteArray(xml).replace("return n;", "return '0' + n;")));
         QTest::mouseClick(bar->findChildren<LinkButton *>().at(0), Qt::LeftButton);
-        QCOMPARE(m_page->location().subpath, QStringList(u"t9"_s));
+        QCOMPARE(ui::test::pathOf(m_page->location()), QStringList(u"t9"_s));
         save();
         const CodeTemplateLibrary library =
             engine().configuration().codeTemplateLibraries().front();
@@ -404,7 +405,7 @@ private Q_SLOTS:
         m_page->importFile(m_workspace->file(
             u"twice.xml"_s,
             "<list>" + once + QByteArray(once).replace("return n;", "return -n;") + "</list>"));
-        QCOMPARE(m_page->location().subpath, QStringList(u"t10"_s));
+        QCOMPARE(ui::test::pathOf(m_page->location()), QStringList(u"t10"_s));
         QVERIFY(area()->text().contains(QLatin1String("-n")));
     }
 
@@ -416,7 +417,7 @@ private Q_SLOTS:
             "<codeTemplate><id>t9</id><name>pad</name><properties><type>FUNCTION</type><code>1</"
             "code></properties></codeTemplate>"));
         QCOMPARE(tree()->model()->rowCount(), 1);
-        QCOMPARE(m_page->location().subpath, QStringList(u"t9"_s));
+        QCOMPARE(ui::test::pathOf(m_page->location()), QStringList(u"t9"_s));
         save();
         QCOMPARE(engine().configuration().codeTemplateLibraries().front().templates.size(),
                  size_t(1));
@@ -451,7 +452,7 @@ private Q_SLOTS:
     void savingKeepsUndo()
     {
         openWithDates();
-        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s, u"2"_s}});
+        m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"t1"_s, u"2"_s}));
         QTest::keyClicks(area(), u"x"_s);
         save();
         QVERIFY(waitForIdle());

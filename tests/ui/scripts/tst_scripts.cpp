@@ -4,6 +4,7 @@
 #include "engine/model/script_text.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/code_area.h"
@@ -144,7 +145,7 @@ private Q_SLOTS:
         list->setFocus();
         QSignalSpy moves(&view, &ChannelScriptsView::moved);
         QTest::keyClick(list, Qt::Key_Down);
-        QCOMPARE(view.subpath().front(), u"postprocessor"_s);
+        QCOMPARE(view.place().script, u"postprocessor"_s);
         QVERIFY(!moves.isEmpty());
         QTest::keyClick(list, Qt::Key_Return);
         QVERIFY(waitForIdle());
@@ -238,8 +239,8 @@ private Q_SLOTS:
         QCOMPARE(view.problemCount(), 1);
         QVERIFY(summary(view, 3).startsWith(QLatin1String("Line 2")));
         QVERIFY(!problems.isEmpty());
-        view.goTo({u"undeploy"_s, u"2"_s, u"3"_s});
-        QCOMPARE(view.subpath(), (QStringList{u"undeploy"_s, u"2"_s, u"3"_s}));
+        view.goTo({u"undeploy"_s, 2, 3});
+        QCOMPARE(view.place(), (ScriptPlace{u"undeploy"_s, 2, 3}));
         QVERIFY(
             document->edit(u"y"_s, [](PropertyTree &tree) { tree.set("undeployScript", "a();"); })
                 .ok());
@@ -253,7 +254,7 @@ private Q_SLOTS:
         show(page);
         QSignalSpy titles(&page, &Page::titleChanged);
         QVERIFY(!page.isModified());
-        page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
+        page.goTo(ui::test::targetAt(u"globalScripts"_s, {}, {u"deploy"_s}));
         area(page)->setFocus();
         QTest::keyClicks(area(page), u"globalMap.put('a', 1);"_s);
         QVERIFY(page.isModified());
@@ -267,7 +268,7 @@ private Q_SLOTS:
         QVERIFY(bar->isHidden()); // A notice would move the code.
 
         GlobalScriptsPage again(m_workspace->engine().configuration());
-        again.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
+        again.goTo(ui::test::targetAt(u"globalScripts"_s, {}, {u"deploy"_s}));
         QCOMPARE(again.findChild<ScriptSet *>()->script(2), u"globalMap.put('a', 1);"_s);
     }
 
@@ -276,7 +277,7 @@ private Q_SLOTS:
         ConfigurationService &configuration = m_workspace->engine().configuration();
         GlobalScriptsPage page(configuration);
         show(page);
-        page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
+        page.goTo(ui::test::targetAt(u"globalScripts"_s, {}, {u"deploy"_s}));
         area(page)->setFocus();
         QTest::keyClicks(area(page), u"mine;"_s);
         ChannelScripts theirs;
@@ -292,7 +293,7 @@ private Q_SLOTS:
     {
         GlobalScriptsPage page(m_workspace->engine().configuration());
         show(page);
-        page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
+        page.goTo(ui::test::targetAt(u"globalScripts"_s, {}, {u"deploy"_s}));
         ChannelScripts imported;
         imported.deploy = u"var imported;"_s;
         QVERIFY(ui::test::await(m_workspace->engine().configuration().saveGlobalScripts(imported))
@@ -319,7 +320,7 @@ private Q_SLOTS:
     {
         GlobalScriptsPage page(m_workspace->engine().configuration());
         show(page);
-        page.goTo({u"globalScripts"_s, {}, {u"preprocessor"_s}});
+        page.goTo(ui::test::targetAt(u"globalScripts"_s, {}, {u"preprocessor"_s}));
         area(page)->setFocus();
         QTest::keyClicks(area(page), u"return (;"_s);
         page.save();

@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
@@ -172,10 +173,10 @@ void tst_FrameCommands::noTwoCommandsShareAKey_data()
 {
     QTest::addColumn<bool>("isOfAChannel");
     for (const PageType &type : pageTypes())
-        QTest::newRow(qPrintable(type.name))
+        QTest::newRow(qPrintable(pageName(type.id)))
             << QStringList{u"messages"_s, u"channel"_s,       u"steps"_s,
                            u"tests"_s,    u"connectorText"_s, u"trace"_s}
-                   .contains(type.name);
+                   .contains(pageName(type.id));
 }
 
 // A key that two may mean does nothing at all: neither the commands of the window nor those of the
@@ -185,9 +186,9 @@ void tst_FrameCommands::noTwoCommandsShareAKey()
     QFETCH(bool, isOfAChannel);
     const QString name = QString::fromLatin1(QTest::currentDataTag());
     const ChannelId id = addChannel(u"Lab"_s);
-    m_window->navigateTo({name, isOfAChannel ? id : ChannelId(), {}});
+    m_window->navigateTo(targetAt(name, isOfAChannel ? id : ChannelId()));
     Page *page = m_window->pages()->current();
-    QCOMPARE(page->location().page, name);
+    QCOMPARE(pageName(page->location().page), name);
     const CommandRegistry *registry = m_window->registry();
     const auto expectNoOther = [registry](const QKeySequence &key, const QString &whose,
                                           const QAction *except) {
@@ -211,15 +212,15 @@ void tst_FrameCommands::editorAndExportHaveEachTheirKey()
     const ChannelId id = addChannel(u"Lab"_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QVERIFY(await(m_workspace->engine().messages().send(id, someMessage())).ok());
-    m_window->navigateTo({u"messages"_s, id, {}});
+    m_window->navigateTo({PageId::Messages, id});
     QVERIFY(waitForIdle());
     QVERIFY(command("messages.export")->isEnabled());
     QSignalSpy exported(command("messages.export"), &QAction::triggered);
     QTest::keyClick(m_window.get(), Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(exported.count(), 1);
-    QCOMPARE(m_window->pages()->current()->location().page, u"messages"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Messages);
     QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(m_window->pages()->current()->location().page, u"channel"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Channel);
 }
 
 void tst_FrameCommands::locatorFindsCommands()
@@ -255,7 +256,7 @@ void tst_FrameCommands::locatorFindsChannels()
     QTest::mouseClick(
         locator()->list()->viewport(), Qt::LeftButton, {},
         locator()->list()->visualRect(locator()->list()->model()->index(0, 0)).center());
-    QCOMPARE(m_window->pages()->current()->location(), (NavigationTarget{u"messages"_s, id, {}}));
+    QCOMPARE(m_window->pages()->current()->location(), (NavigationTarget{PageId::Messages, id}));
 }
 
 void tst_FrameCommands::locatorGoesBackOnEscape()
@@ -276,23 +277,23 @@ void tst_FrameCommands::locatorGoesBackOnEscape()
 
 void tst_FrameCommands::locatorShowsWhereOneWas()
 {
-    m_window->navigateTo({u"keys"_s, {}, {}});
-    m_window->navigateTo({u"start"_s, {}, {}});
+    m_window->navigateTo({PageId::Keys});
+    m_window->navigateTo({PageId::Start});
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
     QCOMPARE(found(), QStringList{u"Shortcuts"_s}); // not where one is
     QTest::keyClick(locator(), Qt::Key_Return);
     QVERIFY(qobject_cast<KeysPage *>(m_window->pages()->current()));
     // And back by key.
     QTest::keyClick(m_window.get(), Qt::Key_Left, Qt::AltModifier);
-    QCOMPARE(m_window->pages()->current()->location().page, u"start"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Start);
     QTest::keyClick(m_window.get(), Qt::Key_Right, Qt::AltModifier);
-    QCOMPARE(m_window->pages()->current()->location().page, u"keys"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Keys);
 }
 
 void tst_FrameCommands::locatorOpensAMessage()
 {
     const ChannelId id = addChannel(u"Numbers"_s);
-    m_window->navigateTo({u"messages"_s, id, {}});
+    m_window->navigateTo({PageId::Messages, id});
     QCOMPARE(m_window->pages()->current()->location().subject, id);
     locator()->open();
     locator()->setText(u"#7"_s);
@@ -303,7 +304,7 @@ void tst_FrameCommands::locatorOpensAMessage()
 
 void tst_FrameCommands::selectCommand(const char *id)
 {
-    m_window->navigateTo({u"keys"_s, {}, {QLatin1String(id)}});
+    m_window->navigateTo(targetAt(u"keys"_s, {}, {QLatin1String(id)}));
 }
 
 // Found by tst_monkey: the buttons were for a command that was no longer the current one.

@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
@@ -135,7 +136,7 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt_data()
 void tst_FrameFocus::commandsActOnTheChannelLookedAt()
 {
     QFETCH(QString, kind);
-    m_window->navigateTo({kind, m_first, {}});
+    m_window->navigateTo(targetAt(kind, m_first));
     QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     QPointer<QWidget> field = QApplication::focusWidget();
     clickRow(u"Second"_s);
@@ -159,7 +160,7 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt()
 
 void tst_FrameFocus::commandsFollowAPressBesideTheFields()
 {
-    m_window->navigateTo({u"channel"_s, m_first, {u"summary"_s}});
+    m_window->navigateTo(targetAt(u"channel"_s, m_first, {u"summary"_s}));
     clickRow(u"Second"_s);
     QVERIFY(!page()->isAncestorOf(QApplication::focusWidget()));
     for (QLabel *label : page()->findChildren<QLabel *>()) {
@@ -184,7 +185,7 @@ void tst_FrameFocus::commandsFollowAPressBesideTheFields()
 
 void tst_FrameFocus::commandsFollowTheTabInFront()
 {
-    m_window->navigateTo({u"messages"_s, m_first, {}});
+    m_window->navigateTo({PageId::Messages, m_first});
     clickRow(u"Second"_s);
     auto *tabs = find<QTabBar>("pageTabs");
     QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tabs->currentIndex()).center());
@@ -199,10 +200,10 @@ void tst_FrameFocus::commandsFollowTheTabInFront()
 
 void tst_FrameFocus::commandsReachNoChannelOutOfSight()
 {
-    m_window->navigateTo({u"channel"_s, m_first, {}});
+    m_window->navigateTo({PageId::Channel, m_first});
     QVERIFY(waitForIdle());
     QVERIFY(command("channel.stop")->isEnabled());
-    m_window->navigateTo({u"settings"_s, {}, {}});
+    m_window->navigateTo({PageId::Settings});
     QVERIFY(!command("channel.stop")->isEnabled());
     // A row of the workspace that is chosen while the page is in front is seen.
     clickRow(u"Second"_s);
@@ -216,20 +217,20 @@ void tst_FrameFocus::commandsReachNoChannelOutOfSight()
 void tst_FrameFocus::workspaceMarksThePageInFront()
 {
     QTest::mouseClick(find<QWidget>("rail.alerts"), Qt::LeftButton);
-    QCOMPARE(page()->location().page, u"alerts"_s);
+    QCOMPARE(page()->location().page, PageId::Alerts);
     QCOMPARE(marked(), u"Alerts"_s);
     for (const QString &kind : {u"steps"_s, u"messages"_s, u"channel"_s}) {
-        m_window->navigateTo({u"codeTemplates"_s, {}, {}});
+        m_window->navigateTo({PageId::CodeTemplates});
         QCOMPARE(marked(), u"Code"_s);
-        m_window->navigateTo({kind, m_first, {}});
+        m_window->navigateTo(targetAt(kind, m_first));
         QCOMPARE(marked(), u"First"_s);
         QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     }
-    m_window->navigateTo({u"settings"_s, {}, {}});
+    m_window->navigateTo({PageId::Settings});
     QCOMPARE(marked(), u"Settings"_s);
-    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    m_window->navigateTo({PageId::Dashboard});
     QVERIFY(marked() != u"Settings"_s);
-    m_window->navigateTo({u"help"_s, {}, {}}); // It has no button.
+    m_window->navigateTo({PageId::Help}); // It has no button.
     QCOMPARE(marked(), u"0 rows"_s);
 }
 
@@ -240,7 +241,7 @@ void tst_FrameFocus::focusMovesFromTypeToFields()
         return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString();
     };
     for (const QString &part : {u"source"_s, u"destinations"_s}) {
-        m_window->navigateTo({u"channel"_s, m_first, {part}});
+        m_window->navigateTo(targetAt(u"channel"_s, m_first, {part}));
         QComboBox *type = nullptr;
         for (QComboBox *box : page()->findChildren<QComboBox *>(u"connectorType"_s)) {
             if (box->isVisible())
@@ -270,11 +271,11 @@ void tst_FrameFocus::focusMovesFromTypeToFields()
 
 void tst_FrameFocus::aPageIsEnteredAtItsFirstField()
 {
-    m_window->navigateTo({u"channel"_s, m_first, {}});
+    m_window->navigateTo({PageId::Channel, m_first});
     QVERIFY(QApplication::focusWidget()->inherits("millrace::ui::DestinationTable"));
-    m_window->navigateTo({u"channel"_s, m_first, {u"source"_s}});
+    m_window->navigateTo(targetAt(u"channel"_s, m_first, {u"source"_s}));
     QCOMPARE(QApplication::focusWidget()->objectName(), u"connectorType"_s);
-    m_window->navigateTo({u"channel"_s, m_first, {u"summary"_s}});
+    m_window->navigateTo(targetAt(u"channel"_s, m_first, {u"summary"_s}));
     QVERIFY2(QApplication::focusWidget()->objectName().startsWith(u"field."_s),
              qPrintable(QApplication::focusWidget()->objectName()));
 }
@@ -291,7 +292,7 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey_data()
 void tst_FrameFocus::aChannelIsRenamedByItsKey()
 {
     QFETCH(QString, view);
-    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    m_window->navigateTo({PageId::Dashboard});
     auto *rows = m_window->findChild<QTreeView *>(view);
     QVERIFY(rows);
     const auto second = [rows] {

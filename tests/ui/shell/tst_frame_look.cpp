@@ -5,6 +5,7 @@
 #include "tests/support/idle.h"
 #include "tests/support/pseudo_translator.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
@@ -151,7 +152,7 @@ void tst_FrameLook::shoot(const QString &name) const
 void tst_FrameLook::anotherScaleAsksForANewWindow()
 {
     open();
-    m_window->navigateTo({u"keys"_s, {}, {}});
+    m_window->navigateTo({PageId::Keys});
     QSignalSpy asked(m_window.get(), &MainWindow::rebuildRequested);
     m_window->registry()->run(u"view.scale.150"_s);
     QCOMPARE(asked.size(), 1);
@@ -159,7 +160,7 @@ void tst_FrameLook::anotherScaleAsksForANewWindow()
     QCOMPARE(asked.size(), 1);
     m_window.reset();
     open();
-    QCOMPARE(m_window->pages()->current()->location().page, u"keys"_s); // where one was
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Keys); // where one was
     QVERIFY(m_window->registry()->find(u"view.scale.150"_s)->isChecked());
 }
 
@@ -167,7 +168,7 @@ void tst_FrameLook::anotherScaleAsksForANewWindow()
 void tst_FrameLook::columnsFollowTheScale()
 {
     open();
-    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    m_window->navigateTo({PageId::Dashboard});
     openPanel(u"log"_s);
     const auto dashboard = [this] {
         return m_window->findChild<QTreeView *>(u"dashboardTree"_s)->header();
@@ -179,7 +180,7 @@ void tst_FrameLook::columnsFollowTheScale()
     // Of a channel whose messages were never looked at before.
     const ChannelId id = addQueue();
     const auto messages = [this, &id] {
-        m_window->navigateTo({u"messages"_s, id, {}});
+        m_window->navigateTo({PageId::Messages, id});
         return m_window->findChild<QTreeView *>(u"messageTable"_s)->header();
     };
     const int received = 170;
@@ -206,7 +207,7 @@ void tst_FrameLook::restoresTabsAfterRestart()
 {
     open();
     const auto tabs = [this] { return m_window->findChild<QTabBar *>(u"pageTabs"_s); };
-    m_window->navigateTo({u"keys"_s, {}, {}});
+    m_window->navigateTo({PageId::Keys});
     QCOMPARE(tabs()->count(), 2);
     QCOMPARE(tabs()->currentIndex(), 1);
     const QSize size = tabs()->size();
@@ -220,7 +221,7 @@ void tst_FrameLook::restoresTabsAfterRestart()
     shoot(u"restarted"_s);
     // The way back to the other page.
     QTest::mouseClick(tabs(), Qt::LeftButton, {}, tabs()->tabRect(0).center());
-    QVERIFY(m_window->pages()->current()->location().page != QLatin1String("keys"));
+    QVERIFY(m_window->pages()->current()->location().page != PageId::Keys);
 }
 
 void tst_FrameLook::scaleIsTheFonts()
@@ -292,7 +293,7 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(type(u"shortcuts"_s), u"> shortcuts"_s);
     QTest::keyClick(focused(), Qt::Key_Return);
-    QCOMPARE(m_window->pages()->current()->location().page, u"keys"_s);
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Keys);
     QCOMPARE(used->isVisible(), isInToolBar);
     // Whoever clicks elsewhere has done with it.
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
@@ -369,7 +370,7 @@ void tst_FrameLook::motionCanBeReduced()
 void tst_FrameLook::maskCoversTheToolPanes()
 {
     open();
-    m_window->navigateTo({u"messages"_s, addQueue(), {}});
+    m_window->navigateTo({PageId::Messages, addQueue()});
     openPanel(u"maps"_s);
     Log::info("script", u"born 1970-03-04"_s);
     const auto shows = [this](const char *name, const QString &text) {
@@ -406,7 +407,7 @@ void tst_FrameLook::queuesMapsAndThreads()
                       queues->visualRect(queues->model()->index(0, 2)).center());
     const NavigationTarget location = m_window->pages()->current()->location();
     QCOMPARE(location.subject, id);
-    QCOMPARE(location.subpath.value(1), u"status:Q connector:\"File\""_s);
+    QCOMPARE(pathOf(location).value(1), u"status:Q connector:\"File\""_s);
 
     openPanel(u"maps"_s);
     QTableView *maps = table("mapsTable");
@@ -607,16 +608,15 @@ void tst_FrameLook::pseudoLocale()
     open();
     const ChannelId id = screen == QLatin1String("start") ? ChannelId() : addQueue();
     if (screen == QLatin1String("messages")) {
-        m_window->navigateTo({screen, id, {}});
+        m_window->navigateTo(targetAt(screen, id));
         QVERIFY(waitForIdle());
-        QVERIFY(m_window->pages()->current()->location().subpath.contains(u"message"_s));
+        QVERIFY(pathOf(m_window->pages()->current()->location()).contains(u"message"_s));
     } else if (m_window->registry()->find(u"view.panel."_s + screen)) {
         openPanel(screen);
     } else {
-        m_window->navigateTo(
-            {screen,
-             {},
-             screen == QLatin1String("keys") ? QStringList{u"file.save"_s} : QStringList()});
+        m_window->navigateTo(targetAt(screen, {},
+                                      screen == QLatin1String("keys") ? QStringList{u"file.save"_s}
+                                                                      : QStringList()));
     }
     QCoreApplication::processEvents();
     const bool isClean = waitForIdle() && flaws().isEmpty();
@@ -649,10 +649,10 @@ void tst_FrameLook::screens()
     const QString suffix = u"-%1-%2"_s.arg(theme).arg(scale);
     shoot(u"start"_s + suffix);
     const ChannelId id = addQueue();
-    m_window->navigateTo({u"dashboard"_s, {}, {id}});
-    m_window->navigateTo({u"messages"_s, id, {}});
+    m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
+    m_window->navigateTo({PageId::Messages, id});
     m_window->pages()->panes()->moveToOtherSide(m_window->pages()->current());
-    m_window->navigateTo({u"dashboard"_s, {}, {id}});
+    m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
     openPanel(u"queues"_s);
     QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, pollTimeoutMs);
     shoot(u"split-queues"_s + suffix);
@@ -666,7 +666,7 @@ void tst_FrameLook::screens()
     QVERIFY(locator->list()->model()->rowCount() > 2);
     shoot(u"locator-maps"_s + suffix);
     openPanel(u"threads"_s);
-    m_window->navigateTo({u"keys"_s, {}, {u"file.save"_s}});
+    m_window->navigateTo(targetAt(u"keys"_s, {}, {u"file.save"_s}));
     QTRY_VERIFY_WITH_TIMEOUT(table("threadsTable")->model()->rowCount() > 2, pollTimeoutMs);
     shoot(u"keys-threads"_s + suffix);
     QCOMPARE(m_window->size(), QSize(1440, 900) * scale / 100); // no page has made it grow

@@ -2,6 +2,7 @@
 // Tests page navigation, tabs, history and prompts for unsaved changes.
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
@@ -81,9 +82,9 @@ private:
     QUndoStack *m_stack;
 };
 
-NavigationTarget note(const QString &subject, const QStringList &subpath = {})
+NavigationTarget note(const QString &subject, const QString &item = {})
 {
-    return {u"note"_s, subject, subpath};
+    return {PageId::Channel, subject, SummaryPlace{item}};
 }
 
 } // namespace
@@ -113,9 +114,9 @@ private Q_SLOTS:
     void tabMenu();
 
 private:
-    NotePage *open(const QString &subject, const QStringList &subpath = {})
+    NotePage *open(const QString &subject, const QString &item = {})
     {
-        return qobject_cast<NotePage *>(m_area->open(note(subject, subpath)));
+        return qobject_cast<NotePage *>(m_area->open(note(subject, item)));
     }
     PagePane *pane() const { return m_area->findChild<PagePane *>(); }
     void answer(const QString &text) const;
@@ -156,7 +157,7 @@ void tst_FramePages::init()
     auto *undelivered = new UndeliveredFeed(services.monitor, *channels);
     undelivered->setParent(window);
     const PageType notes{
-        u"note"_s,
+        PageId::Channel,
         [this](const NavigationTarget &location, const PageContext &, QWidget *parent) -> Page * {
             if (location.subject == QLatin1String("gone"))
                 return nullptr;
@@ -204,12 +205,12 @@ void tst_FramePages::reusesOrCreatesPages()
     NotePage *first = open(u"a"_s);
     QVERIFY(first);
     QCOMPARE(open(u"b"_s)->title(), u"b"_s);
-    QCOMPARE(open(u"a"_s, {u"line 7"_s}), first);
-    QCOMPARE(first->location().subpath, QStringList{u"line 7"_s});
+    QCOMPARE(open(u"a"_s, u"line 7"_s), first);
+    QCOMPARE(first->location(), note(u"a"_s, u"line 7"_s));
     QCOMPARE(m_area->current(), first);
     QCOMPARE(m_area->pages().size(), 2);
     QVERIFY(!m_area->open(note(u"gone"_s)));
-    QVERIFY(!m_area->open({u"no such kind"_s, {}, {}}));
+    QVERIFY(!m_area->open({PageId::Broker}));
     QCOMPARE(m_area->current(), first);
     m_area->stepTab(1);
     QCOMPARE(m_area->current()->title(), u"b"_s);
@@ -289,19 +290,19 @@ void tst_FramePages::twoPagesOfOneDocument()
 
 void tst_FramePages::backAndForward()
 {
-    NotePage *first = open(u"a"_s, {u"1"_s});
+    NotePage *first = open(u"a"_s, u"1"_s);
     open(u"b"_s);
-    open(u"a"_s, {u"2"_s});
+    open(u"a"_s, u"2"_s);
     NavigationHistory &history = m_area->history();
     QVERIFY(!history.canGoForward());
     m_area->goBack();
     QCOMPARE(m_area->current()->title(), u"b"_s);
     m_area->goBack();
-    QCOMPARE(first->location().subpath.value(0), u"1"_s);
+    QCOMPARE(pathOf(first->location()).value(1), u"1"_s);
     QVERIFY(!history.canGoBack());
     m_area->goForward();
     m_area->goForward();
-    QCOMPARE(first->location().subpath.value(0), u"2"_s);
+    QCOMPARE(pathOf(first->location()).value(1), u"2"_s);
     // A closed page is opened again.
     m_area->goBack();
     m_area->close({m_area->current()});
@@ -407,7 +408,7 @@ void tst_FramePages::detachedWindows()
     QVERIFY(second->window() != m_window.get() && second->isVisible());
     QVERIFY(second->window()->windowTitle().startsWith(u"b"_s));
     QCOMPARE(m_area->current(), second);
-    QCOMPARE(open(u"b"_s, {u"9"_s}), second);
+    QCOMPARE(open(u"b"_s, u"9"_s), second);
     // What is opened next belongs to the main window.
     QVERIFY(!panes->isInWindow(open(u"c"_s)));
     panes->moveBack(second);
@@ -454,7 +455,7 @@ void tst_FramePages::aTabIsDraggedOut()
 
 void tst_FramePages::restoresSession()
 {
-    open(u"a"_s, {u"line 7"_s});
+    open(u"a"_s, u"line 7"_s);
     NotePage *second = open(u"b"_s);
     open(u"c"_s);
     m_area->panes()->moveToOtherSide(open(u"d"_s));
@@ -473,11 +474,11 @@ void tst_FramePages::restoresSession()
         titles << page->title();
     QCOMPARE(titles.join(QString()), u"abcde"_s);
     QCOMPARE(m_area->current()->title(), u"b"_s);
-    QCOMPARE(m_area->find(note(u"a"_s))->location().subpath, QStringList{u"line 7"_s});
+    QCOMPARE(m_area->find(note(u"a"_s))->location(), note(u"a"_s, u"line 7"_s));
     QVERIFY(m_area->panes()->isSplit());
     QVERIFY(m_area->panes()->isInWindow(m_area->find(note(u"e"_s))));
     QVERIFY(!m_area->history().canGoBack());
-    QVERIFY(!m_area->restoreSession("[{\"places\":[\"note/gone\"]}]"));
+    QVERIFY(!m_area->restoreSession("[{\"places\":[\"channel/gone\"]}]"));
     QVERIFY(!m_area->restoreSession("no JSON"));
 }
 

@@ -2,6 +2,7 @@
 // Tests what the window offers when an imported channel does not fit the workspace as it is.
 #include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
 
 #include <QFileInfo>
@@ -76,7 +77,7 @@ private Q_SLOTS:
         QVERIFY(QFileInfo(base + u"C/hl7/out"_s).isDir());
 
         const ChannelId id = window.import(fileWriter(u"Share"_s, u"\\\\NAS\\lab"_s));
-        window->navigateTo({u"channel"_s, id, {u"destinations"_s}});
+        window->navigateTo(targetAt(u"channel"_s, id, {u"destinations"_s}));
         QVERIFY(waitForIdle());
         QVERIFY(!window.find("saveAndDeploy")->isEnabled());
         QVERIFY(window.click(window.find("map.host")));

@@ -4,6 +4,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/commands/importer.h"
@@ -310,7 +311,7 @@ void tst_MainWindow::templateByKeyboard()
 void tst_MainWindow::reportsDuplicateNameAtField()
 {
     deployed(u"Ward"_s);
-    m_window->navigateTo({u"start"_s, {}, {u"template"_s, u"3"_s}});
+    m_window->navigateTo(targetAt(u"start"_s, {}, {u"template"_s, u"3"_s}));
     auto *create = find<QAbstractButton>("templateCreate");
     QCOMPARE(create->text(), u"Create"_s); // a blank one is not deployed
     auto *name = find<QLineEdit>("templateName");
@@ -324,7 +325,7 @@ void tst_MainWindow::reportsDuplicateNameAtField()
     click(create);
     QVERIFY(waitForIdle());
     QVERIFY(channel(u"Ward 2"_s));
-    QVERIFY(m_window->pages()->current()->location().page == u"channel"_s);
+    QVERIFY(m_window->pages()->current()->location().page == PageId::Channel);
 }
 
 void tst_MainWindow::fileErrorsIncludeLocation()
@@ -402,7 +403,7 @@ void tst_MainWindow::firstDeployShowsAccesses()
     QCOMPARE(channel(u"ADT example"_s)->state, ChannelState::Undeployed);
 
     // Cloning is no way around the review, and deploying ends it.
-    m_window->navigateTo({u"channel"_s, exampleChannelId(), {}});
+    m_window->navigateTo({PageId::Channel, exampleChannelId()});
     m_window->registry()->run(u"channel.clone"_s);
     QVERIFY(waitForIdle());
     m_window->registry()->run(u"channel.deploy"_s);
@@ -478,7 +479,7 @@ void tst_MainWindow::exportsAllSelectedChannels()
     deployed(u"One"_s);
     deployed(u"Two"_s);
     const QDir folder = QFileInfo(m_workspace->file(u"One.xml"_s, "older")).dir();
-    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    m_window->navigateTo({PageId::Dashboard});
     QVERIFY(waitForIdle());
     find<QTreeView>("dashboardTree")->selectAll();
     m_window->registry()->run(u"channel.export"_s);
@@ -506,7 +507,7 @@ void tst_MainWindow::quitNamesRunningChannelsAndQueues()
                               pollTimeoutMs);
 
     // The question about unsaved edits ends when they are saved.
-    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Lab"_s);
+    type(targetAt(u"channel"_s, id, {u"summary"_s, u"name"_s}), "field.name", u"Lab"_s);
     m_window->close();
     QVERIFY(question()->text().contains(u"stop receiving and sending: ADT example."_s));
     m_window->registry()->run(u"file.save"_s);
@@ -585,7 +586,7 @@ void tst_MainWindow::confirmsImportOverExisting()
     QVERIFY(channel(u"ADT example copy"_s)->id != id);
     QCOMPARE(description(), QByteArray("Mine"));
 
-    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Half done"_s);
+    type(targetAt(u"channel"_s, id, {u"summary"_s, u"name"_s}), "field.name", u"Half done"_s);
     const Page *page = m_window->pages()->current();
     m_window->openFiles({file});
     QVERIFY(waitForIdle());
@@ -636,7 +637,7 @@ void tst_MainWindow::deployingSavesFirst()
     const ChannelId id = deployed(u"Edited"_s);
     const int port = freePort();
     const int revision = channel(u"Edited"_s)->revision;
-    type({u"channel"_s, id, {u"source"_s, u"listenerConnectorProperties/port"_s}},
+    type(targetAt(u"channel"_s, id, {u"source"_s, u"listenerConnectorProperties/port"_s}),
          "field.properties/listenerConnectorProperties/port", QString::number(port));
     QSignalSpy reported(qobject_cast<ChannelCommands *>(action(u"Deploy"_s)->parent()),
                         &ChannelCommands::deployed);
@@ -680,7 +681,7 @@ void tst_MainWindow::failedSavePreventsDeploy()
     deployed(u"Taken"_s);
     const ChannelId id = deployed(u"Mine"_s);
     const int revision = channel(u"Mine"_s)->deployedRevision;
-    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Taken"_s);
+    type(targetAt(u"channel"_s, id, {u"summary"_s, u"name"_s}), "field.name", u"Taken"_s);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
     QVERIFY(waitForIdle());
     QVERIFY(notice()->isVisible()
@@ -1071,7 +1072,7 @@ void tst_MainWindow::quitPromptsForUnsavedChanges()
 {
     const ChannelId id = deployed(u"Unsaved"_s);
     const int revision = channel(u"Unsaved"_s)->revision;
-    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Unsaved too"_s);
+    type(targetAt(u"channel"_s, id, {u"summary"_s, u"name"_s}), "field.name", u"Unsaved too"_s);
     Page *page = m_window->pages()->current();
     m_window->close();
     QVERIFY(m_window->isVisible());
@@ -1088,7 +1089,7 @@ void tst_MainWindow::quitPromptsForUnsavedChanges()
 
 void tst_MainWindow::failedSaveDoesNotQuitLater()
 {
-    m_window->navigateTo({u"settings"_s, {}, {}});
+    m_window->navigateTo({PageId::Settings});
     Page *page = m_window->pages()->current();
     auto *schedule = page->findChild<QLineEdit *>(u"prunerSchedule"_s);
     QVERIFY(waitForIdle());
@@ -1161,9 +1162,9 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 // Its commands go one by one, at a time when the tabs have gone.
 void tst_MainWindow::hiddenStepsPageClosesWithWindow()
 {
-    m_window->navigateTo({u"steps"_s, deployed(u"Behind"_s), {}});
+    m_window->navigateTo({PageId::Steps, deployed(u"Behind"_s)});
     const QPointer<Page> steps = m_window->pages()->current();
-    QCOMPARE(steps->location().page, u"steps"_s);
+    QCOMPARE(steps->location().page, PageId::Steps);
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(m_window->pages()->current() != steps);
     m_window.reset();
@@ -1201,7 +1202,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
     QVERIFY(!bar->isVisible());
     const Page *page = m_window->pages()->current();
     const bool isRecovered = answer == QLatin1String("Recover");
-    QCOMPARE(page->location().page == QLatin1String("channel"), isRecovered);
+    QCOMPARE(page->location().page == PageId::Channel, isRecovered);
     QCOMPARE(m_window->pages()->modifiedPages().size(), isRecovered ? 1 : 0);
     if (isRecovered) {
         // Closed without saving they are not offered again.
@@ -1217,7 +1218,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
 void tst_MainWindow::everyEditorSurvivesACrash()
 {
     const auto openPage = [this](const QString &name) {
-        return m_window->pages()->open({name, {}, {}});
+        return m_window->pages()->open(targetAt(name));
     };
     openPage(u"globalScripts"_s)->recover({{u"deploy"_s, u"var half;"_s}});
     openPage(u"codeTemplates"_s);

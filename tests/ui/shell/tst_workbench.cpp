@@ -4,6 +4,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/channel/channel_outline.h"
 #include "ui/channel/channel_page.h"
@@ -197,7 +198,7 @@ private Q_SLOTS:
             QCOMPARE(tabs->count(), 2);
             QCOMPARE(tabs->tabText(tabs->currentIndex()), u"ADT example"_s);
         }
-        QCOMPARE(window.page()->location().page, u"history"_s);
+        QCOMPARE(window.page()->location().page, PageId::History);
         QVERIFY(window.click(window.find("saveAndDeploy")));
         QCOMPARE(window.snapshot().state, ChannelState::Started);
 
@@ -217,12 +218,12 @@ private Q_SLOTS:
         ExampleWindow window;
         QVERIFY(window.open(u"steps"_s) && window.open(u"messages"_s)
                 && window.run(u"window.split"_s));
-        QVERIFY(window.find("stepsPage") && window.page()->location().page == u"messages"_s);
+        QVERIFY(window.find("stepsPage") && window.page()->location().page == PageId::Messages);
         const PagePane *right = window->pages()->panes()->active();
         QVERIFY(window.click(right->findChild<QWidget *>(u"outlineButton"_s)));
         window.find<QMenu>("outlineMenu")->actions().front()->trigger();
         window.find<QMenu>("outlineMenu")->close();
-        QCOMPARE(right->current()->location().subpath, QStringList{u"summary"_s});
+        QCOMPARE(pathOf(right->current()->location()), QStringList{u"summary"_s});
         QVERIFY(window.run(u"window.split"_s));
         QCOMPARE(window.find<QTabBar>("pageTabs")->count(), 2);
     }

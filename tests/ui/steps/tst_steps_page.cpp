@@ -6,6 +6,7 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/drop.h"
+#include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/commands/channel_commands.h"
@@ -254,7 +255,7 @@ private Q_SLOTS:
         QSignalSpy moved(m_page.get(), &Page::moved);
         select({2});
         QCOMPARE(moved.count(), 1);
-        QCOMPARE(m_page->location().subpath.last(), u"2"_s);
+        QCOMPARE(pathOf(m_page->location()).last(), u"2"_s);
 
         m_page->goTo(StepsPage::targetFor(m_id, {1, StepPart::ResponseTransformer}));
         QCOMPARE(m_page->title(), u"ADT example · Response"_s);
@@ -287,7 +288,7 @@ private Q_SLOTS:
         QCOMPARE(view()->currentIndex(), row({2}));
         QCOMPARE(script()->line(), 3);
         m_page->goTo(StepsPage::targetFor(m_id, {77, StepPart::Transformer}, u"9-9"_s)); // gone
-        QCOMPARE(m_page->location().subpath.first(), u"0"_s);
+        QCOMPARE(pathOf(m_page->location()).first(), u"0"_s);
         std::optional<TemplateSide> asked;
         connect(m_page.get(), &StepsPage::dataTypesRequested, m_page.get(),
                 [&asked](const StepList &, TemplateSide side) { asked = side; });
@@ -882,7 +883,7 @@ private Q_SLOTS:
         QVERIFY(
             m_document->edit(u"Remove"_s, [](PropertyTree &tree) { removeDestination(tree, 3); })
                 .ok());
-        QCOMPARE(m_page->location().subpath.first(), u"0"_s);
+        QCOMPARE(pathOf(m_page->location()).first(), u"0"_s);
         QSignalSpy gone(m_page.get(), &Page::subjectRemoved);
         QVERIFY(await(m_workspace->engine().channels().removeChannel(m_id)).ok());
         QVERIFY(waitForIdle());

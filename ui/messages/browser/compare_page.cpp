@@ -57,9 +57,7 @@ QStringList connectorRow(const Message &first, const Message &second, MetaDataId
 
 NavigationTarget targetForComparison(const MessageAddress &first, const MessageAddress &second)
 {
-    return {u"compare"_s,
-            {},
-            {first.channel, QString::number(first.id), second.channel, QString::number(second.id)}};
+    return {PageId::Compare, {}, ComparePlace{first, second}};
 }
 
 ComparePage::ComparePage(ChannelService &channelService, MessageService &messageService,
@@ -148,7 +146,7 @@ QWidget *ComparePage::buildBody()
             showStages();
         });
         connect(side.pane, &ContentPane::storageRequested, this, [this, &side] {
-            Q_EMIT navigationRequested({u"channel"_s, address(side).channel, {u"summary"_s}});
+            Q_EMIT navigationRequested({PageId::Channel, address(side).channel, SummaryPlace()});
         });
     }
     panes->setSizes({10000, 10000});
@@ -194,10 +192,12 @@ NavigationTarget ComparePage::location() const
 void ComparePage::goTo(const NavigationTarget &location)
 {
     fillChannels();
-    qsizetype at = 0;
-    for (const Side &side : m_sides) {
-        side.channel->setCurrentIndex(side.channel->findData(location.subpath.value(at++)));
-        side.id->setText(location.subpath.value(at++));
+    if (const auto *place = location.at<ComparePlace>()) {
+        for (const Side &side : m_sides) {
+            const MessageAddress &message = &side == &m_sides[0] ? place->first : place->second;
+            side.channel->setCurrentIndex(side.channel->findData(message.channel));
+            side.id->setText(QString::number(message.id));
+        }
     }
     load();
 }

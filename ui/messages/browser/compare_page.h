@@ -15,13 +15,6 @@ namespace millrace::ui {
 class ChannelList;
 class ContentPane;
 
-/// Identifies a stored message.
-struct MessageAddress
-{
-    ChannelId channel;
-    MessageId id = 0;
-};
-
 /// Returns the target that compares two messages.
 NavigationTarget targetForComparison(const MessageAddress &first, const MessageAddress &second);
 

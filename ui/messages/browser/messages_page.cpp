@@ -17,23 +17,14 @@
 
 namespace millrace::ui {
 
-namespace {
-
-const QString pageName = u"messages"_s;
-const QString filterSubpath = u"filter"_s;
-const QString scopeSubpath = u"scope"_s;
-const QString messageSubpath = u"message"_s;
-
-} // namespace
-
 NavigationTarget targetForMessages(const ChannelId &channel)
 {
-    return {pageName, channel, {}};
+    return {PageId::Messages, channel};
 }
 
 NavigationTarget targetForMessage(const ChannelId &channel, MessageId message)
 {
-    return {pageName, channel, {messageSubpath, QString::number(message)}};
+    return {PageId::Messages, channel, MessagesPlace{.message = message}};
 }
 
 NavigationTarget targetForMessages(ChannelService &channelService, const ChannelId &channel,
@@ -41,31 +32,30 @@ NavigationTarget targetForMessages(ChannelService &channelService, const Channel
                                    std::optional<MetaDataId> connector)
 {
     const Result<ChannelConfig> config = channelService.channelConfig(channel);
-    return {pageName,
-            channel,
-            {filterSubpath,
-             messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
+    return {
+        PageId::Messages, channel,
+        MessagesPlace{messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
 }
 
 NavigationTarget targetForMessages(const ChannelId &channel, MessageStatus status,
                                    MetaDataId connector, const QString &connectorName)
 {
-    return {
-        pageName, channel, {filterSubpath, messageFilterLine({status}, connector, connectorName)}};
+    return {PageId::Messages, channel,
+            MessagesPlace{messageFilterLine({status}, connector, connectorName)}};
 }
 
 NavigationTarget targetForSearch(const QString &filter, const std::vector<ChannelId> &channels)
 {
-    return {pageName,
-            {},
-            {filterSubpath, filter, scopeSubpath,
-             channels.empty() ? QString() : SearchScopeButton::scopeOf(channels)}};
+    return {
+        PageId::Messages,
+        {},
+        MessagesPlace{filter, channels.empty() ? QString() : SearchScopeButton::scopeOf(channels)}};
 }
 
 NavigationTarget withoutMessageFilter(NavigationTarget target)
 {
-    if (target.page == pageName && target.subpath.value(0) == filterSubpath)
-        target.subpath = target.subpath.mid(2);
+    if (auto *place = std::get_if<MessagesPlace>(&target.place))
+        place->filter.reset();
     return target;
 }
 
@@ -87,12 +77,12 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         Q_EMIT moved();
     });
     connect(m_browser, &MessageBrowser::storageRequested, this, [this](const QString &id) {
-        Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s}});
+        Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace()});
     });
     connectEditors(channelService, configurationService);
     connect(m_browser->messageActions(), &MessageActions::traceRequested, this, [this] {
-        Q_EMIT navigationRequested(
-            {u"trace"_s, m_browser->channelId(), {QString::number(m_browser->shownMessage())}});
+        Q_EMIT navigationRequested({PageId::Trace, m_browser->channelId(),
+                                    MessagesPlace{.message = m_browser->shownMessage()}});
     });
     connect(m_browser, &MessageBrowser::comparisonRequested, this,
             [this](const QString &firstChannel, MessageId first, const QString &secondChannel,
@@ -145,38 +135,36 @@ void MessagesPage::connectEditors(ChannelService &channelService,
                     target = targetOf(id, connector.metaDataId, connector.errorLocations.first());
             }
         }
-        open(target.isNull() ? NavigationTarget{u"steps"_s, id, {u"0"_s, u"transformer"_s}}
-                             : target);
+        open(target.isNull() ? NavigationTarget{PageId::Steps, id, StepPlace()} : target);
     });
 }
 
 NavigationTarget MessagesPage::location() const
 {
-    NavigationTarget location = targetForMessages(m_scope ? ChannelId() : m_browser->channelId());
+    MessagesPlace place;
     if (const QString filter = m_browser->filterText(); !filter.isEmpty())
-        location.subpath << filterSubpath << filter;
+        place.filter = filter;
     if (m_scope)
-        location.subpath << scopeSubpath << m_scope->scope();
-    else if (const MessageId message = m_wanted > 0 ? m_wanted : m_browser->shownMessage();
-             message > 0)
-        location.subpath << messageSubpath << QString::number(message);
-    return location;
+        place.scope = m_scope->scope();
+    else
+        place.message = m_wanted > 0 ? m_wanted : m_browser->shownMessage();
+    return {PageId::Messages, m_scope ? ChannelId() : m_browser->channelId(),
+            place == MessagesPlace() ? Place() : place};
 }
 
 void MessagesPage::goTo(const NavigationTarget &location)
 {
     m_wanted = 0;
-    for (qsizetype at = 0; at + 1 < location.subpath.size(); at += 2) {
-        const QString &value = location.subpath[at + 1];
-        if (location.subpath[at] == filterSubpath && value != m_browser->filterText()) {
-            m_browser->setFilterText(value);
-        } else if (location.subpath[at] == scopeSubpath && m_scope) {
-            m_scope->setScope(value);
-        } else if (location.subpath[at] == messageSubpath && !m_scope
-                   && value.toLongLong() != m_browser->shownMessage()) {
-            m_wanted = value.toLongLong();
-            m_browser->showMessage(m_wanted);
-        }
+    const auto *place = location.at<MessagesPlace>();
+    if (!place)
+        return;
+    if (place->filter && *place->filter != m_browser->filterText())
+        m_browser->setFilterText(*place->filter);
+    if (place->scope && m_scope)
+        m_scope->setScope(*place->scope);
+    if (place->message > 0 && !m_scope && place->message != m_browser->shownMessage()) {
+        m_wanted = place->message;
+        m_browser->showMessage(m_wanted);
     }
 }
 

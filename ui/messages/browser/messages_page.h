@@ -39,11 +39,7 @@ NavigationTarget targetForSearch(const QString &filter,
 NavigationTarget withoutMessageFilter(NavigationTarget target);
 
 /// The page that hosts a MessageBrowser, which displays any errors. Without a channel, it searches
-/// several.
-///
-/// goTo() accepts key/value pairs: {"filter", text} runs a filter, {"scope", text} chooses the
-/// channels (see SearchScopeButton) and {"message", id} shows a
-/// message. The constructor's references must outlive the page. UI thread only.
+/// several. The constructor's references must outlive the page. UI thread only.
 class MessagesPage : public Page
 {
     Q_OBJECT

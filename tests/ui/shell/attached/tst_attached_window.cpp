@@ -42,7 +42,7 @@ struct Fixture
 
     std::shared_ptr<ChannelDocument> edit(const QByteArray &description)
     {
-        window->navigateTo({u"channel"_s, u"a"_s, {}});
+        window->navigateTo({PageId::Channel, u"a"_s});
         auto document = window->documents().open(u"a"_s);
         require(document->edit(u"Edit"_s,
                                [&](PropertyTree &tree) { tree.set("description", description); }));
