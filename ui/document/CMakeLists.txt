@@ -16,6 +16,7 @@ millrace_add_module(millrace_ui_document AUTOMOC
         iterator_indexes.cpp
         step_edits.cpp
         step_kinds.cpp
+        step_text.cpp
         tree_change.cpp
         type_memory.cpp
 )

@@ -31,6 +31,5 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         step_list_pane.cpp
         step_pane.cpp
         step_preview.cpp
-        step_text.cpp
         steps_page.cpp
 )

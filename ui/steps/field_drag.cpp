@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/document/iterator_indexes.h"
-#include "ui/steps/step_text.h"
+#include "ui/document/step_text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

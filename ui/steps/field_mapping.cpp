@@ -6,8 +6,8 @@
 #include "engine/base/literals.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/document/step_text.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/steps/step_text.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

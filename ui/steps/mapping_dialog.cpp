@@ -2,8 +2,8 @@
 #include "ui/steps/mapping_dialog.h"
 
 #include "engine/base/literals.h"
+#include "ui/document/step_text.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/steps/step_text.h"
 #include "ui/theme/fonts.h"
 
 #include <QCheckBox>

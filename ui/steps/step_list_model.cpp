@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
+#include "ui/document/step_text.h"
 #include "ui/steps/field_drag.h"
-#include "ui/steps/step_text.h"
 #include "ui/widgets/cell_delegates.h"
 
 #include <QMimeData>

@@ -5,10 +5,10 @@
 #include "engine/services/engine.h"
 #include "tests/support/test_main.h"
 #include "ui/document/step_edits.h"
+#include "ui/document/step_text.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/sample_tree.h"
 #include "ui/steps/step_fields.h"
-#include "ui/steps/step_text.h"
 
 #include <QAbstractItemModelTester>
 #include <QMimeData>

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Short descriptions of rules and steps for the step list. The functions are thread-safe and
+/// Short descriptions of rules and steps for lists and tables. The functions are thread-safe and
 /// accept incomplete and unknown steps.
 
 #include "engine/model/channel_config.h"

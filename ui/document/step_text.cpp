@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/steps/step_text.h"
+#include "ui/document/step_text.h"
 
 #include "engine/base/literals.h"
-#include "ui/steps/step_fields.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
