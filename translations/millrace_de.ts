@@ -6231,21 +6231,6 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::BottomPanel</name>
-    <message>
-        <source>Tool panes</source>
-        <translation>Werkzeugbereiche</translation>
-    </message>
-    <message>
-        <source>Open the tool panes</source>
-        <translation>Werkzeugbereiche öffnen</translation>
-    </message>
-    <message>
-        <source>Close the tool panes</source>
-        <translation>Werkzeugbereiche schließen</translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::BrokerDialogs</name>
     <message>
         <source>Document to try</source>
@@ -7482,16 +7467,8 @@
 <context>
     <name>millrace::ui::ChannelHeader</name>
     <message>
-        <source>Send message</source>
-        <translation>Nachricht senden</translation>
-    </message>
-    <message>
         <source>Save and deploy</source>
         <translation>Speichern und bereitstellen</translation>
-    </message>
-    <message>
-        <source>revision %1 is running</source>
-        <translation>Revision %1 läuft</translation>
     </message>
     <message>
         <source>Send a message to the channel</source>
@@ -7517,6 +7494,22 @@
         <source>%1 changed since it was deployed</source>
         <comment>names of code templates</comment>
         <translation>%1 seit der Bereitstellung geändert</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Senden</translation>
+    </message>
+    <message>
+        <source>Switch to another channel</source>
+        <translation>Zu einem anderen Kanal wechseln</translation>
+    </message>
+    <message>
+        <source>Start, stop and other commands</source>
+        <translation>Starten, Anhalten und weitere Befehle</translation>
+    </message>
+    <message>
+        <source>Edited since deployment</source>
+        <translation>Seit der Bereitstellung geändert</translation>
     </message>
 </context>
 <context>
@@ -7555,69 +7548,6 @@
     <message>
         <source>%1 copy %2</source>
         <translation>%1 Kopie %2</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::ChannelOutline</name>
-    <message>
-        <source>Channel outline</source>
-        <translation>Kanalgliederung</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Einstellungen</translation>
-    </message>
-    <message>
-        <source>&amp;Open</source>
-        <translation>Ö&amp;ffnen</translation>
-    </message>
-    <message>
-        <source>Open to the &amp;side</source>
-        <translation>&amp;Daneben öffnen</translation>
-    </message>
-    <message>
-        <source>Filter</source>
-        <translation>Filter</translation>
-    </message>
-    <message>
-        <source>Transformer</source>
-        <translation>Transformer</translation>
-    </message>
-    <message>
-        <source>Response</source>
-        <translation>Antwort</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>Übersicht</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Destinations</source>
-        <translation>Ziele</translation>
-    </message>
-    <message>
-        <source>disabled</source>
-        <translation>deaktiviert</translation>
-    </message>
-    <message>
-        <source>Scripts</source>
-        <translation>Skripte</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>Nachrichten</translation>
-    </message>
-    <message>
-        <source>Tests</source>
-        <translation>Tests</translation>
-    </message>
-    <message>
-        <source>Revisions</source>
-        <translation>Revisionen</translation>
     </message>
 </context>
 <context>
@@ -7732,6 +7662,17 @@
     <message>
         <source>Edit %1 script</source>
         <translation>Skript „%1“ bearbeiten</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ChannelSwitcher</name>
+    <message>
+        <source>Name, group or tag</source>
+        <translation>Name, Gruppe oder Tag</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>Kanäle</translation>
     </message>
 </context>
 <context>
@@ -9044,10 +8985,6 @@
         <translation>Weitere Befehle</translation>
     </message>
     <message>
-        <source>More commands for the selected channels</source>
-        <translation>Mehr für die ausgewählten Kanäle</translation>
-    </message>
-    <message>
         <source>Columns</source>
         <translation>Spalten</translation>
     </message>
@@ -9094,6 +9031,18 @@
     <message>
         <source>%1 is running, but has a problem.</source>
         <translation>%1 läuft, hat aber ein Problem.</translation>
+    </message>
+    <message>
+        <source>New channel</source>
+        <translation>Neuer Kanal</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Commands for the selected channels</source>
+        <translation>Befehle für die ausgewählten Kanäle</translation>
     </message>
 </context>
 <context>
@@ -9835,29 +9784,6 @@
     <message>
         <source>Default (UTF-8)</source>
         <translation>Standard (UTF-8)</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::EngineStatus</name>
-    <message>
-        <source>no channels</source>
-        <translation>keine Kanäle</translation>
-    </message>
-    <message>
-        <source>%1 of 1 channel started</source>
-        <translation>%1 von 1 gestartet</translation>
-    </message>
-    <message>
-        <source>%1 of %2 channels started</source>
-        <translation>%1 von %2 gestartet</translation>
-    </message>
-    <message>
-        <source> · %1 msg/s</source>
-        <translation> · %1 Nachr./s</translation>
-    </message>
-    <message>
-        <source>Engine running, %1</source>
-        <translation>Engine läuft, %1</translation>
     </message>
 </context>
 <context>
@@ -11692,12 +11618,12 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Zu Kanal, Schritt, Nachricht oder Befehl gehen</translation>
     </message>
     <message>
-        <source>Go to channel, step, message or command</source>
-        <translation>Überall suchen</translation>
-    </message>
-    <message>
         <source>Locator results</source>
         <translation>Fundstellen der Schnellsuche</translation>
+    </message>
+    <message>
+        <source>Go to channel, command or patient</source>
+        <translation>Kanal, Befehl oder Patient suchen</translation>
     </message>
 </context>
 <context>
@@ -11928,10 +11854,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Kanaldateien von OIE oder Mirth Connect importieren</translation>
     </message>
     <message>
-        <source>Import…</source>
-        <translation>Importieren…</translation>
-    </message>
-    <message>
         <source>&amp;Open workspace…</source>
         <translation>Arbeitsbereich ö&amp;ffnen…</translation>
     </message>
@@ -11954,10 +11876,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>All channels with state and counters</source>
         <translation>Alle Kanäle mit Zustand und Zählern</translation>
-    </message>
-    <message>
-        <source>&amp;Workspace</source>
-        <translation>&amp;Arbeitsbereich</translation>
     </message>
     <message>
         <source>Move to the next pane</source>
@@ -12094,38 +12012,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Go to the next location</source>
         <translation>Woher man zurückgekommen ist</translation>
-    </message>
-    <message>
-        <source>Server log</source>
-        <translation>Serverprotokoll</translation>
-    </message>
-    <message>
-        <source>Connections</source>
-        <translation>Verbindungen</translation>
-    </message>
-    <message>
-        <source>Connection log</source>
-        <translation>Wer kam und ging</translation>
-    </message>
-    <message>
-        <source>Queues</source>
-        <translation>Warteschlangen</translation>
-    </message>
-    <message>
-        <source>Queued messages and their age</source>
-        <translation>Was wartet und seit wann</translation>
-    </message>
-    <message>
-        <source>Global maps and the configuration map</source>
-        <translation>Was Skripte in gemeinsamen Maps halten</translation>
-    </message>
-    <message>
-        <source>Threads</source>
-        <translation>Threads</translation>
-    </message>
-    <message>
-        <source>Engine threads</source>
-        <translation>Was in der Engine läuft</translation>
     </message>
     <message>
         <source>continue</source>
@@ -12316,16 +12202,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In zehn Minuten zum ersten Kanal</translation>
     </message>
     <message>
-        <source>Show or hide the channels and the outline</source>
-        <translation>Kanäle und Gliederung ein- oder ausblenden</translation>
-    </message>
-    <message>
         <source>What the engine and the scripts have logged</source>
         <translation>Was die Engine und die Skripte protokolliert haben</translation>
-    </message>
-    <message>
-        <source>Global maps</source>
-        <translation>Globale Maps</translation>
     </message>
     <message>
         <source>The login was refused. What you see may be out of date; unsaved edits are kept.</source>
@@ -12344,12 +12222,48 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Starten Sie Millrace neu, um den Arbeitsbereich normal zu öffnen.</translation>
     </message>
     <message>
-        <source>Timings</source>
-        <translation>Zeiten</translation>
+        <source>Pin the c&amp;hannel list</source>
+        <translation>Kanal&amp;liste anheften</translation>
     </message>
     <message>
-        <source>Where channels spend their time</source>
-        <translation>Wofür Kanäle ihre Zeit brauchen</translation>
+        <source>Show or hide a sidebar with all channels</source>
+        <translation>Eine Seitenleiste mit allen Kanälen ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>&amp;Outline</source>
+        <translation>Gliederun&amp;g</translation>
+    </message>
+    <message>
+        <source>Show or hide the list of sections beside a page</source>
+        <translation>Die Liste der Abschnitte neben einer Seite ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Add destination…</source>
+        <translation>Ziel hinzufügen …</translation>
+    </message>
+    <message>
+        <source>Add a destination to the channel</source>
+        <translation>Dem Kanal ein Ziel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Move to group…</source>
+        <translation>In Gruppe verschieben…</translation>
+    </message>
+    <message>
+        <source>Put the selected channels into a group</source>
+        <translation>Die ausgewählten Kanäle einer Gruppe zuordnen</translation>
+    </message>
+    <message>
+        <source>Tags…</source>
+        <translation>Tags…</translation>
+    </message>
+    <message>
+        <source>Tag the selected channels</source>
+        <translation>Den ausgewählten Kanälen Tags geben</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
     </message>
 </context>
 <context>
@@ -13586,6 +13500,57 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::OutlineRows</name>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+    <message>
+        <source>Transformer</source>
+        <translation>Transformer</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Destinations</source>
+        <translation>Ziele</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <translation>deaktiviert</translation>
+    </message>
+    <message>
+        <source>Scripts</source>
+        <translation>Skripte</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>received since the statistics were cleared</source>
+        <translation>empfangen seit dem Löschen der Statistik</translation>
+    </message>
+    <message>
+        <source>Tests</source>
+        <translation>Tests</translation>
+    </message>
+    <message>
+        <source>Revisions</source>
+        <translation>Revisionen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::PageArea</name>
     <message>
         <source>%1 has unsaved changes.</source>
@@ -13631,13 +13596,52 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Move to a new &amp;window</source>
         <translation>In ein neues &amp;Fenster</translation>
     </message>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Warteschlangen</translation>
+    </message>
+    <message>
+        <source>Global maps</source>
+        <translation>Globale Maps</translation>
+    </message>
+    <message>
+        <source>Threads</source>
+        <translation>Threads</translation>
+    </message>
+    <message>
+        <source>Timings</source>
+        <translation>Zeiten</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PageOutline</name>
+    <message>
+        <source>Outline</source>
+        <translation>Gliederung</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>Ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>Open to the &amp;side</source>
+        <translation>&amp;Daneben öffnen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PagePane</name>
-    <message>
-        <source>Pages</source>
-        <translation>Seiten</translation>
-    </message>
     <message>
         <source>%1 (not saved)</source>
         <translation>%1 (nicht gespeichert)</translation>
@@ -13649,6 +13653,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Outline</source>
         <translation>Gliederung</translation>
+    </message>
+    <message>
+        <source>Open channels</source>
+        <translation>Geöffnete Kanäle</translation>
+    </message>
+    <message>
+        <source>Open a channel</source>
+        <translation>Kanal öffnen</translation>
     </message>
 </context>
 <context>
@@ -13665,20 +13677,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Seiten des Arbeitsbereichs</translation>
     </message>
     <message>
-        <source>Dashboard</source>
-        <translation>Dashboard</translation>
-    </message>
-    <message>
         <source>Code</source>
         <translation>Code</translation>
     </message>
     <message>
         <source>Tests</source>
         <translation>Tests</translation>
-    </message>
-    <message>
-        <source>Sender</source>
-        <translation>Sender</translation>
     </message>
     <message>
         <source>Broker</source>
@@ -13689,20 +13693,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>AS4</translation>
     </message>
     <message>
-        <source>Alerts</source>
-        <translation>Alarme</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>Einstellungen</translation>
     </message>
     <message>
         <source>Messages</source>
         <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 (not saved)</source>
+        <translation>%1 (nicht gespeichert)</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>Kanäle</translation>
+    </message>
+    <message>
+        <source>Monitor</source>
+        <translation>Monitor</translation>
     </message>
 </context>
 <context>
@@ -17039,26 +17047,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::StatusLine</name>
     <message>
-        <source>Ready</source>
-        <translation>Bereit</translation>
-    </message>
-    <message>
-        <source>1 channel</source>
-        <translation>1 Kanal</translation>
-    </message>
-    <message>
-        <source>%1 channels</source>
-        <translation>%1 Kanäle</translation>
-    </message>
-    <message>
-        <source>%1 queued</source>
-        <translation>%1 in Warteschlange</translation>
-    </message>
-    <message>
-        <source>%1 queued (outdated)</source>
-        <translation>%1 eingereiht (veraltet)</translation>
-    </message>
-    <message>
         <source>%1 failed</source>
         <translation>%1 fehlgeschlagen</translation>
     </message>
@@ -17077,6 +17065,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Messages</source>
         <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 of %2 started</source>
+        <translation>%1 von %2 gestartet</translation>
+    </message>
+    <message>
+        <source> · %1 msg/s</source>
+        <translation> · %1 Nachr./s</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 wartend</translation>
+    </message>
+    <message>
+        <source>%1 waiting (outdated)</source>
+        <translation>%1 wartend (veraltet)</translation>
+    </message>
+    <message>
+        <source>Show the queues</source>
+        <translation>Warteschlangen anzeigen</translation>
     </message>
 </context>
 <context>
@@ -19076,14 +19084,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>&amp;Hilfe</translation>
     </message>
     <message>
-        <source>Main</source>
-        <translation>Haupt</translation>
-    </message>
-    <message>
-        <source>New channel</source>
-        <translation>Neuer Kanal</translation>
-    </message>
-    <message>
         <source>&amp;Scale</source>
         <translation>S&amp;kalierung</translation>
     </message>
@@ -19168,14 +19168,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::WorkspacePane</name>
     <message>
-        <source>New channel from a template (Ctrl+N)</source>
-        <translation>Neuer Kanal aus einer Vorlage (Strg+N)</translation>
-    </message>
-    <message>
-        <source>New channel from a template</source>
-        <translation>Neuer Kanal aus einer Vorlage</translation>
-    </message>
-    <message>
         <source>No channels yet.</source>
         <translation>Noch keine Kanäle.</translation>
     </message>
@@ -19244,8 +19236,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Namen und Farben der Tags</translation>
     </message>
     <message>
-        <source>Channels</source>
-        <translation>Kanäle</translation>
+        <source>Unpin the channel list</source>
+        <translation>Kanalliste lösen</translation>
+    </message>
+    <message>
+        <source>Group name:</source>
+        <translation>Gruppenname:</translation>
     </message>
 </context>
 <context>

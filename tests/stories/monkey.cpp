@@ -254,7 +254,9 @@ void Monkey::goSomewhere()
                                    u"certificates"_s,    u"resources"_s,     u"alerts"_s,
                                    u"events"_s,          u"testPeer"_s,      u"history"_s,
                                    u"files"_s,           u"search"_s,        u"settings"_s,
-                                   u"scriptReference"_s, u"broker"_s,        u"as4"_s};
+                                   u"scriptReference"_s, u"broker"_s,        u"as4"_s,
+                                   u"queues"_s,          u"connections"_s,   u"globalMaps"_s,
+                                   u"threads"_s,         u"timings"_s};
     static const QList<NavigationTarget> ofChannels{
         {PageId::Messages},
         {PageId::Messages},

@@ -152,7 +152,7 @@ bool SimulatedUser::clickTab(const char *tabBar, const QString &text)
 
 bool SimulatedUser::openSection(const QStringList &path)
 {
-    auto *outline = see<QAbstractItemView>("channelOutline");
+    auto *outline = see<QAbstractItemView>("pageOutline");
     if (!outline)
         return false;
     const QAbstractItemModel *model = outline->model();

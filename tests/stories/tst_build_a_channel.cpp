@@ -169,7 +169,7 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
     m_person->keepScreen("build-8-chain");
     QVERIFY(m_person->click("saveAndDeploy"));
     QVERIFY(waitForIdle());
-    QCOMPARE(m_person->see<QLabel>("channelState")->text(), u"Started"_s);
+    QCOMPARE(m_person->see<QAbstractButton>("channelState")->text(), u"Started"_s);
     QVERIFY(!m_person->page()->isModified());
     m_person->keepScreen("build-9-deployed");
 }
@@ -189,7 +189,7 @@ void tst_BuildAChannel::inspectResults()
     m_person->keepScreen("build-10-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
     QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, name)));
-    m_person->press(Qt::Key_Return);
+    m_person->press(Qt::Key_M, Qt::ControlModifier);
     auto *messages = qobject_cast<MessagesPage *>(m_person->page());
     QVERIFY(messages);
     MessageTableView *table = messages->browser()->table();

@@ -369,6 +369,11 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"configuration-map", {PageId::ConfigurationMap}},
         {"certificates", {PageId::Certificates}},
         {"resources", {PageId::Resources}},
+        {"queues", {PageId::Queues}},
+        {"connections", {PageId::Connections}},
+        {"global-maps", {PageId::GlobalMaps}},
+        {"threads", {PageId::Threads}},
+        {"timings", {PageId::Timings}},
         {"alerts", {PageId::Alerts}},
         {"events", {PageId::Events}},
         {"broker", targetAt(u"broker"_s, {}, {u"destinations"_s})},
@@ -413,11 +418,11 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
 void tst_ContactSheet::showPanels(const ChannelId &channel)
 {
     m_window->navigateTo(targetAt(u"dashboard"_s, {}, {channel}));
-    for (const char *panel :
-         {"problems", "log", "connections", "queues", "maps", "threads", "timings"}) {
+    for (const char *panel : {"problems", "log"}) {
         m_window->registry()->run(u"view.panel."_s + QLatin1String(panel));
         look(u"panel-"_s + QLatin1String(panel));
     }
+    m_window->registry()->run(u"view.panel.log"_s);
 }
 
 void tst_ContactSheet::showDialogs(const ChannelId &channel)
@@ -427,7 +432,6 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
     locator->setText(u"a"_s);
     look(u"locator"_s);
     QTest::keyClick(locator, Qt::Key_Escape);
-    locator->hide();
     m_window->navigateTo(targetAt(u"dashboard"_s, {}, {channel}));
     for (const char *command : {"channel.sendMessage", "channel.clearStatistics"}) {
         QAction *action = m_window->registry()->find(QLatin1String(command));

@@ -156,7 +156,7 @@ void tst_FirstChannel::importStartSendAndRead()
     if (QTest::currentTestFailed())
         return;
 
-    // The counters arrive; Enter on the row opens its messages.
+    // The counters arrive; Ctrl+M on the row opens its messages.
     QTRY_COMPARE_WITH_TIMEOUT(count("Received"), u"100"_s, pollTimeoutMs);
     QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), u"300"_s, pollTimeoutMs);
     QVERIFY(waitForIdle());
@@ -164,7 +164,7 @@ void tst_FirstChannel::importStartSendAndRead()
     m_person->keepScreen("first-2-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
     QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, channelName)));
-    m_person->press(Qt::Key_Return);
+    m_person->press(Qt::Key_M, Qt::ControlModifier);
     readOne();
     if (!QTest::currentTestFailed())
         QVERIFY(m_person->leave());

@@ -156,7 +156,7 @@ private Q_SLOTS:
             server.requests().front().header("content-type").startsWith("application/fhir+json"));
         QCOMPARE(query(registry, u"SELECT id FROM patients"_s), QStringList{u"A01-1"_s});
 
-        QVERIFY(m_user->click("rail.testPeer")
+        QVERIFY(m_user->click("rail.tests") && m_user->openSection({u"Test sender"_s})
                 && m_user->chooseFromMenu("senderChannel", {u"To FHIR"_s}));
         QVERIFY(m_user->click("senderSend") && server.waitForRequests(2));
 

@@ -245,8 +245,14 @@ private Q_SLOTS:
         deploy({.name = "Lab", .targets = {"Archive", "Billing"}, .queues = true});
         for (int number = 0; number < 3; ++number)
             send(u"Lab"_s);
-        open(u"view.panel.queues"_s);
-        const auto state = [this] { return m_user->cell("dashboardTree", u"Lab"_s, u"State"_s); };
+        open(u"tools.queues"_s);
+        const auto onDashboard = [this](const QString &channel, const QString &heading) {
+            open(u"view.dashboard"_s);
+            const QString text = m_user->cell("dashboardTree", channel, heading);
+            open(u"tools.queues"_s);
+            return text;
+        };
+        const auto state = [&] { return onDashboard(u"Lab"_s, u"State"_s); };
         const auto cell = [this](const QString &heading) {
             return m_user->cell("queuesTable", u"Lab"_s, heading);
         };
@@ -259,10 +265,10 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(cell(u"Attempts"_s), u"2"_s, pollTimeoutMs);
 
         QVERIFY(m_user->click("tool.queue.remove") && m_user->clickLink(u"Remove"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 failing"_s, pollTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(cell(u"Connector"_s), u"D2 To Billing"_s, pollTimeoutMs);
         QCOMPARE(cell(u"Queued"_s), u"3"_s);
         QVERIFY(!m_user->find("tool.queue.startOrStop")->isEnabled()); // D1 was selected.
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 failing"_s, pollTimeoutMs);
         auto *queues = m_user->see<QAbstractItemView>("queuesTable");
         QVERIFY(m_user->clickItem(queues, SimulatedUser::row(queues, u"Lab"_s)));
         QVERIFY(m_user->click("tool.queue.startOrStop"));
@@ -270,11 +276,10 @@ private Q_SLOTS:
         QVERIFY(!m_user->find("tool.queue.retry")->isEnabled());
         QVERIFY(m_user->click("tool.queue.show"));
         QVERIFY(pathOf(m_user->page()->location()).value(1).startsWith(u"status:Q"_s));
-        m_user->window()->registry()->run(u"view.dashboard"_s);
+        open(u"tools.queues"_s);
         QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, u"Billing"_s)));
         QVERIFY(m_user->click("tool.queue.startOrStop"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_user->cell("dashboardTree", u"Billing"_s, u"Received"_s),
-                                  u"3"_s, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(onDashboard(u"Billing"_s, u"Received"_s), u"3"_s, pollTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(state(), u"Started"_s, pollTimeoutMs);
     }
 

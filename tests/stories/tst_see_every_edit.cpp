@@ -174,6 +174,7 @@ private Q_SLOTS:
         QVERIFY(open(u"steps"_s, u"0/transformer/0"_s));
         QVERIFY(m_user->clickItem(m_user->see<QTreeView>("sampleTree"), field(u"['PID']"_s)));
         QVERIFY(pressEditingKeys() && !document()->isModified());
+        m_user->window()->registry()->run(u"view.channelList"_s);
         auto *channels = m_user->see<QTreeView>("workspaceTree");
         QVERIFY(m_user->clickItem(channels, SimulatedUser::row(channels, u"Two"_s)));
         QVERIFY(pressEditingKeys() && !document()->isModified());

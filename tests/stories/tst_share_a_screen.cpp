@@ -220,13 +220,14 @@ class TestShareAScreen : public QObject
             QVERIFY(m_window->open(page));
             look(page);
         }
-        for (const QString &panel : {u"log"_s, u"connections"_s, u"maps"_s, u"queues"_s}) {
-            QVERIFY(m_window->run(u"view.panel."_s + panel));
-            if (!isMaskOn() && (panel == u"log"_s || panel == u"maps"_s)) // They poll the engine.
+        for (const QString &panel : {u"log"_s, u"connections"_s, u"globalMaps"_s, u"queues"_s}) {
+            QVERIFY(m_window->run((panel == u"log" ? u"view.panel."_s : u"tools."_s) + panel));
+            if (!isMaskOn()
+                && (panel == u"log"_s || panel == u"globalMaps"_s)) // They poll the engine.
                 QTRY_VERIFY_WITH_TIMEOUT((look(panel), m_seen.contains(panel)), pollTimeoutMs);
             look(panel);
         }
-        QVERIFY(m_window->run(u"view.panel.queues"_s));
+        QVERIFY(m_window->run(u"tools.queues"_s));
     }
 
     ExampleWindow *m_window = nullptr;
@@ -242,7 +243,7 @@ private Q_SLOTS:
         for (const char *stop :
              {"message-1", "message-2", "message-3", "attachment", "resend", "search",
               "nothing-found", "preview", "compare-2", "compare-3", "broker", "sender", "log",
-              "maps", "all-List", "all-Errors", "all-Fields"})
+              "globalMaps", "all-List", "all-Errors", "all-Fields"})
             QVERIFY2(m_seen.contains(QLatin1String(stop)), stop);
 
         QVERIFY(window.click(window.find("statusMask")));

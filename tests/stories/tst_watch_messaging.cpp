@@ -102,18 +102,18 @@ private Q_SLOTS:
         QVERIFY(await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text})));
         QVERIFY(await(services.publisher.publish({u"order"_s, "1"})));
         QVERIFY(window.open(u"dashboard"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(window->findChild<QLabel *>(u"statusQueued"_s)->text(),
-                                  u"1 queued"_s, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(window->findChild<QAbstractButton *>(u"statusQueued"_s)->text(),
+                                  u"1 waiting"_s, pollTimeoutMs);
         QVERIFY(window->findChild<MessageBar *>(u"dashboardUndelivered"_s)
                     ->text()
                     .contains(u"1 waiting, 0 failed"_s));
 
-        QVERIFY(window.run(u"view.panel.queues"_s));
+        QVERIFY(window.click(window.find("statusQueued")));
         const StateModel *queues = window->findChild<QueuesPanel *>()->model();
         QTRY_COMPARE_WITH_TIMEOUT(queues->rowCount(), 1, pollTimeoutMs);
         QCOMPARE(queues->row(queues->index(0, 0)).cells.first(3),
                  QStringList({u"Outbound store"_s, u"local"_s, u"1"_s}));
-        QVERIFY(window.clickLink(u"Outbound store"_s));
+        QVERIFY(window.open(u"dashboard"_s) && window.clickLink(u"Outbound store"_s));
         QCOMPARE(ui::test::pathOf(window->pages()->current()->location()),
                  QStringList{u"outbound"_s});
     }

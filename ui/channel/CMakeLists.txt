@@ -22,7 +22,6 @@ millrace_add_module(millrace_ui_channel AUTOMOC
         attachment_settings.cpp
         bulk_storage_dialog.cpp
         channel_header.cpp
-        channel_outline.cpp
         channel_page.cpp
         chip_row.cpp
         connector_action_button.cpp

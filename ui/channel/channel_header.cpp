@@ -2,95 +2,115 @@
 #include "ui/channel/channel_header.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/outline_rows.h"
 #include "ui/commands/channel_commands.h"
-#include "ui/core/page.h"
 #include "ui/document/channel_document.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
+#include "ui/theme/style.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPainter>
 #include <QPushButton>
-
-#include <algorithm>
+#include <QToolButton>
 
 namespace millrace::ui {
 
 namespace {
 
-constexpr double headerHeight = 40;
+constexpr double headerHeight = 38;
 
-// Shows the channel's state with its icon.
-class StateLabel : public QLabel
+// A word with an arrow that opens a list, such as the channel's name. It shortens its text if it
+// must, but is at least `narrowest` wide.
+class DropDownLabel : public QToolButton
 {
 public:
-    using QLabel::QLabel;
-    void setState(ChannelState state)
+    DropDownLabel(double narrowest, QWidget *parent) : QToolButton(parent), m_narrowest(narrowest)
     {
-        m_state = state;
-        setText(channelStateLabel(state));
-        setIndent(scaled(18, this));
-        update();
+        setFocusPolicy(Qt::TabFocus);
+        setAttribute(Qt::WA_Hover);
+        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
-protected:
-    void paintEvent(QPaintEvent *event) override
+    QSize sizeHint() const override
     {
-        QLabel::paintEvent(event);
-        QPainter painter(this);
-        const int side = scaled(14, this);
-        paintChannelStateGlyph(&painter, QRect(0, (height() - side) / 2 + 1, side, side), m_state,
-                               font(), Tokens::of(palette()));
+        return {textLeft() + fontMetrics().horizontalAdvance(text()) + arrowWidth(),
+                scaled(28, parentWidget())};
     }
-
-private:
-    ChannelState m_state = ChannelState::Undeployed;
-};
-
-// Shows that the saved and deployed revisions differ.
-class TagLabel : public QLabel
-{
-public:
-    using QLabel::QLabel;
-    QSize sizeHint() const override { return tagSize(text(), font()); }
-    QSize minimumSizeHint() const override { return sizeHint(); }
+    QSize minimumSizeHint() const override
+    {
+        return sizeHint().boundedTo({scaled(m_narrowest, parentWidget()), QWIDGETSIZE_MAX});
+    }
 
 protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        QRect box({0, 0}, sizeHint());
-        box.moveCenter(rect().center());
-        paintTag(&painter, box, text(), font(), Tokens::of(palette()));
+        const Tokens &tokens = Tokens::of(palette());
+        if (underMouse() || isDown())
+            painter.fillRect(rect(), tokens[Token::Faint]);
+        icon().paint(&painter, QRect(0, 0, textLeft(), height()));
+        const QRect room = rect().adjusted(textLeft(), 0, -arrowWidth(), 0);
+        painter.setPen(tokens[Token::Text]);
+        painter.drawText(room, Qt::AlignVCenter | Qt::TextDontClip,
+                         fontMetrics().elidedText(text(), Qt::ElideRight, room.width() + 1));
+        const int side = scaled(14, parentWidget());
+        paintIcon(&painter,
+                  QRect(room.right() + scaled(4, this), (height() - side) / 2, side, side),
+                  u"chevron-down"_s, tokens[Token::Text2]);
+        if (hasFocus())
+            paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
     }
+
+private:
+    int textLeft() const { return scaled(icon().isNull() ? 4 : 22, parentWidget()); }
+    int arrowWidth() const { return scaled(20, parentWidget()); }
+
+    const double m_narrowest;
 };
 
 } // namespace
 
+QIcon channelStateIcon(ChannelState state, const QWidget &widget)
+{
+    const QSize size(scaled(16, &widget), scaled(16, &widget));
+    QPixmap pixmap(size * widget.devicePixelRatio());
+    pixmap.setDevicePixelRatio(widget.devicePixelRatio());
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
+    paintChannelStateGlyph(&painter, QRect({}, size), state, widget.font(),
+                           Tokens::of(widget.palette()));
+    painter.end();
+    QIcon symbol(pixmap);
+    symbol.addPixmap(pixmap, QIcon::Selected);
+    return symbol;
+}
+
 ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelCommands &commands,
-                             Page *page)
-    : CompactRow(page), m_page(*page), m_channel(sources, page->location().subject),
-      m_name(new ElidedLabel(this)), m_section(new ElidedLabel(this)),
-      m_state(new StateLabel(this)), m_tag(new TagLabel(this)), m_running(new ElidedLabel(this)),
-      m_send(new QPushButton(icon(u"send"_s), tr("Send message"), this)),
+                             const ChannelId &channel, QWidget *parent)
+    : CompactRow(parent), m_channel(sources, channel), m_layout(new QHBoxLayout(this)),
+      m_name(new DropDownLabel(120, this)), m_state(new DropDownLabel(200, this)),
+      m_edited(new ElidedLabel(this)), m_send(new QPushButton(icon(u"send"_s), tr("Send"), this)),
       m_save(new QPushButton(tr("Save"), this)),
       m_deploy(new QPushButton(tr("Save and deploy"), this))
 {
+    setObjectName(u"channelHeader"_s);
     setFixedHeight(scaled(headerHeight, this));
     m_name->setObjectName(u"channelName"_s);
     m_name->setFont(titleFont(font()));
-    m_name->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
-    m_section->setObjectName(u"channelSection"_s);
-    m_section->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    m_name->setToolTip(tr("Switch to another channel"));
     m_state->setObjectName(u"channelState"_s);
-    m_tag->setObjectName(u"revisionTag"_s);
-    m_running->setForegroundRole(QPalette::PlaceholderText);
+    m_state->setToolTip(tr("Start, stop and other commands"));
+    m_state->setPopupMode(QToolButton::InstantPopup);
+    m_state->setMenu(new QMenu(m_state));
+    m_edited->setObjectName(u"editedSinceDeployment"_s);
+    m_edited->setForegroundRole(QPalette::PlaceholderText);
+    m_edited->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_deploy->setIcon(icon(u"deploy"_s, Token::OnAccent));
     m_deploy->setProperty("primary", true);
     m_send->setObjectName(u"editorSend"_s);
@@ -99,70 +119,69 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
         withKey(tr("Save the channel"),
                 QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_deploy->setObjectName(u"saveAndDeploy"_s);
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(scaled(12, this), 0, scaled(12, this), 0);
-    layout->setSpacing(scaled(8, this));
-    layout->addWidget(m_name);
-    layout->addWidget(m_section);
-    layout->addSpacing(scaled(4, this));
-    layout->addWidget(m_state);
-    layout->addWidget(m_tag);
-    layout->addWidget(m_running, 100);
-    layout->addStretch(1);
+    m_layout->setContentsMargins(scaled(6, this), 0, scaled(10, this), 1);
+    m_layout->setSpacing(scaled(8, this));
+    m_layout->addWidget(m_name);
+    m_layout->addWidget(m_state);
+    m_layout->addWidget(m_edited, 1);
     for (QPushButton *button : {m_send, m_save, m_deploy}) {
         button->setAccessibleName(button->text());
-        layout->addWidget(button);
+        m_layout->addWidget(button);
     }
     addCompactable(m_send);
     addCompactable(m_deploy);
-    page->layout()->setMenuBar(this);
 
-    const ChannelId id = m_channel.id();
+    connect(m_name, &QToolButton::clicked, this, [this] {
+        Q_EMIT channelListRequested(m_name->mapToGlobal(QPoint(0, m_name->height())));
+    });
+    connect(m_state->menu(), &QMenu::aboutToShow, &commands,
+            [menu = m_state->menu(), &commands, channel] {
+                commands.setSelection({channel});
+                qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
+                menu->clear();
+                commands.addTo(menu);
+            });
     connect(m_send, &QPushButton::clicked, &commands,
-            [&commands, id] { Q_EMIT commands.sendRequested(id); });
+            [&commands, channel] { Q_EMIT commands.sendRequested(channel); });
     connect(m_save, &QPushButton::clicked, this, [this] {
         if (ChannelDocument *document = m_channel.document())
             document->save();
     });
     connect(m_deploy, &QPushButton::clicked, &commands,
-            [&commands, id] { commands.run(ChannelCommands::Command::Deploy, id); });
-    // Queued, because the page may still be following the same change, or be destroyed.
-    connect(&m_channel, &EditedChannel::changed, this, &ChannelHeader::showName,
-            Qt::QueuedConnection);
-    connect(page, &Page::moved, this, &ChannelHeader::showName, Qt::QueuedConnection);
+            [&commands, channel] { commands.run(ChannelCommands::Command::Deploy, channel); });
     connect(&m_channel, &EditedChannel::changed, this, &ChannelHeader::refresh);
 }
 
-void ChannelHeader::addStatus(QWidget *widget)
+void ChannelHeader::setSampleChooser(QWidget *chooser)
 {
-    auto *row = static_cast<QHBoxLayout *>(layout());
-    row->insertWidget(row->indexOf(m_save), widget);
-    setTabOrder(m_send, widget);
+    m_layout->insertWidget(m_layout->indexOf(m_send), chooser);
+    setTabOrder(m_state, chooser);
+}
+
+void ChannelHeader::setTestStatus(QWidget *status)
+{
+    m_tests = status;
+    m_layout->insertWidget(m_layout->indexOf(m_save), status);
+    setTabOrder(m_send, status);
+}
+
+void ChannelHeader::setPage(PageId page)
+{
+    if (m_tests)
+        m_tests->setVisible(page != PageId::Tests);
 }
 
 void ChannelHeader::showEvent(QShowEvent *event)
 {
     CompactRow::showEvent(event);
     refresh();
-    showName();
 }
 
-void ChannelHeader::showName()
+void ChannelHeader::changeEvent(QEvent *event)
 {
-    if (!isVisible())
-        return;
-    const QString &name = m_channel.config().name;
-    m_name->setText(fontMetrics().elidedText(name, Qt::ElideRight, scaled(320, this)));
-    m_name->setToolTip(name);
-    m_name->setMinimumWidth(std::min(m_name->sizeHint().width(), scaled(100, this)));
-    const std::vector<OutlineRow> rows = outlineRows(m_channel.config(), {});
-    QStringList section;
-    for (const size_t at : outlinePath(rows, m_page.location())) {
-        if (rows[at].depth == 1 && rows[at].target.page == PageId::Channel)
-            section.clear(); // A destination's label says what it is.
-        section << u"› "_s + rows[at].text;
-    }
-    m_section->setText(section.join(u' '));
+    CompactRow::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        refresh();
 }
 
 void ChannelHeader::refresh()
@@ -170,6 +189,8 @@ void ChannelHeader::refresh()
     const ChannelSnapshot *snapshot = m_channel.snapshot();
     if (!isVisible() || !snapshot)
         return;
+    m_name->setText(m_channel.config().name);
+    m_name->setAccessibleName(m_name->text());
     showState(*snapshot);
     m_save->setEnabled(m_channel.document() && m_channel.document()->isModified());
     const bool isBusy = snapshot->state == ChannelState::Deploying
@@ -184,21 +205,19 @@ void ChannelHeader::refresh()
 
 void ChannelHeader::showState(const ChannelSnapshot &snapshot)
 {
-    static_cast<StateLabel *>(m_state)->setState(snapshot.state);
-    const bool differs = snapshot.isChangedSinceDeployed();
-    m_tag->setText(differs ? changeTag(snapshot) : QString());
-    m_tag->setToolTip(differs ? changeText(snapshot) : QString());
-    m_tag->setAccessibleName(m_tag->toolTip());
-    m_tag->setVisible(differs);
-    m_tag->updateGeometry();
-    m_running->setToolTip(m_tag->toolTip());
-    if (!differs)
-        m_running->clear();
-    else if (snapshot.revision != snapshot.deployedRevision)
-        m_running->setText(tr("revision %1 is running").arg(snapshot.deployedRevision));
+    m_state->setText(channelStateLabel(snapshot.state));
+    m_state->setAccessibleName(m_state->text());
+    m_state->setIcon(channelStateIcon(snapshot.state, *this));
+    const bool isEdited = snapshot.revision != snapshot.deployedRevision
+        || (m_channel.document() && m_channel.document()->isModified());
+    if (snapshot.deployedRevision > 0 && isEdited)
+        m_edited->setText(tr("Edited since deployment"));
+    else if (snapshot.isChangedSinceDeployed())
+        m_edited->setText(tr("%1 changed since it was deployed", "names of code templates")
+                              .arg(snapshot.changedCode.join(u", "_s)));
     else
-        m_running->setText(tr("%1 changed since it was deployed", "names of code templates")
-                               .arg(snapshot.changedCode.join(u", "_s)));
+        m_edited->clear();
+    m_edited->setToolTip(changeText(snapshot));
     m_send->setEnabled(snapshot.state == ChannelState::Started
                        || snapshot.state == ChannelState::Paused);
     m_send->setToolTip(m_send->isEnabled() ? tr("Send a message to the channel")

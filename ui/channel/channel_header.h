@@ -4,47 +4,58 @@
 #include "ui/channel/edited_channel.h"
 #include "ui/widgets/compact_row.h"
 
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
+class QToolButton;
 
 namespace millrace::ui {
 
 class ChannelCommands;
-class Page;
 
-/// The bar at the top of a channel's pages: its name, the current section, its state and the
-/// buttons that save and deploy it. Failures are reported by ChannelCommands and by the channel's
-/// document. UI thread only.
+/// Returns the symbol of `state` in the size and colors of `widget`. UI thread only.
+QIcon channelStateIcon(ChannelState state, const QWidget &widget);
+
+/// The row at the top of a channel's tab: its name, its state with the commands that change it, and
+/// the buttons that try, save and deploy it. Failures are reported by ChannelCommands and by the
+/// channel's document. UI thread only.
 class ChannelHeader : public CompactRow
 {
     Q_OBJECT
 
 public:
-    /// Places itself at the top of `page`, which must have a layout and be about a channel.
-    /// `commands` must outlive the page.
-    ChannelHeader(const EditedChannel::Sources &sources, ChannelCommands &commands, Page *page);
+    /// `commands` must outlive this object.
+    ChannelHeader(const EditedChannel::Sources &sources, ChannelCommands &commands,
+                  const ChannelId &channel, QWidget *parent = nullptr);
 
     const EditedChannel &channel() const { return m_channel; }
-    /// Puts `widget` before the Save button and takes ownership of it.
-    void addStatus(QWidget *widget);
+    /// Puts `chooser` before the Send button and takes ownership of it.
+    void setSampleChooser(QWidget *chooser);
+    /// Puts `status` before the Save button and takes ownership of it.
+    void setTestStatus(QWidget *status);
+    /// Leaves out what the page below shows itself.
+    void setPage(PageId page);
+
+Q_SIGNALS:
+    /// Asks for the list of channels at a global position, because the user clicked the name.
+    void channelListRequested(const QPoint &position);
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
     void refresh();
-    void showName();
     void showState(const ChannelSnapshot &snapshot);
 
-    const Page &m_page;
     EditedChannel m_channel;
-    QLabel *m_name;
-    QLabel *m_section;
-    QLabel *m_state;
-    QLabel *m_tag;
-    QLabel *m_running;
+    QHBoxLayout *m_layout;
+    QToolButton *m_name;
+    QToolButton *m_state;
+    QLabel *m_edited;
     QPushButton *m_send;
+    QWidget *m_tests = nullptr;
     QPushButton *m_save;
     QPushButton *m_deploy;
 };

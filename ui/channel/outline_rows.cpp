@@ -1,17 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/outline_rows.h"
 
-#include "ui/channel/channel_outline.h"
-#include "ui/channel/connector_pane.h"
+#include "engine/authoring/connector_types.h"
+#include "engine/base/literals.h"
+#include "engine/model/script_text.h"
+#include "ui/channel/connector_text.h"
+#include "ui/channel/storage_table_model.h"
 #include "ui/core/message_text.h"
+#include "ui/widgets/text.h"
+
+#include <QCoreApplication>
 
 namespace millrace::ui {
 
 namespace {
 
+struct OutlineTr
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::OutlineRows)
+};
+
 QString countDetail(size_t count)
 {
-    return count == 0 ? QString() : QString::number(count);
+    return count == 0 ? u"–"_s : QString::number(count);
 }
 
 void addStepRows(std::vector<OutlineRow> &rows, const ChannelId &channel,
@@ -22,11 +33,10 @@ void addStepRows(std::vector<OutlineRow> &rows, const ChannelId &channel,
         const StepPlace place{connector.metaDataId, part};
         rows.push_back({text, {PageId::Steps, channel, place}, depth, countDetail(count)});
     };
-    add(ChannelOutline::tr("Filter"), StepPart::Filter, connector.filter.rules.size());
-    add(ChannelOutline::tr("Transformer"), StepPart::Transformer,
-        connector.transformer.steps.size());
+    add(OutlineTr::tr("Filter"), StepPart::Filter, connector.filter.rules.size());
+    add(OutlineTr::tr("Transformer"), StepPart::Transformer, connector.transformer.steps.size());
     if (!connector.isSource())
-        add(ChannelOutline::tr("Response"), StepPart::ResponseTransformer,
+        add(OutlineTr::tr("Response"), StepPart::ResponseTransformer,
             connector.responseTransformer ? connector.responseTransformer->steps.size() : 0);
 }
 
@@ -39,6 +49,8 @@ bool sectionContains(const NavigationTarget &section, const NavigationTarget &ta
         return false;
     if (const auto *steps = section.at<StepPlace>())
         return steps->isSameList(*target.at<StepPlace>());
+    if (section.at<ItemPlace>())
+        return section.place == target.place;
     const auto *settings = section.at<ConnectorPlace>();
     if (!settings)
         return true;
@@ -56,30 +68,50 @@ bool isChannelSection(const NavigationTarget &target)
     return !target.subject.isEmpty() && pages.contains(target.page);
 }
 
-std::vector<OutlineRow> outlineRows(const ChannelConfig &channel, const EditorProblems &problems)
+std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelList &channels)
 {
+    const ChannelConfig &channel = edited.config();
     const ChannelId &id = channel.id;
-    std::vector<OutlineRow> rows{
-        {ChannelOutline::tr("Summary"), {PageId::Channel, id, SummaryPlace()}},
-        {ChannelOutline::tr("Source"), targetForConnector(id, sourceMetaDataId), 0,
-         channel.source.transportName}};
+    std::vector<OutlineRow> rows{{OutlineTr::tr("Summary"),
+                                  {PageId::Channel, id, SummaryPlace()},
+                                  0,
+                                  StorageTableModel::modeTitle(channel.storageMode)},
+                                 {OutlineTr::tr("Source"), targetForConnector(id, sourceMetaDataId),
+                                  0, channel.source.transportName}};
+    rows.back().longDetail = endpointText(authoring::connectorTypes(), channel.source, channels);
     addStepRows(rows, id, channel.source);
-    rows.push_back({ChannelOutline::tr("Destinations"),
+    rows.push_back({OutlineTr::tr("Destinations"),
                     {PageId::Channel, id, ConnectorPlace()},
                     0,
                     countDetail(channel.destinations.size())});
     for (const ConnectorConfig &destination : channel.destinations) {
         rows.push_back({connectorLabel(destination.metaDataId, destination.name),
                         targetForConnector(id, destination.metaDataId), 1,
-                        destination.enabled ? QString() : ChannelOutline::tr("disabled"),
+                        destination.enabled ? QString() : OutlineTr::tr("disabled"),
                         destination.enabled});
         addStepRows(rows, id, destination);
     }
-    rows.push_back({ChannelOutline::tr("Scripts"), {PageId::Channel, id, ScriptPlace()}});
-    rows.push_back({ChannelOutline::tr("Messages"), {PageId::Messages, id}});
-    rows.push_back({ChannelOutline::tr("Tests"), {PageId::Tests, id}});
-    rows.push_back({ChannelOutline::tr("Revisions"), {PageId::History, id}});
-    for (const EditorProblems::Entry &problem : problems.entries) {
+    const ChannelScripts &scripts = channel.scripts;
+    const QStringList texts{scripts.preprocessing, scripts.postprocessing, scripts.deploy,
+                            scripts.undeploy};
+    rows.push_back(
+        {OutlineTr::tr("Scripts"),
+         {PageId::Channel, id, ScriptPlace()},
+         0,
+         countDetail(size_t(texts.size() - std::ranges::count_if(texts, isEmptyScript)))});
+    const ChannelSnapshot *snapshot = edited.snapshot();
+    const QString received = grouped(snapshot ? snapshot->statistics.current.received : 0);
+    rows.push_back({.text = OutlineTr::tr("Messages"),
+                    .target = {PageId::Messages, id},
+                    .detail = received,
+                    .longDetail = OutlineTr::tr("received since the statistics were cleared"),
+                    .startsGroup = true});
+    rows.push_back({OutlineTr::tr("Tests"), {PageId::Tests, id}});
+    rows.push_back({OutlineTr::tr("Revisions"),
+                    {PageId::History, id},
+                    0,
+                    countDetail(snapshot ? size_t(snapshot->revision) : 0)});
+    for (const EditorProblems::Entry &problem : edited.problems().entries) {
         for (const size_t at : outlinePath(rows, problem.target))
             ++(problem.severity == ProblemSeverity::Error ? rows[at].errors : rows[at].warnings);
     }

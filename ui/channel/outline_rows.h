@@ -4,11 +4,11 @@
 /// \file
 /// The sections of a channel, as its outline lists them. No function can fail. UI thread only.
 
-#include "ui/channel/editor_problems.h"
+#include "ui/channel/edited_channel.h"
 
 namespace millrace::ui {
 
-/// One section of a channel.
+/// One section of a channel, or one of several related pages.
 struct OutlineRow
 {
     QString text;
@@ -18,13 +18,15 @@ struct OutlineRow
     bool isEnabled = true; ///< False for a disabled destination.
     int errors = 0; ///< Includes those of the rows that belong to it, as does `warnings`.
     int warnings = 0;
+    QString longDetail = {}; ///< Explains `detail` in the tooltip, if it needs that.
+    bool startsGroup = false; ///< A line separates it from the row above.
 };
 
 /// Returns whether `target` is one of the pages that share a channel's tab.
 bool isChannelSection(const NavigationTarget &target);
 /// Returns the sections of `channel` in the order in which messages pass through them, followed by
 /// its messages, tests and revisions.
-std::vector<OutlineRow> outlineRows(const ChannelConfig &channel, const EditorProblems &problems);
+std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelList &channels);
 /// Returns the indexes of the row that contains `target` and of its ancestors, outermost first.
 /// The list is empty if there is no such row.
 std::vector<size_t> outlinePath(const std::vector<OutlineRow> &rows, NavigationTarget target);

@@ -10,6 +10,7 @@
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/menu_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
@@ -159,6 +160,11 @@ QTreeView *DashboardPage::view() const
     return m_view;
 }
 
+void DashboardPage::setNewChannelMenu(QMenu *menu)
+{
+    m_new->setMenu(menu);
+}
+
 QWidget *DashboardPage::makeHeader()
 {
     using enum ChannelCommands::Command;
@@ -167,37 +173,36 @@ QWidget *DashboardPage::makeHeader()
     header->setBackgroundRole(QPalette::Base);
     header->setAutoFillBackground(true);
     auto *layout = new QHBoxLayout(header);
-    layout->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
+    layout->setContentsMargins(scaled(8, this), scaled(5, this), scaled(8, this), scaled(5, this));
     layout->setSpacing(scaled(8, this));
     m_filter->setObjectName(u"dashboardFilter"_s);
     m_filter->setMinimumWidth(scaled(150, this));
-    m_filter->setMaximumWidth(scaled(280, this));
+    m_filter->setMaximumWidth(scaled(350, this));
     m_period->setObjectName(u"dashboardPeriod"_s);
     m_period->addSegment(tr("Current"), {}, tr("Statistics since they were last cleared"));
     m_period->addSegment(tr("Lifetime"), {}, tr("Statistics since the channel was created"));
+    m_new = new MenuButton(tr("New channel"), header);
+    m_new->setObjectName(u"dashboardNew"_s);
+    auto *import = new QPushButton(tr("Import…"), header);
+    import->setObjectName(u"dashboardImport"_s);
+    connect(import, &QPushButton::clicked, this, &DashboardPage::importRequested);
+    layout->addWidget(m_new);
+    layout->addWidget(import);
     layout->addWidget(m_filter, 1);
-    layout->addWidget(m_period);
     layout->addStretch();
-    for (ChannelCommands::Command command : {SendMessage, Messages, Undeploy, Halt}) {
-        const QString text = m_commands.action(command)->text().remove(QLatin1Char('&'));
-        auto *button = makeButton(header,
-                                  u"dashboard."_s + m_commands.action(command)->objectName(), text);
-        button->setDefaultAction(m_commands.action(command));
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        layout->addWidget(button);
-        header->addCompactable(button);
-    }
+    layout->addWidget(m_period);
     auto *more = makeButton(header, u"dashboardMore"_s, tr("More commands"));
     more->setIcon(icon(u"more"_s));
-    more->setToolTip(tr("More commands for the selected channels"));
+    more->setToolTip(tr("Commands for the selected channels"));
     more->setPopupMode(QToolButton::InstantPopup);
     auto *menu = new QMenu(more);
-    for (ChannelCommands::Command command : {DeployAll, RedeployAll, Enable, Disable,
-                                             ClearStatistics, RemoveMessages, Export, Remove}) {
-        if (command == Enable || command == ClearStatistics || command == Export)
-            menu->addSeparator();
-        menu->addAction(m_commands.action(command));
-    }
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
+        menu->clear();
+        menu->addActions({m_commands.action(DeployAll), m_commands.action(RedeployAll)});
+        menu->addSeparator();
+        m_commands.addTo(menu);
+    });
     more->setMenu(menu);
     layout->addWidget(more);
     auto *columns = makeButton(header, u"dashboardColumns"_s, tr("Columns"));
@@ -208,7 +213,10 @@ QWidget *DashboardPage::makeHeader()
     connect(columnsMenu, &QMenu::aboutToShow, this,
             [this, columnsMenu] { m_view->fillColumnsMenu(columnsMenu); });
     columns->setMenu(columnsMenu);
+    columns->setText(columns->accessibleName());
+    columns->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     layout->addWidget(columns);
+    header->addCompactable(columns);
     return header;
 }
 
@@ -255,14 +263,22 @@ void DashboardPage::connectView()
 
 void DashboardPage::showMenu(const QPoint &position)
 {
-    if (m_commands.selection().empty() || !m_view->indexAt(position).isValid())
+    const QModelIndex index = m_view->indexAt(position);
+    if (!index.isValid())
         return;
     QMenu menu;
-    if (m_view->indexAt(position).data(DashboardModel::MetaDataIdRole).toInt() >= 0) {
+    if (index.data(DashboardModel::MetaDataIdRole).toInt() >= 0) {
         menu.addActions({m_startConnector, m_stopConnector});
         menu.addSeparator();
     }
-    m_commands.addTo(&menu);
+    const bool isGroup = dashboardRowKind(index) == DashboardModel::Kind::Group;
+    if (!isGroup || m_proxy->hasChildren(index.siblingAtColumn(0)))
+        m_commands.addTo(&menu);
+    if (const QString group = index.data(DashboardModel::GroupIdRole).toString();
+        isGroup && !group.isEmpty()) {
+        menu.addSeparator();
+        Q_EMIT groupMenuFilled(&menu, group);
+    }
     menu.exec(m_view->viewport()->mapToGlobal(position));
 }
 
@@ -525,17 +541,20 @@ void DashboardPage::rememberFolded(const QModelIndex &group, bool isFolded)
 void DashboardPage::openCell(const QModelIndex &proxyIndex)
 {
     using enum MessageStatus;
+    const ChannelId channel = proxyIndex.data(DashboardModel::ChannelIdRole).toString();
+    const int connector = proxyIndex.data(DashboardModel::MetaDataIdRole).toInt();
     std::vector<MessageStatus> statuses;
     switch (proxyIndex.column()) {
+    case DashboardModel::Received: break;
     case DashboardModel::Filtered: statuses = {Filtered}; break;
     case DashboardModel::Queued: statuses = {Queued}; break;
     case DashboardModel::Sent: statuses = {Sent}; break;
     case DashboardModel::Errors: statuses = {Error}; break;
-    default: break;
+    default:
+        return Q_EMIT navigationRequested(
+            {PageId::Channel, channel, connector < 0 ? Place() : ConnectorPlace{connector}});
     }
-    const int connector = proxyIndex.data(DashboardModel::MetaDataIdRole).toInt();
-    Q_EMIT messagesRequested(proxyIndex.data(DashboardModel::ChannelIdRole).toString(), statuses,
-                             statuses.empty() ? -1 : connector);
+    Q_EMIT messagesRequested(channel, statuses, statuses.empty() ? -1 : connector);
 }
 
 } // namespace millrace::ui

@@ -8,6 +8,7 @@
 #include <QModelIndex>
 
 class QLabel;
+class QPushButton;
 class QTreeView;
 
 namespace millrace::ui {
@@ -21,9 +22,9 @@ class LinkButton;
 class MessageBar;
 class SegmentedSwitch;
 
-/// The page "dashboard", which shows the state and statistics of all channels. Counters link to
-/// their messages, and the selection determines what ChannelCommands acts on. An ItemPlace
-/// selects and expands a channel.
+/// The page "dashboard", which shows the state and statistics of all channels. A row opens its
+/// editor, counters link to their messages, and the selection determines what ChannelCommands acts
+/// on. An ItemPlace selects and expands a channel.
 ///
 /// The selected channel's deployment error appears in a message bar on the page. UI thread only.
 class DashboardPage : public Page
@@ -46,6 +47,8 @@ public:
     /// Expands the channel's row to show its connectors.
     void expandChannel(const ChannelId &id);
     QTreeView *view() const;
+    /// Sets the menu of the button New channel.
+    void setNewChannelMenu(QMenu *menu);
     /// Sums up `work` below the table, unless the column Queued already shows all of it.
     void showUndelivered(const UndeliveredWork &work);
 
@@ -54,6 +57,8 @@ Q_SIGNALS:
     void messagesRequested(const QString &channelId,
                            const std::vector<millrace::MessageStatus> &statuses, int connector);
     void importRequested();
+    /// Lets the window add its commands to the context menu of a group.
+    void groupMenuFilled(QMenu *menu, const QString &groupId);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -78,6 +83,7 @@ private:
     ChannelCommands &m_commands;
     DashboardModel *m_model;
     DashboardProxy *m_proxy;
+    QPushButton *m_new = nullptr;
     FilterEdit *m_filter;
     SegmentedSwitch *m_period;
     DashboardView *m_view;

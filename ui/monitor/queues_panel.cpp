@@ -87,8 +87,7 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
         if (const StateRow *row = current())
             Q_EMIT navigationRequested(row->location);
     });
-    connect(&undelivered, &UndeliveredFeed::changed, this, [this](const UndeliveredWork &work) {
-        Q_EMIT countChanged(work.waiting() + work.failed());
+    connect(&undelivered, &UndeliveredFeed::changed, this, [this] {
         if (isVisible())
             read();
     });

@@ -29,10 +29,6 @@ public:
     /// Hides the errors, which may be about any patient, except for their category.
     void setMasked(bool isMasked);
 
-Q_SIGNALS:
-    /// Reports the total number of undelivered messages, even while the pane is hidden.
-    void countChanged(qint64 queued);
-
 protected:
     void read() override;
     void hideEvent(QHideEvent *event) override;

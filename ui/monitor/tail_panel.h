@@ -19,7 +19,6 @@ class QToolButton;
 
 namespace millrace::ui {
 
-class CountBadge;
 class FilterEdit;
 class SegmentedSwitch;
 class TailProxy;

@@ -35,7 +35,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         attach_dialog.cpp
         bottom_panel.cpp
         channel_dialogs.cpp
-        engine_status.cpp
+        channel_switcher.cpp
         environment_label.cpp
         keys_page.cpp
         locator.cpp
@@ -46,6 +46,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         navigation_history.cpp
         page_area.cpp
         page_editors.cpp
+        page_outline.cpp
         page_pane.cpp
         page_panes.cpp
         page_rail.cpp
@@ -53,6 +54,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC
         pages.cpp
         path_feed.cpp
         phrase_match.cpp
+        rail_groups.cpp
         stall_watchdog.cpp
         status_line.cpp
         tags_dialog.cpp

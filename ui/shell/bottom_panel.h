@@ -1,49 +1,39 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QWidget>
+#include <QStackedWidget>
 
-class QStackedWidget;
-class QTabBar;
+class QStatusBar;
 class QToolButton;
 
 namespace millrace::ui {
 
-/// A collapsible tab container for the tool panes at the bottom of the main window. The tab bar
-/// stays visible when the panel is collapsed ("folded").
-///
-/// Pages are identified by the index from addPage(); selecting an unknown index keeps the current
-/// page. UI thread only.
-class BottomPanel : public QWidget
+/// Holds Problems and the log below the pages. Each opens and closes with its button in the status
+/// bar, and the panel takes no room while both are closed. Esc closes it too. UI thread only.
+class BottomPanel : public QStackedWidget
 {
     Q_OBJECT
 
 public:
     explicit BottomPanel(QWidget *parent = nullptr);
 
-    /// Appends a page and returns its index. The optional `badge` appears in its tab. Takes
-    /// ownership of both widgets.
-    int addPage(QWidget *page, const QString &title, QWidget *badge = nullptr);
-    void setToolTip(int page, const QString &toolTip);
-    using QWidget::setToolTip;
-    bool isFolded() const;
-    void setFolded(bool folded);
-    /// Shows the page, or collapses the panel if that page is already showing.
-    void toggle(int page);
-    int current() const;
-    void setCurrent(int page);
+    /// Takes ownership of `pane`, and returns its new button, which is at the left of `bar`.
+    QToolButton *addPane(QWidget *pane, QStatusBar &bar);
+    /// Returns the index of the open pane, or -1.
+    int openPane() const { return isHidden() ? -1 : currentIndex(); }
+    /// Opens the pane at `index`, or closes the panel if there is none.
+    void setOpenPane(int index);
+    /// Opens the pane at `index`, or closes it if it is open.
+    void toggle(int index) { setOpenPane(index == openPane() ? -1 : index); }
 
 Q_SIGNALS:
-    void foldedChanged(bool folded);
+    void opened();
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    QTabBar *m_tabs;
-    QStackedWidget *m_pages;
-    QToolButton *m_fold;
+    QList<QToolButton *> m_buttons;
 };
 
 } // namespace millrace::ui

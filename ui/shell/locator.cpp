@@ -155,12 +155,11 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
 {
     setObjectName(u"locator"_s);
     setAccessibleName(tr("Go to a channel, step, message or command"));
-    setPlaceholderText(tr("Go to channel, step, message or command"));
+    setPlaceholderText(tr("Go to channel, command or patient"));
     addAction(icon(u"search"_s, Token::Text2), QLineEdit::LeadingPosition);
     m_key->setAttribute(Qt::WA_TransparentForMouseEvents);
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setMinimumWidth(scaled(180, this));
-    setMaximumWidth(scaled(420, this));
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    setMinimumWidth(scaled(140, this));
 
     m_popup->setFrameShape(QFrame::Box);
     m_popup->setForegroundRole(QPalette::Dark); // its frame
@@ -196,15 +195,13 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
 
 QSize Locator::sizeHint() const
 {
-    return {scaled(220, this), QLineEdit::sizeHint().height()};
+    return {fontMetrics().horizontalAdvance(placeholderText()) + m_key->sizeHint().width()
+                + scaled(60, this),
+            QLineEdit::sizeHint().height()};
 }
 
 void Locator::open(const QString &prefix)
 {
-    if (!m_isOverlay && !isVisible()) {
-        openOverlay(prefix);
-        return;
-    }
     if (!isActiveWindow()) { // The command came from a detached window.
         m_before = QApplication::focusWidget();
         window()->raise();
@@ -217,40 +214,6 @@ void Locator::open(const QString &prefix)
     else
         end(false); // Deselect, or the next key would replace the prefix.
     refresh();
-}
-
-void Locator::openOverlay(const QString &prefix)
-{
-    if (!m_overlay) {
-        m_overlay = new Locator(m_index, window());
-        m_overlay->m_isOverlay = true;
-        m_overlay->setObjectName(u"locatorStandIn"_s);
-        connect(m_overlay, &Locator::navigationRequested, this, &Locator::navigationRequested);
-        window()->installEventFilter(this);
-    }
-    positionOverlay();
-    m_overlay->show();
-    m_overlay->raise();
-    m_overlay->open(prefix);
-}
-
-void Locator::positionOverlay()
-{
-    const QWidget *bar = parentWidget();
-    const int height = m_overlay->sizeHint().height();
-    const int width = qMin(m_overlay->maximumWidth(), window()->width() - 2 * scaled(8, this));
-    const QPoint middle = bar->mapTo(window(), QPoint(bar->width() / 2, bar->height() / 2));
-    m_overlay->setGeometry(middle.x() - width / 2, middle.y() - height / 2, width, height);
-    if (m_overlay->m_popup->isVisible())
-        m_overlay->placePopup();
-}
-
-// The toolbar's geometry is final only after the window has handled the event.
-bool Locator::eventFilter(QObject *watched, QEvent *event)
-{
-    if (watched == window() && event->type() == QEvent::Resize && m_overlay->isVisible())
-        QTimer::singleShot(0, this, &Locator::positionOverlay);
-    return QLineEdit::eventFilter(watched, event);
 }
 
 void Locator::refresh()
@@ -335,9 +298,6 @@ void Locator::focusOutEvent(QFocusEvent *event)
     if (event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
         clear();
     refresh();
-    if (m_isOverlay && event->reason() != Qt::ActiveWindowFocusReason
-        && event->reason() != Qt::PopupFocusReason)
-        hide();
 }
 
 void Locator::keyPressEvent(QKeyEvent *event)

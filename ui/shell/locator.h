@@ -34,9 +34,8 @@ private:
     std::vector<LocatorItem> m_items;
 };
 
-/// The toolbar's search field for commands, pages and channels, with a popup of results. Up and
-/// Down select, Enter activates, and Esc restores the previous focus. If the toolbar is too narrow
-/// for the field, a temporary one overlays it.
+/// The search field for commands, pages and channels, with a popup of results. Up and Down select,
+/// Enter activates, and Esc restores the previous focus.
 ///
 /// A search without matches shows a placeholder. UI thread only.
 class Locator : public QLineEdit
@@ -60,11 +59,8 @@ protected:
     void focusOutEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void openOverlay(const QString &prefix);
-    void positionOverlay();
     void refresh();
     void placeKey();
     void placePopup();
@@ -79,8 +75,6 @@ private:
     QLabel *m_empty;
     KeyCap *m_key;
     QPointer<QWidget> m_before; ///< The previous focus widget.
-    Locator *m_overlay = nullptr; ///< Created when this field is hidden.
-    bool m_isOverlay = false;
 };
 
 } // namespace millrace::ui

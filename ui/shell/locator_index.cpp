@@ -145,7 +145,10 @@ LocatorIndex::Items LocatorIndex::commands() const
 {
     Items items;
     for (QAction *action : m_registry.all()) {
-        if (action->isVisible())
+        // A channel's page has its own command for this.
+        const bool isTwice = action->objectName() == u"channel.addDestination"
+            && m_registry.find(u"page.addDestination"_s);
+        if (action->isVisible() && !isTwice)
             items.push_back({action->text().remove(QLatin1Char('&')),
                              action->isEnabled()
                                  ? m_registry.descriptionOf(action)

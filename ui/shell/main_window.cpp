@@ -3,24 +3,21 @@
 #include "ui/as4/as4_example.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/channel_outline.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
 #include "ui/help/context_help.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/monitor/engine_panels.h"
-#include "ui/monitor/queues_panel.h"
 #include "ui/monitor/tail_panel.h"
-#include "ui/monitor/timings_panel.h"
 #include "ui/problems/problems_panel.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
-#include "ui/shell/engine_status.h"
+#include "ui/shell/channel_switcher.h"
 #include "ui/shell/environment_label.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
 #include "ui/shell/mask_command.h"
 #include "ui/shell/page_area.h"
+#include "ui/shell/page_outline.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/page_rail.h"
 #include "ui/shell/page_recovery.h"
@@ -38,9 +35,9 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/focus_target.h"
-#include "ui/widgets/key_cap.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/text.h"
 
 #include <QApplication>
 #include <QDir>
@@ -69,15 +66,25 @@ namespace millrace::ui {
 namespace {
 
 const QString geometryKey = u"window/geometry"_s;
-const QString columnsKey = u"window/columns"_s;
-const QString sidebarKey = u"window/sidebar"_s;
+const QString sidebarKey = u"window/channelList"_s;
+const QString sidebarWidthKey = u"window/channelListWidth"_s;
+const QString outlineKey = u"window/outline"_s;
 const QString bottomHeightKey = u"window/bottomHeight"_s;
-const QString workspaceKey = u"window/workspace"_s;
-const QString foldedKey = u"window/bottomFolded"_s;
-const QString paneKey = u"window/bottomPane"_s;
+const QString paneKey = u"window/openPane"_s;
 
 const NavigationTarget startPageTarget{PageId::Start};
 const NavigationTarget dashboardTarget{PageId::Dashboard};
+
+// Labels a button of the status bar, such as "Problems 3", with the symbol of the worst kind.
+void showCount(QToolButton *button, const QString &title, qint64 errors, qint64 warnings)
+{
+    const qint64 total = errors + warnings;
+    button->setText(total == 0 ? title : title + u' ' + grouped(total));
+    button->setAccessibleName(button->text());
+    button->setIcon(errors > 0         ? icon(u"error"_s, Token::Error)
+                        : warnings > 0 ? icon(u"warning"_s, Token::Warning)
+                                       : QIcon());
+}
 
 } // namespace
 
@@ -110,12 +117,15 @@ MainWindow::MainWindow(const EngineServices &services,
     addMaskCommand(*m_registry, *statusBar());
     makeCentralWidget();
     makeCommands();
+    makeViewCommands();
+    makeChannelCommands();
     addTestCommands(m_pages->context(), m_pages, m_notice);
     makePageCommands();
     makePanels();
     makeMenus();
     addEnvironmentLabel();
-    m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_commands, m_theme);
+    m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_activity, m_commands,
+                              m_theme);
     connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, {services.configuration, services.dataDir},
@@ -181,10 +191,14 @@ void MainWindow::makeCentralWidget()
             navigateTo({PageId::Start, {}, TemplatePlace{int(at)}});
         });
     }
-    m_columns = new QSplitter(Qt::Horizontal, this);
+    auto *central = new QWidget(this);
+    m_rail = new PageRail(central);
+    m_columns = new QSplitter(Qt::Horizontal, central);
     m_columns->setObjectName(u"columns"_s);
     m_columns->setChildrenCollapsible(false);
-    makeSidebar();
+    m_workspace = new WorkspacePane(m_channels, m_commands, m_columns);
+    m_workspace->setMinimumWidth(scaled(160, this));
+    m_workspace->hide();
     auto *right = new QWidget(m_columns);
     m_connection = new MessageBar(right);
     m_connection->setObjectName(u"connection"_s);
@@ -204,11 +218,12 @@ void MainWindow::makeCentralWidget()
                                       const std::function<void()> &deploy) {
         m_unsaved->saveChannelsAndDeploy(ids, deploy);
     };
-    m_pages = new PageArea(pageTypes(),
-                           {m_services, m_theme, m_channels, m_activity, m_undelivered, m_commands,
-                            m_documents, m_maker, *m_registry, m_problems, m_previews,
-                            hasUnsavedEdits, saveAndDeploy},
-                           m_rows);
+    m_pages = new PageArea(
+        pageTypes(),
+        {m_services, m_theme, m_channels, m_activity, m_undelivered, m_commands, m_documents,
+         m_maker, *m_registry, m_problems, m_previews, hasUnsavedEdits, saveAndDeploy,
+         std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace), m_newChannelMenu},
+        m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
@@ -234,46 +249,35 @@ void MainWindow::makeCentralWidget()
     m_rows->insertWidget(0, center);
     m_rows->setStretchFactor(0, 1);
     m_columns->setStretchFactor(1, 1);
-    setCentralWidget(m_columns);
-}
-
-void MainWindow::makeSidebar()
-{
-    m_rail = new PageRail(this);
-    addToolBar(Qt::LeftToolBarArea, m_rail);
-    m_sidebar = new QSplitter(Qt::Vertical, m_columns);
-    m_sidebar->setChildrenCollapsible(false);
-    m_sidebar->setMinimumWidth(scaled(160, this));
-    m_workspace = new WorkspacePane(m_channels, m_commands, m_newChannelMenu, m_sidebar);
-    m_outline = new ChannelOutline({m_services.channels, m_documents, m_channels, m_problems},
-                                   m_sidebar);
-    m_outline->hide();
+    auto *row = new QHBoxLayout(central);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    row->addWidget(m_rail);
+    row->addWidget(m_columns, 1);
+    setCentralWidget(central);
 }
 
 void MainWindow::connectNavigation()
 {
     connect(m_rail, &PageRail::navigationRequested, this, &MainWindow::navigateTo);
-    connect(m_outline, &ChannelOutline::navigationRequested, this, &MainWindow::navigateTo);
-    connect(
-        m_outline, &ChannelOutline::splitRequested, this, [this](const NavigationTarget &target) {
-            const PagePane *from = m_pages->panes()->active();
-            if (Page *page = m_pages->open(target); page && m_pages->panes()->paneOf(page) == from)
-                m_pages->panes()->moveToOtherSide(page);
-        });
-    connect(m_pages->panes(), &PagePanes::outlineRequested, this, [this](const QPoint &position) {
-        auto *menu = new QMenu(this);
-        menu->setObjectName(u"outlineMenu"_s);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        m_outline->fillMenu(menu);
-        menu->popup(position);
-    });
+    connect(m_pages->panes(), &PagePanes::channelListRequested, this, &MainWindow::showChannelList);
     connect(m_pages, &PageArea::locationChanged, this, [this] {
         const Page *page = m_pages->current();
-        const NavigationTarget location = page ? page->location() : NavigationTarget();
-        m_rail->setLocation(location);
-        m_outline->setLocation(location);
-        m_outline->setVisible(isChannelSection(location));
+        m_rail->setLocation(page ? page->location() : NavigationTarget());
     });
+}
+
+void MainWindow::showChannelList(const QPoint &position)
+{
+    const Page *page = m_pages->current();
+    QList<QAction *> commands{m_registry->find(u"file.newChannel"_s)};
+    if (QAction *pin = m_registry->find(u"view.channelList"_s); !pin->isChecked())
+        commands << pin;
+    auto *list = new ChannelSwitcher(m_channels, page ? page->location().subject : QString(),
+                                     commands, this);
+    connect(list, &ChannelSwitcher::chosen, this,
+            [this](const QString &id) { navigateTo({PageId::Channel, id}); });
+    list->popup(position);
 }
 
 void MainWindow::makeCommands()
@@ -282,11 +286,10 @@ void MainWindow::makeCommands()
         u"file.newChannel"_s,
         {tr("&New channel…"), u"plus"_s, u"Ctrl+N"_s, tr("New channel from a template")},
         [this] { navigateTo({PageId::Start, {}, TemplatePlace()}); });
-    QAction *import = m_registry->add(u"file.import"_s,
-                                      {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
-                                       tr("Import channel files from OIE or Mirth Connect")},
-                                      [this] { m_dialogs->chooseImport(); });
-    import->setIconText(tr("Import…"));
+    m_registry->add(u"file.import"_s,
+                    {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
+                     tr("Import channel files from OIE or Mirth Connect")},
+                    [this] { m_dialogs->chooseImport(); });
     m_registry->add(
         u"file.openWorkspace"_s,
         {tr("&Open workspace…"), u"folder"_s, u"Ctrl+O"_s, tr("Open another workspace folder")},
@@ -304,24 +307,6 @@ void MainWindow::makeCommands()
          u"Ctrl+Q"_s,
          m_attached ? tr("Quit and leave the engine running") : tr("Stop the engine and quit")},
         [this] { close(); });
-    m_registry->add(u"view.dashboard"_s,
-                    {tr("&Dashboard"), u"columns"_s, u"Ctrl+Alt+D"_s,
-                     tr("All channels with state and counters")},
-                    [this] { navigateTo(dashboardTarget); });
-    QAction *workspace = m_registry->add(u"view.workspace"_s,
-                                         {tr("&Workspace"), u"panel-left"_s, u"Ctrl+Alt+W"_s,
-                                          tr("Show or hide the channels and the outline")},
-                                         [] {});
-    workspace->setCheckable(true);
-    workspace->setChecked(true);
-    connect(workspace, &QAction::toggled, m_sidebar, &QWidget::setVisible);
-    connect(workspace, &QAction::toggled, m_pages->panes(), &PagePanes::setOutlineVisible);
-    m_registry->add(u"window.nextPane"_s,
-                    {tr("N&ext pane"), {}, u"F6"_s, tr("Move to the next pane")},
-                    [this] { focusNextPane(1); });
-    m_registry->add(u"window.previousPane"_s,
-                    {tr("P&revious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
-                    [this] { focusNextPane(-1); });
     m_registry->add(u"help.context"_s,
                     {tr("&Help for this page"), u"info"_s, u"F1"_s,
                      tr("Open the documentation of the current page")},
@@ -359,13 +344,77 @@ void MainWindow::makeCommands()
     for (const PageType &type : pageTypes()) {
         if (type.title)
             m_registry->add(u"tools."_s + pageName(type.id),
-                            {type.title(), {}, {}, tr("Open the page “%1”").arg(type.title())},
+                            {type.title(),
+                             {},
+                             QLatin1String(type.keys),
+                             tr("Open the page “%1”").arg(type.title())},
                             [this, page = type.id] { navigateTo({page}); });
     }
+}
+
+void MainWindow::makeViewCommands()
+{
+    m_registry->add(u"view.dashboard"_s,
+                    {tr("&Dashboard"), u"columns"_s, u"Ctrl+Alt+D"_s,
+                     tr("All channels with state and counters")},
+                    [this] { navigateTo(dashboardTarget); });
+    QAction *sidebar = m_registry->add(u"view.channelList"_s,
+                                       {tr("Pin the c&hannel list"), u"panel-left"_s,
+                                        u"Ctrl+Alt+W"_s,
+                                        tr("Show or hide a sidebar with all channels")},
+                                       [] {});
+    sidebar->setCheckable(true);
+    connect(sidebar, &QAction::toggled, this, &MainWindow::layOutColumns);
+    connect(m_workspace, &WorkspacePane::unpinRequested, sidebar, &QAction::toggle);
+    QAction *outline = m_registry->add(u"view.outline"_s,
+                                       {tr("&Outline"), u"tree"_s, u"Ctrl+Alt+O"_s,
+                                        tr("Show or hide the list of sections beside a page")},
+                                       [] {});
+    outline->setCheckable(true);
+    outline->setChecked(true);
+    connect(outline, &QAction::toggled, m_pages->panes(), &PagePanes::setOutlineWanted);
+    m_registry->add(u"window.nextPane"_s,
+                    {tr("N&ext pane"), {}, u"F6"_s, tr("Move to the next pane")},
+                    [this] { focusNextPane(1); });
+    m_registry->add(u"window.previousPane"_s,
+                    {tr("P&revious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
+                    [this] { focusNextPane(-1); });
+}
+
+void MainWindow::makeChannelCommands()
+{
     m_registry->add(m_workspace->newGroupAction());
     m_registry->add(m_workspace->editTagsAction());
     for (int command = 0; command < ChannelCommands::commandCount; ++command)
         m_registry->add(m_commands.action(ChannelCommands::Command(command)));
+    // These are also in a channel's own pages and menus. Here the locator finds them from anywhere.
+    const auto popUp = [this](void (WorkspacePane::*addSubmenu)(QMenu *)) {
+        auto *holder = new QMenu(this);
+        (m_workspace->*addSubmenu)(holder);
+        QMenu *menu = holder->actions().front()->menu();
+        connect(menu, &QMenu::aboutToHide, holder, &QObject::deleteLater);
+        menu->popup(m_locator->mapToGlobal(QPoint(0, m_locator->height())));
+    };
+    QAction *add = m_registry->add(
+        u"channel.addDestination"_s,
+        {tr("Add destination…"), {}, {}, tr("Add a destination to the channel")}, [this] {
+            navigateTo({PageId::Channel, m_commands.selection().front(), ConnectorPlace()});
+            m_registry->run(u"page.addDestination"_s);
+        });
+    QAction *group = m_registry->add(
+        u"channel.moveToGroup"_s,
+        {tr("Move to group…"), {}, {}, tr("Put the selected channels into a group")},
+        [popUp] { popUp(&WorkspacePane::addGroupMenu); });
+    QAction *tags = m_registry->add(u"channel.tags"_s,
+                                    {tr("Tags…"), {}, {}, tr("Tag the selected channels")},
+                                    [popUp] { popUp(&WorkspacePane::addTagMenu); });
+    const auto enable = [=, this] {
+        add->setEnabled(m_commands.selection().size() == 1);
+        group->setEnabled(!m_commands.selection().empty());
+        tags->setEnabled(group->isEnabled());
+    };
+    connect(&m_commands, &ChannelCommands::selectionChanged, this, enable);
+    enable();
 }
 
 void MainWindow::makePageCommands()
@@ -390,6 +439,7 @@ void MainWindow::makePageCommands()
         u"window.closeOthers"_s,
         {tr("Close &other tabs"), {}, {}, tr("Close all tabs except the current one")}, [this] {
             QList<Page *> others = m_pages->pages();
+            others.removeIf([](const Page *page) { return !isChannelSection(page->location()); });
             for (Page *kept : m_pages->panes()->active()->pagesInTabOf(m_pages->current()))
                 others.removeAll(kept);
             m_pages->close(others);
@@ -446,78 +496,45 @@ void MainWindow::makePageCommands()
 
 void MainWindow::makePanels()
 {
-    addProblems();
-    auto *errors = new CountBadge(CountBadge::Kind::Error);
-    auto *log = new LogPanel(m_services.monitor, m_channels);
-    addPanel(log, u"log"_s, tr("Server log"), tr("What the engine and the scripts have logged"),
-             errors);
-    auto *connections = new ConnectionsPanel(m_services.monitor);
-    addPanel(connections, u"connections"_s, tr("Connections"), tr("Connection log"));
-    errors->setCount(log->model()->count(LogLevel::Error));
-    connect(log, &LogPanel::countsChanged, errors,
-            [errors](qint64 count) { errors->setCount(count); });
-    auto *queued = new CountBadge(CountBadge::Kind::Warning);
-    auto *queues = new QueuesPanel(m_services, m_channels, m_undelivered, m_commands);
-    for (QAction *action : queues->actions())
-        m_registry->add(action);
-    addPanel(queues, u"queues"_s, tr("Queues"), tr("Queued messages and their age"), queued);
-    connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
-    connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
-    auto *maps = new MapsPanel(m_services.configuration, m_services.monitor, m_channels);
-    const auto followMask = [log, connections, queues, maps] {
-        log->model()->setMasked(isMaskOn());
-        connections->model()->setMasked(isMaskOn());
-        maps->setMasked(isMaskOn());
-        queues->setMasked(isMaskOn());
+    auto *problems = new ProblemsPanel(m_problems, m_commands);
+    connect(problems, &ProblemsPanel::navigationRequested, this, &MainWindow::navigateTo);
+    QToolButton *problemsButton = addPanel(problems, u"problems"_s, tr("Problems"),
+                                           tr("Channel errors and warnings"));
+    const auto showProblems = [this, problemsButton] {
+        const ProblemList::Count all = m_problems.count();
+        showCount(problemsButton, tr("Problems"), all.errors, all.warnings);
+        problemsButton->setAccessibleDescription(ProblemList::countText(all));
     };
-    onMaskChanged(m_bottom, followMask);
-    followMask();
-    addPanel(maps, u"maps"_s, tr("Global maps"), tr("Global maps and the configuration map"));
-    addPanel(new ThreadsPanel(m_services.monitor, m_channels), u"threads"_s, tr("Threads"),
-             tr("Engine threads"));
-    auto *timings = new TimingsPanel(m_services.monitor, m_channels);
-    addPanel(timings, u"timings"_s, tr("Timings"), tr("Where channels spend their time"));
-    connect(timings, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
+    connect(&m_problems, &ProblemList::countChanged, problemsButton, showProblems);
+    showProblems();
+
+    auto *log = new LogPanel(m_services.monitor, m_channels);
     connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) {
         navigateTo(targetForMessage(id, message));
     });
-}
-
-void MainWindow::addProblems()
-{
-    auto *panel = new ProblemsPanel(m_problems, m_commands);
-    auto *errors = new CountBadge(CountBadge::Kind::Error);
-    errors->setObjectName(u"problemErrors"_s);
-    addPanel(panel, u"problems"_s, tr("Problems"), tr("Channel errors and warnings"), errors);
-    connect(panel, &ProblemsPanel::navigationRequested, this, &MainWindow::navigateTo);
-    auto *count = new QToolButton(statusBar());
-    count->setObjectName(u"statusProblems"_s);
-    count->setAutoRaise(true);
-    count->setFocusPolicy(Qt::TabFocus);
-    connect(count, &QToolButton::clicked, m_registry->find(u"view.panel.problems"_s),
-            &QAction::trigger);
-    statusBar()->insertPermanentWidget(0, count);
-    const auto refresh = [this, errors, count] {
-        const ProblemList::Count all = m_problems.count();
-        errors->setCount(all.errors);
-        count->setText(u"%1: %2"_s.arg(tr("Problems"), ProblemList::countText(all)));
-        count->setIcon(icon(all.errors > 0 ? u"error"_s : u"warning"_s,
-                            all.errors > 0 ? Token::Error : Token::Warning));
-        count->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        count->setVisible(all.total() > 0);
+    const auto followMask = [log] { log->model()->setMasked(isMaskOn()); };
+    onMaskChanged(log, followMask);
+    followMask();
+    QToolButton *logButton = addPanel(log, u"log"_s, tr("Log"),
+                                      tr("What the engine and the scripts have logged"));
+    const auto showErrors = [logButton](qint64 errors) {
+        showCount(logButton, tr("Log"), errors, 0);
     };
-    connect(&m_problems, &ProblemList::countChanged, count, refresh);
-    refresh();
+    connect(log, &LogPanel::countsChanged, logButton, showErrors);
+    showErrors(log->model()->count(LogLevel::Error));
 }
 
-void MainWindow::addPanel(QWidget *panel, const QString &id, const QString &title,
-                          const QString &toolTip, CountBadge *badge)
+QToolButton *MainWindow::addPanel(QWidget *panel, const QString &id, const QString &title,
+                                  const QString &toolTip)
 {
-    const int index = m_bottom->addPage(panel, title, badge);
+    const int index = m_bottom->count();
     QAction *action = m_registry->add(u"view.panel."_s + id,
                                       {title, {}, u"Alt+%1"_s.arg(index + 1), toolTip},
                                       [this, index] { m_bottom->toggle(index); });
-    m_bottom->setToolTip(index, action->toolTip());
+    QToolButton *button = m_bottom->addPane(panel, *statusBar());
+    button->setObjectName(u"status."_s + id);
+    button->setToolTip(action->toolTip());
+    return button;
 }
 
 void MainWindow::makeMenus()
@@ -529,21 +546,37 @@ void MainWindow::makeMenus()
     auto *across = new WorkspaceCommands(m_services, *m_registry, *m_pages, m_documents, m_commands,
                                          *m_notice);
     connect(across, &WorkspaceCommands::navigationRequested, this, &MainWindow::navigateTo);
-    auto *menus = new WindowMenus(this, *m_registry, m_newChannelMenu);
+    new WindowMenus(this, *m_registry, m_newChannelMenu);
     auto *index = new LocatorIndex(m_services.channels, m_channels, m_commands, *m_registry,
                                    *m_pages, this);
     across->extend(*index);
     m_locator = new Locator(index, this);
     connect(m_locator, &Locator::navigationRequested, this, &MainWindow::navigateTo);
-    menus->addToToolBar(m_locator);
-    auto *gap = new QWidget(this);
-    // Takes the remaining width.
-    gap->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
-    menus->addToToolBar(gap);
-    menus->addToToolBar(new EngineStatus(m_channels, m_activity, this));
-    auto *edge = new QWidget(this);
-    edge->setFixedWidth(scaled(8, this));
-    menus->addToToolBar(edge);
+    makeCorners();
+}
+
+// Back and Forward are before the tabs, and the locator is after them.
+void MainWindow::makeCorners()
+{
+    const auto makeCorner = [this] {
+        auto *layout = new QHBoxLayout(new QWidget(this));
+        layout->setContentsMargins(scaled(4, this), 0, scaled(4, this), 0);
+        layout->setSpacing(0);
+        return layout;
+    };
+    QHBoxLayout *left = makeCorner();
+    for (const QString &id : {u"go.back"_s, u"go.forward"_s}) {
+        auto *button = new QToolButton;
+        button->setObjectName(u"tool."_s + id);
+        button->setDefaultAction(m_registry->find(id));
+        button->setAccessibleName(button->defaultAction()->text().remove(u'&'));
+        button->setFocusPolicy(Qt::TabFocus);
+        left->addWidget(button);
+    }
+    QHBoxLayout *right = makeCorner();
+    right->addWidget(m_locator);
+    right->addSpacing(scaled(6, this));
+    m_pages->panes()->setCornerWidgets(left->parentWidget(), right->parentWidget());
 }
 
 void MainWindow::addEnvironmentLabel()
@@ -568,24 +601,22 @@ void MainWindow::addEnvironmentLabel()
     refresh();
 }
 
-// Hides the rail and the sidebar for as long as two pages need their width.
-void MainWindow::makeRoomForSplit()
+// The sidebar and the rail give way for as long as two pages need their width.
+void MainWindow::layOutColumns()
 {
-    QAction *workspace = m_registry->find(u"view.workspace"_s);
-    if (!m_pages->panes()->isSplit()) {
-        if (std::exchange(m_hidWorkspaceForSplit, false))
-            workspace->setChecked(true);
-    } else if (isVisible() && workspace->isChecked() && m_pages->width() < scaled(2 * 720, this)) {
-        workspace->setChecked(false);
-        m_hidWorkspaceForSplit = true;
-    }
-    m_rail->setVisible(!m_hidWorkspaceForSplit);
+    const int sidebarWidth = scaled(QSettings().value(sidebarWidthKey, 290).toInt(), this);
+    const int spare = m_pages->panes()->isSplit() ? width() - scaled(2 * 720, this) : width();
+    const int railWidth = m_rail->sizeHint().width();
+    m_rail->setVisible(spare >= railWidth);
+    m_workspace->setVisible(m_registry->find(u"view.channelList"_s)->isChecked()
+                            && spare >= railWidth + sidebarWidth);
+    m_columns->setSizes({sidebarWidth, width() - railWidth - sidebarWidth});
 }
 
 void MainWindow::connectParts()
 {
     m_commands.setDeployGuard(std::bind_front(&UnsavedEdits::whenUsedEditsAreSaved, m_unsaved));
-    connect(m_pages->panes(), &PagePanes::splitChanged, this, &MainWindow::makeRoomForSplit);
+    connect(m_pages->panes(), &PagePanes::splitChanged, this, &MainWindow::layOutColumns);
     connect(m_dialogs, &ChannelDialogs::navigationRequested, this, &MainWindow::navigateTo);
     connect(&m_previews, &Previews::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::navigationRequested, this, &MainWindow::navigateTo);
@@ -601,10 +632,11 @@ void MainWindow::connectParts()
         currentTextChanged();
     });
     connect(m_pages, &PageArea::emptied, this, &MainWindow::showFirstPage);
-    connect(m_bottom, &BottomPanel::foldedChanged, this, &MainWindow::layOutRows);
-    connect(m_rows, &QSplitter::splitterMoved, this, [this] {
-        if (!m_bottom->isFolded())
-            m_bottomHeight = m_bottom->height();
+    connect(m_bottom, &BottomPanel::opened, this, &MainWindow::layOutRows);
+    connect(m_rows, &QSplitter::splitterMoved, this,
+            [this] { m_bottomHeight = m_bottom->height(); });
+    connect(m_columns, &QSplitter::splitterMoved, this, [this](int width) {
+        QSettings().setValue(sidebarWidthKey, width * 1000 / scaled(1000, this));
     });
     connect(m_workspace, &WorkspacePane::channelOpened, this,
             [this](const QString &id) { navigateTo({PageId::Channel, id}); });
@@ -692,7 +724,11 @@ void MainWindow::currentTextChanged()
     const Page *page = m_pages->current();
     m_status->setPageText(page ? page->statusText() : QString());
     m_registry->find(u"file.save"_s)->setEnabled(m_pages->modifiedInCurrentTab());
-    m_registry->find(u"file.saveAll"_s)->setEnabled(!m_pages->modifiedPages().isEmpty());
+    QList<NavigationTarget> modified;
+    for (const Page *each : m_pages->modifiedPages())
+        modified << each->location();
+    m_registry->find(u"file.saveAll"_s)->setEnabled(!modified.isEmpty());
+    m_rail->setModified(modified);
 }
 
 void MainWindow::writeRecoveryCopies()
@@ -769,7 +805,6 @@ void MainWindow::chooseRemoteEngine()
 
 void MainWindow::setConnectionProblem(const QString &problem, const std::function<void()> &retry)
 {
-    findChild<EngineStatus *>()->setEnabled(problem.isEmpty());
     if (problem.isEmpty()) {
         m_connection->dismiss();
         return;
@@ -860,11 +895,12 @@ void MainWindow::showAbout()
 
 void MainWindow::focusNextPane(int step)
 {
-    const auto targetIn = [this](QWidget *pane) {
-        return pane == m_outline ? pane : focusTarget(pane);
+    QWidget *outline = m_pages->panes()->active()->outline();
+    const auto targetIn = [outline](QWidget *pane) {
+        return pane == outline ? pane : focusTarget(pane);
     };
     QList<QWidget *> panes;
-    for (QWidget *pane : QWidgetList{m_workspace, m_outline, m_pages->current(), m_bottom}) {
+    for (QWidget *pane : QWidgetList{m_workspace, outline, m_pages->current(), m_bottom}) {
         if (pane && pane->isVisible() && targetIn(pane))
             panes << pane;
     }
@@ -887,14 +923,10 @@ void MainWindow::restoreLayout()
         settings.remove(geometryKey); // It is from another screen; see showWithinScreen().
         resize(scaled(1440, this), scaled(900, this));
     }
-    if (!m_columns->restoreState(settings.value(columnsKey).toByteArray()))
-        m_columns->setSizes({scaled(198, this), width() - scaled(198, this)});
-    if (!m_sidebar->restoreState(settings.value(sidebarKey).toByteArray()))
-        m_sidebar->setSizes({height() / 3, height() * 2 / 3});
-    m_bottomHeight = settings.value(bottomHeightKey, scaled(260, this)).toInt();
-    m_registry->find(u"view.workspace"_s)->setChecked(settings.value(workspaceKey, true).toBool());
-    m_bottom->setCurrent(settings.value(paneKey, 0).toInt());
-    m_bottom->setFolded(settings.value(foldedKey, true).toBool());
+    m_bottomHeight = settings.value(bottomHeightKey, scaled(220, this)).toInt();
+    m_registry->find(u"view.channelList"_s)->setChecked(settings.value(sidebarKey).toBool());
+    m_registry->find(u"view.outline"_s)->setChecked(settings.value(outlineKey, true).toBool());
+    m_bottom->setOpenPane(settings.value(paneKey, -1).toInt());
 }
 
 // Each workspace has a session of its own.
@@ -906,21 +938,17 @@ QString MainWindow::sessionKey() const
 
 void MainWindow::layOutRows()
 {
-    const int bottom = m_bottom->isFolded() ? m_bottom->maximumHeight() : m_bottomHeight;
-    m_rows->setSizes({m_rows->height() - bottom, bottom});
+    m_rows->setSizes({m_rows->height() - m_bottomHeight, m_bottomHeight});
 }
 
 void MainWindow::saveLayout()
 {
     QSettings settings;
     settings.setValue(geometryKey, saveGeometry());
-    settings.setValue(columnsKey, m_columns->saveState());
-    if (m_outline->isVisible())
-        settings.setValue(sidebarKey, m_sidebar->saveState());
     settings.setValue(bottomHeightKey, m_bottomHeight);
-    settings.setValue(workspaceKey, m_registry->find(u"view.workspace"_s)->isChecked());
-    settings.setValue(paneKey, m_bottom->current());
-    settings.setValue(foldedKey, m_bottom->isFolded());
+    settings.setValue(sidebarKey, m_registry->find(u"view.channelList"_s)->isChecked());
+    settings.setValue(outlineKey, m_registry->find(u"view.outline"_s)->isChecked());
+    settings.setValue(paneKey, m_bottom->openPane());
     settings.setValue(sessionKey(), m_pages->session());
 }
 
@@ -928,6 +956,12 @@ void MainWindow::showEvent(QShowEvent *event)
 {
     QMainWindow::showEvent(event);
     layOutRows(); // the splitter has its height only now
+}
+
+void MainWindow::resizeEvent(QResizeEvent *event)
+{
+    QMainWindow::resizeEvent(event);
+    layOutColumns();
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent *event)

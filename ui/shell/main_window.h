@@ -19,14 +19,13 @@
 #include <QMainWindow>
 
 class QSplitter;
+class QToolButton;
 
 namespace millrace::ui {
 
 class BottomPanel;
 class ChannelDialogs;
-class ChannelOutline;
 class CommandRegistry;
-class CountBadge;
 class Locator;
 class MessageBar;
 class PageArea;
@@ -37,9 +36,9 @@ class StatusLine;
 class UnsavedEdits;
 class WorkspacePane;
 
-/// The main window of one workspace: a rail of pages, the channel tree above the current channel's
-/// outline, pages in tabs, and tool panes below. It creates these parts and routes NavigationTarget
-/// values between them, so they do not depend on each other.
+/// The main window of one workspace: the rail, the pages, and a status bar that opens Problems and
+/// the log below them. It creates these parts and routes NavigationTarget values between them, so
+/// they do not depend on each other.
 ///
 /// Failed commands are reported in a message bar below the pages. The services must outlive the
 /// window. UI thread only.
@@ -89,23 +88,26 @@ protected:
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dropEvent(QDropEvent *event) override;
     void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void closeEvent(QCloseEvent *event) override;
 
 private:
     void makeCentralWidget();
-    void makeSidebar();
     void connectNavigation();
+    void makeViewCommands();
+    void makeChannelCommands();
+    void makeCorners();
+    void showChannelList(const QPoint &position);
     void makeCommands();
     void makePageCommands();
     void makePanels();
-    void addProblems();
-    void addPanel(QWidget *panel, const QString &id, const QString &title, const QString &toolTip,
-                  CountBadge *badge = nullptr);
+    QToolButton *addPanel(QWidget *panel, const QString &id, const QString &title,
+                          const QString &toolTip);
     void makeMenus();
     void connectParts();
     void addEnvironmentLabel();
-    void makeRoomForSplit();
+    void layOutColumns();
 
     void currentPageChanged();
     void pageEntered();
@@ -151,9 +153,7 @@ private:
     QSplitter *m_columns = nullptr;
     QSplitter *m_rows = nullptr;
     PageRail *m_rail = nullptr;
-    QSplitter *m_sidebar = nullptr;
     WorkspacePane *m_workspace = nullptr;
-    ChannelOutline *m_outline = nullptr;
     MessageBar *m_notice = nullptr;
     MessageBar *m_question = nullptr;
     MessageBar *m_importQuestion = nullptr;
@@ -163,9 +163,8 @@ private:
     PageRecovery *m_pageRecovery = nullptr;
     BottomPanel *m_bottom = nullptr;
     UnsavedEdits *m_unsaved = nullptr;
-    bool m_hidWorkspaceForSplit = false;
     bool m_isCloseConfirmed = false;
-    int m_bottomHeight = 0; ///< The height while expanded.
+    int m_bottomHeight = 0; ///< The height while it is open.
 };
 
 } // namespace millrace::ui

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
 #include "ui/document/channel_documents.h"
+#include "ui/shell/page_outline.h"
 #include "ui/shell/page_pane.h"
 #include "ui/shell/page_panes.h"
 #include "ui/widgets/focus_target.h"
@@ -25,8 +26,8 @@
 namespace millrace::ui {
 
 PageArea::PageArea(const std::vector<PageType> &types, const PageContext &context, QWidget *parent)
-    : QWidget(parent), m_types(types), m_context(context),
-      m_panes(new PagePanes(context.channels, this)), m_undoGroup(new QUndoGroup(this))
+    : QWidget(parent), m_types(types), m_context(context), m_panes(new PagePanes(m_context, this)),
+      m_undoGroup(new QUndoGroup(this))
 {
     setObjectName(u"pages"_s);
     auto *layout = new QVBoxLayout(this);
@@ -35,6 +36,12 @@ PageArea::PageArea(const std::vector<PageType> &types, const PageContext &contex
     connect(m_panes, &PagePanes::currentChanged, this, &PageArea::currentPageChanged);
     connect(m_panes, &PagePanes::entered, this, &PageArea::entered);
     connect(m_panes, &PagePanes::closeRequested, this, [this](Page *page) { closeTabs({page}); });
+    connect(m_panes, &PagePanes::navigationRequested, this, &PageArea::navigationRequested);
+    connect(m_panes, &PagePanes::splitRequested, this, [this](const NavigationTarget &target) {
+        const PagePane *from = m_panes->active();
+        if (Page *page = open(target); page && m_panes->paneOf(page) == from)
+            m_panes->moveToOtherSide(page);
+    });
     connect(m_panes, &PagePanes::menuRequested, this, &PageArea::showMenu);
     connect(m_panes, &PagePanes::windowCreated, this,
             [this](QWidget *window) { m_context.registry.attachTo(window); });
@@ -97,6 +104,7 @@ Page *PageArea::open(const NavigationTarget &location)
     m_panes->bringToFront(page);
     page->goTo(location);
     m_isNavigating = wasNavigating;
+    m_panes->paneOf(page)->outline()->setLocation(page->location());
     takeFocus(page);
     if (!m_isNavigating)
         m_history.visit(page->location());
@@ -166,10 +174,12 @@ void PageArea::currentPageChanged()
 
 void PageArea::stepTab(int step)
 {
-    const QList<Page *> open = m_panes->active()->frontPages();
+    const QList<Page *> open = m_panes->active()->tabPages();
     if (open.isEmpty())
         return;
-    const qsizetype at = open.indexOf(current());
+    qsizetype at = open.indexOf(current());
+    if (at < 0 && step < 0)
+        at = 0; // A place is before the first tab and after the last.
     Page *next = open[(at + step + open.size()) % open.size()];
     m_panes->bringToFront(next);
     takeFocus(next);
@@ -322,7 +332,7 @@ void PageArea::showMenu(Page *page, const QPoint &position)
 {
     QMenu menu;
     menu.setObjectName(u"tabMenu"_s);
-    const QList<Page *> beside = m_panes->paneOf(page)->frontPages();
+    const QList<Page *> beside = m_panes->paneOf(page)->tabPages();
     menu.addAction(tr("&Close"), this, [this, page] { closeTabs({page}); });
     QAction *others = menu.addAction(tr("Close &others"), this, [this, beside, page] {
         QList<Page *> pages = beside;

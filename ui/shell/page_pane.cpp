@@ -2,18 +2,22 @@
 #include "ui/shell/page_pane.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/outline_rows.h"
+#include "ui/channel/channel_header.h"
 #include "ui/core/channel_list.h"
+#include "ui/shell/page_outline.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
-#include "ui/theme/tokens.h"
+#include "ui/theme/status_chip.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
-#include <QEvent>
+#include <QGuiApplication>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QScrollArea>
+#include <QSettings>
+#include <QSplitter>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
@@ -27,7 +31,12 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double widestTab = 280;
+constexpr double widestTab = 320;
+constexpr double outlineWidth = 176;
+// The widths that a page needs beside the outline. The stages of a message need 50 columns each.
+constexpr double narrowestPage = 720;
+constexpr double narrowestMessages = 1190;
+const QString outlineWidthKey = u"window/outlineWidth"_s;
 
 // A tab's close button. It shows a dot for a modified page unless hovered.
 class TabCross : public QAbstractButton
@@ -78,12 +87,6 @@ private:
 QScrollArea *scrollOf(Page *page)
 {
     return qobject_cast<QScrollArea *>(page->parentWidget()->parentWidget());
-}
-
-bool sharesTab(const Page *page, const NavigationTarget &location)
-{
-    const NavigationTarget own = page->location();
-    return isChannelSection(own) && isChannelSection(location) && own.subject == location.subject;
 }
 
 // A tab bar whose tabs can also be dragged out.
@@ -159,109 +162,182 @@ private:
 
 } // namespace
 
-PagePane::PagePane(const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_channels(channels),
+PagePane::PagePane(const PageContext &context, QWidget *parent)
+    : QWidget(parent), m_context(context), m_tabRow(new QHBoxLayout),
       m_tabs(new PageTabBar(this,
                             [this](int tab, const QPoint &position) {
                                 if (Page *page = pageAt(tab))
                                     Q_EMIT dropped(page, position);
                             })),
-      m_outline(new QToolButton(this)), m_question(new MessageBar(this)),
-      m_stack(new QStackedWidget(this))
+      m_headerRow(new QVBoxLayout), m_question(new MessageBar(this)),
+      m_columns(new QSplitter(Qt::Horizontal, this)),
+      m_outline(new PageOutline(
+          {context.services.channels, context.documents, context.channels, context.problems},
+          m_columns)),
+      m_stack(new QStackedWidget(m_columns))
+{
+    makeTabRow();
+    m_question->setObjectName(u"pageQuestion"_s);
+    m_question->setRole(MessageBar::Role::Urgent);
+    m_outline->hide();
+    m_columns->setChildrenCollapsible(false);
+    m_columns->setStretchFactor(1, 1);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(m_tabRow);
+    layout->addLayout(m_headerRow);
+    layout->addWidget(m_question);
+    layout->addWidget(m_columns, 1);
+    connect(m_columns, &QSplitter::splitterMoved, this, [this](int width) {
+        QSettings().setValue(outlineWidthKey, width * 1000 / scaled(1000, this));
+    });
+    connect(m_outline, &PageOutline::navigationRequested, this,
+            [this](const NavigationTarget &target) {
+                Q_EMIT pressed();
+                Q_EMIT navigationRequested(target);
+            });
+    connect(m_outline, &PageOutline::splitRequested, this, &PagePane::splitRequested);
+    connect(&context.channels, &ChannelList::listChanged, this, [this] {
+        refreshTabs();
+        layOutFrame(); // A new channel can be opened before it is listed.
+    });
+    connect(&context.channels, &ChannelList::channelsChanged, this, &PagePane::refreshTabs);
+}
+
+// The pages notify this object and the outline while they are destroyed.
+PagePane::~PagePane()
+{
+    for (Page *page : std::exchange(m_recent, {}))
+        page->disconnect(this);
+}
+
+void PagePane::makeTabRow()
 {
     m_tabs->setObjectName(u"pageTabs"_s);
-    m_tabs->setAccessibleName(tr("Pages"));
+    m_tabs->setAccessibleName(tr("Open channels"));
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
     m_tabs->setMovable(true);
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setElideMode(Qt::ElideMiddle);
-    m_tabs->installEventFilter(this);
-    m_question->setObjectName(u"pageQuestion"_s);
-    m_outline->setObjectName(u"outlineButton"_s);
-    m_outline->setText(tr("Outline"));
-    m_outline->setAccessibleName(m_outline->text());
-    m_outline->setIcon(icon(u"tree"_s));
-    m_outline->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_outline->setFocusPolicy(Qt::TabFocus);
-    m_outline->hide();
-    auto *row = new QHBoxLayout;
-    row->setContentsMargins(0, 0, 0, 1);
-    row->addWidget(m_tabs);
-    row->addStretch();
-    row->addWidget(m_outline);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(row);
-    layout->addWidget(m_question);
-    layout->addWidget(m_stack, 1);
     m_tabs->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_tabs->installEventFilter(this);
+    m_tabs->hide();
+    const auto makeButton = [this](const QString &name, const QString &text,
+                                   const QString &symbol) {
+        auto *button = new QToolButton(this);
+        button->setObjectName(name);
+        button->setText(text);
+        button->setAccessibleName(text);
+        button->setIcon(icon(symbol));
+        button->setFocusPolicy(Qt::TabFocus);
+        return button;
+    };
+    QToolButton *open = makeButton(u"openChannel"_s, tr("Open a channel"), u"plus"_s);
+    open->setToolTip(open->text());
+    m_outlineButton = makeButton(u"outlineButton"_s, tr("Outline"), u"tree"_s);
+    m_outlineButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_outlineButton->hide();
+    m_tabRow->setContentsMargins(0, 0, 0, 1);
+    m_tabRow->addStrut(scaled(32, this));
+    m_tabRow->addWidget(m_tabs, 0, Qt::AlignBottom);
+    m_tabRow->addWidget(open);
+    m_tabRow->addStretch();
+    m_tabRow->addWidget(m_outlineButton);
+
     connect(m_tabs, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
         if (Page *page = pageAt(m_tabs->tabAt(position)))
             Q_EMIT menuRequested(page, m_tabs->mapToGlobal(position));
     });
-    connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
-        if (Page *page = pageAt(tab))
-            m_stack->setCurrentWidget(scrollOf(page));
-        Q_EMIT currentChanged();
+    // The tab bar keeps a current tab while a place is shown, so a click need not change it.
+    const auto showTab = [this](int tab) {
+        if (Page *page = pageAt(tab); page && page != current())
+            setCurrent(page);
+    };
+    connect(m_tabs, &QTabBar::currentChanged, this, showTab);
+    connect(m_tabs, &QTabBar::tabBarClicked, this, [showTab](int tab) {
+        if (!(QGuiApplication::mouseButtons() & (Qt::MiddleButton | Qt::RightButton)))
+            showTab(tab);
     });
-    connect(this, &PagePane::currentChanged, this, &PagePane::updateOutlineButton);
-    connect(m_outline, &QToolButton::clicked, this, [this] {
+    connect(open, &QToolButton::clicked, this, [this, open] {
         Q_EMIT pressed();
-        Q_EMIT outlineRequested(m_outline->mapToGlobal(QPoint(0, m_outline->height())));
+        Q_EMIT channelListRequested(open->mapToGlobal(QPoint(0, open->height())));
     });
-    connect(&channels, &ChannelList::listChanged, this, [this] {
-        for (int tab = 0; tab < m_tabs->count(); ++tab)
-            refreshTab(tab);
+    connect(m_outlineButton, &QToolButton::clicked, this, [this] {
+        auto *menu = new QMenu(this);
+        menu->setObjectName(u"outlineMenu"_s);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        m_outline->fillMenu(menu);
+        menu->popup(m_outlineButton->mapToGlobal(QPoint(0, m_outlineButton->height())));
     });
+}
+
+void PagePane::addCornerWidget(QWidget *widget, Qt::Edge edge)
+{
+    m_tabRow->insertWidget(edge == Qt::LeftEdge ? 0 : -1, widget);
+    widget->show();
 }
 
 void PagePane::add(Page *page)
 {
     // Scroll large pages so that they cannot force the window beyond the screen.
     auto *scroll = new QScrollArea;
+    scroll->setObjectName(u"pageScroll"_s);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setWidget(page);
     m_stack->addWidget(scroll);
-    connect(page, &Page::titleChanged, this, [this, page] { refreshTab(tabOf(page)); });
-    int tab = 0;
-    while (tab < m_tabs->count() && !sharesTab(pageAt(tab), page->location()))
-        ++tab;
-    QList<Page *> shared = pagesAt(tab);
-    if (shared.isEmpty()) {
-        // The first tab becomes current before its data is set, so defer the signals.
-        const QSignalBlocker blocker(m_tabs);
-        auto *cross = new TabCross(m_tabs);
-        m_tabs->setTabButton(m_tabs->addTab({}), QTabBar::RightSide, cross);
-        connect(cross, &QAbstractButton::clicked, this, [this, cross] {
-            for (int at = 0; at < m_tabs->count(); ++at) {
-                if (m_tabs->tabButton(at, QTabBar::RightSide) == cross)
-                    return Q_EMIT closeRequested(pageAt(at));
-            }
-        });
-    }
-    setPagesAt(tab, shared << page);
+    const NavigationTarget location = page->location();
+    const ChannelId channel = isChannelSection(location) ? location.subject : ChannelId();
+    m_channelOf[page] = channel;
+    m_recent << page;
+    if (!channel.isEmpty() && tabOf(channel) < 0)
+        addTab(channel);
+    connect(page, &Page::titleChanged, this, &PagePane::refreshTabs);
+    connect(page, &Page::moved, this, [this, page] {
+        if (page == current())
+            m_outline->setLocation(page->location());
+    });
+    refreshTabs();
+}
+
+void PagePane::addTab(const ChannelId &channel)
+{
+    const QSignalBlocker blocker(m_tabs); // The first tab would become current.
+    auto *cross = new TabCross(m_tabs);
+    const int tab = m_tabs->addTab({});
+    m_tabs->setTabData(tab, channel);
+    m_tabs->setTabButton(tab, QTabBar::RightSide, cross);
+    m_tabs->show();
+    connect(cross, &QAbstractButton::clicked, this,
+            [this, channel] { Q_EMIT closeRequested(pagesOf(channel).front()); });
 }
 
 void PagePane::take(Page *page)
 {
     page->disconnect(this);
     QScrollArea *scroll = scrollOf(page);
-    // This comes first, so that the next page is current when it gets the focus.
-    const int tab = tabOf(page);
     const bool wasCurrent = page == current();
-    QList<Page *> shared = pagesAt(tab);
-    shared.removeOne(page);
-    if (shared.isEmpty()) {
-        m_tabs->removeTab(tab);
-    } else {
-        setPagesAt(tab, shared);
-        if (wasCurrent)
-            setCurrent(shared.front());
+    const ChannelId channel = m_channelOf.extract(page).mapped();
+    m_recent.removeOne(page);
+    const QList<Page *> siblings = pagesOf(channel);
+    if (!channel.isEmpty() && siblings.isEmpty()) {
+        const QSignalBlocker blocker(m_tabs);
+        m_tabs->removeTab(tabOf(channel));
+        m_tabs->setVisible(m_tabs->count() > 0);
+        if (const auto header = m_headers.extract(channel)) {
+            header.mapped()->hide();
+            header.mapped()->deleteLater();
+        }
     }
+    if (wasCurrent && !channel.isEmpty() && !siblings.isEmpty())
+        m_recent.move(m_recent.indexOf(siblings.front()), 0);
+    refreshTabs();
+    // This comes first, so that the next page is current when it gets the focus.
+    if (wasCurrent)
+        showCurrent();
     scroll->takeWidget(); // Releases ownership.
     m_stack->removeWidget(scroll);
     scroll->deleteLater();
@@ -271,11 +347,11 @@ QList<Page *> PagePane::pages() const
 {
     QList<Page *> pages;
     for (int tab = 0; tab < m_tabs->count(); ++tab)
-        pages << pagesAt(tab);
-    return pages;
+        pages << pagesOf(channelAt(tab));
+    return pages << pagesOf({});
 }
 
-QList<Page *> PagePane::frontPages() const
+QList<Page *> PagePane::tabPages() const
 {
     QList<Page *> pages;
     for (int tab = 0; tab < m_tabs->count(); ++tab)
@@ -283,47 +359,91 @@ QList<Page *> PagePane::frontPages() const
     return pages;
 }
 
+QList<Page *> PagePane::frontPages() const
+{
+    return tabPages() + pagesOf({});
+}
+
 QList<Page *> PagePane::pagesInTabOf(const Page *page) const
 {
-    return pagesAt(tabOf(page));
+    const auto found = m_channelOf.find(page);
+    if (found == m_channelOf.end())
+        return {};
+    return found->second.isEmpty() ? m_recent.mid(m_recent.indexOf(page), 1)
+                                   : pagesOf(found->second);
 }
 
-bool PagePane::hasTabFor(const NavigationTarget &location) const
+bool PagePane::isHomeOf(const NavigationTarget &location) const
 {
-    return std::ranges::any_of(frontPages(),
-                               [&](const Page *page) { return sharesTab(page, location); });
-}
-
-Page *PagePane::current() const
-{
-    return pageAt(m_tabs->currentIndex());
+    return isChannelSection(location) ? tabOf(location.subject) >= 0
+                                      : m_outline->itemFor(location) != nullptr;
 }
 
 void PagePane::setCurrent(Page *page)
 {
-    const int tab = tabOf(page);
-    QList<Page *> shared = pagesAt(tab);
-    shared.move(shared.indexOf(page), 0);
-    setPagesAt(tab, shared);
-    // The stack may pass the focus on, and by then the tab must be current.
-    if (m_tabs->currentIndex() != tab) {
-        m_tabs->setCurrentIndex(tab);
-    } else {
+    m_recent.move(m_recent.indexOf(page), 0);
+    showCurrent();
+}
+
+void PagePane::showCurrent()
+{
+    Page *page = current();
+    const int tab = page ? tabOf(m_channelOf.at(page)) : -1;
+    m_tabs->setProperty("folded", tab < 0);
+    m_tabs->setCurrentIndex(tab);
+    m_tabs->update();
+    m_outline->setLocation(page ? page->location() : NavigationTarget());
+    layOutFrame();
+    if (page)
         m_stack->setCurrentWidget(scrollOf(page));
-        Q_EMIT currentChanged();
+    Q_EMIT currentChanged();
+}
+
+// The page comes first: the outline gives way if the page needs its width. The messages of a
+// channel then also get the height of the header, and so as much room as those of all channels.
+void PagePane::layOutFrame()
+{
+    const NavigationTarget location = current() ? current()->location() : NavigationTarget();
+    const bool isMessages = location.page == PageId::Messages;
+    const int wanted = std::max(
+        scaled(QSettings().value(outlineWidthKey, outlineWidth).toDouble(), this),
+        m_outline->minimumSizeHint().width());
+    const int needed = scaled(isMessages ? narrowestMessages : narrowestPage, this);
+    const bool hasRoom = width() >= scaled(outlineWidth, this) + needed;
+    const bool showsOutline = !m_outline->isEmpty() && m_isOutlineWanted && hasRoom;
+    m_outline->setVisible(showsOutline);
+    m_outlineButton->setVisible(!m_outline->isEmpty() && !showsOutline);
+    const int left = std::min(wanted, std::max(width() - needed, scaled(outlineWidth, this)));
+    m_columns->setSizes({left, width() - left - m_columns->handleWidth()});
+
+    const bool hasHeader = isChannelSection(location) && (hasRoom || !isMessages)
+        && m_context.channels.find(location.subject);
+    if (hasHeader && !m_headers.contains(location.subject)) {
+        ChannelHeader *header = makeChannelHeader(
+            location.subject, m_context, this,
+            [this](const NavigationTarget &target) { Q_EMIT navigationRequested(target); });
+        connect(header, &ChannelHeader::channelListRequested, this,
+                &PagePane::channelListRequested);
+        m_headerRow->addWidget(header);
+        QWidget *before = m_outlineButton;
+        for (QWidget *control : header->findChildren<QWidget *>()) {
+            if (control->focusPolicy() & Qt::TabFocus && !control->isWindow())
+                setTabOrder(std::exchange(before, control), control);
+        }
+        m_headers[location.subject] = header;
     }
+    for (const auto &[channel, header] : m_headers) {
+        if (channel == location.subject)
+            header->setPage(location.page);
+        header->setVisible(hasHeader && channel == location.subject);
+    }
+    layout()->activate(); // A page that is shown next lays itself out for its final size.
 }
 
-void PagePane::setOutlineMenuOffered(bool isOffered)
+void PagePane::setOutlineWanted(bool isWanted)
 {
-    m_isOutlineOffered = isOffered;
-    updateOutlineButton();
-}
-
-void PagePane::updateOutlineButton()
-{
-    m_outline->setVisible(m_isOutlineOffered && current()
-                          && isChannelSection(current()->location()));
+    m_isOutlineWanted = isWanted;
+    layOutFrame();
 }
 
 void PagePane::setInactive(bool quiet)
@@ -332,40 +452,78 @@ void PagePane::setInactive(bool quiet)
     m_tabs->update();
 }
 
-QList<Page *> PagePane::pagesAt(int tab) const
+ChannelId PagePane::channelAt(int tab) const
 {
-    return m_tabs->tabData(tab).value<QList<Page *>>();
+    return m_tabs->tabData(tab).toString();
 }
 
-void PagePane::setPagesAt(int tab, const QList<Page *> &pages)
-{
-    m_tabs->setTabData(tab, QVariant::fromValue(pages));
-    refreshTab(tab);
-}
-
-int PagePane::tabOf(const Page *page) const
+int PagePane::tabOf(const ChannelId &channel) const
 {
     for (int tab = 0; tab < m_tabs->count(); ++tab) {
-        if (pagesAt(tab).contains(page))
+        if (channelAt(tab) == channel)
             return tab;
     }
     return -1;
 }
 
+QList<Page *> PagePane::pagesOf(const ChannelId &channel) const
+{
+    QList<Page *> pages = m_recent;
+    pages.removeIf([&](const Page *page) { return m_channelOf.at(page) != channel; });
+    return pages;
+}
+
+Page *PagePane::pageAt(int tab) const
+{
+    return tab < 0 ? nullptr : pagesOf(channelAt(tab)).value(0);
+}
+
+void PagePane::refreshTabs()
+{
+    for (int tab = 0; tab < m_tabs->count(); ++tab)
+        refreshTab(tab);
+    QList<NavigationTarget> modified;
+    for (const Page *place : pagesOf({})) {
+        if (place->isModified())
+            modified << place->location().withoutPlace();
+    }
+    m_outline->setModified(modified);
+}
+
 void PagePane::refreshTab(int tab)
 {
-    const QList<Page *> pages = pagesAt(tab);
-    const NavigationTarget location = pages.front()->location();
-    const bool isChannel = isChannelSection(location) && m_channels.find(location.subject);
-    const QString title = isChannel ? m_channels.name(location.subject) : pages.front()->title();
+    const QList<Page *> pages = pagesOf(channelAt(tab));
+    if (pages.isEmpty())
+        return;
+    const ChannelSnapshot *channel = m_context.channels.find(channelAt(tab));
+    const QString title = channel ? channel->name : pages.front()->title();
+    const ChannelState state = channel ? channel->state : ChannelState::Undeployed;
     const bool isModified = std::ranges::any_of(pages, &Page::isModified);
-    m_tabs->setTabIcon(tab, icon(isChannel ? u"channel"_s : pages.front()->iconName()));
+    const QString name = isModified ? tr("%1 (not saved)").arg(title) : title;
+    const QString toolTip = name + u'\n' + channelStateLabel(state);
+    if (toolTip == m_tabs->tabToolTip(tab))
+        return; // Only the statistics have changed.
+    m_tabs->setTabIcon(tab, channelStateIcon(state, *this));
     m_tabs->setTabText(tab, QString(title).replace(u'&', u"&&"_s));
-    m_tabs->setTabToolTip(tab, isModified ? tr("%1 (not saved)").arg(title) : title);
-    m_tabs->setAccessibleTabName(tab, m_tabs->tabToolTip(tab));
+    m_tabs->setTabToolTip(tab, toolTip);
+    m_tabs->setAccessibleTabName(tab, name);
     auto *cross = static_cast<TabCross *>(m_tabs->tabButton(tab, QTabBar::RightSide));
     cross->setModified(isModified);
     cross->setAccessibleName(tr("Close %1").arg(title));
+}
+
+void PagePane::resizeEvent(QResizeEvent *)
+{
+    layOutFrame();
+}
+
+void PagePane::changeEvent(QEvent *event)
+{
+    if (event->type() != QEvent::PaletteChange)
+        return;
+    for (int tab = 0; tab < m_tabs->count(); ++tab)
+        m_tabs->setTabToolTip(tab, {}); // So that the icon is painted again.
+    refreshTabs();
 }
 
 bool PagePane::eventFilter(QObject *watched, QEvent *event)
@@ -386,7 +544,7 @@ bool PagePane::eventFilter(QObject *watched, QEvent *event)
 void PagePane::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(QRect(0, m_tabs->geometry().bottom() + 1, width(), 1),
+    painter.fillRect(QRect(0, m_tabRow->geometry().bottom(), width(), 1),
                      Tokens::of(palette())[Token::Line]);
 }
 

@@ -2,6 +2,7 @@
 #include "ui/shell/page_panes.h"
 
 #include "engine/base/literals.h"
+#include "ui/channel/outline_rows.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/theme/fonts.h"
 
@@ -16,8 +17,8 @@
 
 namespace millrace::ui {
 
-PagePanes::PagePanes(const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_channels(channels), m_splitter(new QSplitter(Qt::Horizontal, this))
+PagePanes::PagePanes(const PageContext &context, QWidget *parent)
+    : QWidget(parent), m_context(context), m_splitter(new QSplitter(Qt::Horizontal, this))
 {
     m_splitter->setObjectName(u"pageSides"_s);
     m_splitter->setChildrenCollapsible(false);
@@ -74,8 +75,11 @@ PagePane *PagePanes::otherSide(const PagePane *pane) const
 
 PagePane *PagePanes::makePane(QWidget *parent)
 {
-    auto *pane = new PagePane(m_channels, parent);
-    connect(pane, &PagePane::outlineRequested, this, &PagePanes::outlineRequested);
+    auto *pane = new PagePane(m_context, parent);
+    pane->setOutlineWanted(m_isOutlineWanted);
+    connect(pane, &PagePane::navigationRequested, this, &PagePanes::navigationRequested);
+    connect(pane, &PagePane::splitRequested, this, &PagePanes::splitRequested);
+    connect(pane, &PagePane::channelListRequested, this, &PagePanes::channelListRequested);
     connect(pane, &PagePane::closeRequested, this, &PagePanes::closeRequested);
     connect(pane, &PagePane::menuRequested, this, &PagePanes::menuRequested);
     connect(pane, &PagePane::dropped, this, &PagePanes::drop);
@@ -95,11 +99,11 @@ PagePane *PagePanes::makePane(QWidget *parent)
 PagePane *PagePanes::makeSide()
 {
     PagePane *pane = makePane(m_splitter);
-    pane->setOutlineMenuOffered(!m_isOutlineVisible);
     m_splitter->addWidget(pane);
     m_sides << pane;
     if (m_sides.size() == 2) {
         m_splitter->setSizes({width() / 2, width() / 2});
+        placeCornerWidgets();
         Q_EMIT splitChanged();
     }
     return pane;
@@ -146,6 +150,7 @@ void PagePanes::removeIfEmpty(PagePane *pane)
         pane->window()->hide();
         pane->window()->deleteLater();
     } else {
+        placeCornerWidgets();
         pane->hide();
         pane->deleteLater();
         Q_EMIT splitChanged();
@@ -168,7 +173,9 @@ void PagePanes::activate(PagePane *pane)
 
 void PagePanes::focusMoved(QWidget *now)
 {
-    if (!now)
+    // The corners are in the panes, but belong to the window.
+    if (!now
+        || (m_leftCorner && (m_leftCorner->isAncestorOf(now) || m_rightCorner->isAncestorOf(now))))
         return;
     for (PagePane *pane : panes()) {
         if (pane->isAncestorOf(now)) {
@@ -197,7 +204,7 @@ void PagePanes::bringToFront(Page *page)
 void PagePanes::add(Page *page, PagePane *pane)
 {
     for (PagePane *other : QList{m_active} + panes()) {
-        if (!pane && other->hasTabFor(page->location()))
+        if (!pane && other->isHomeOf(page->location()))
             pane = other;
     }
     (pane ? pane : m_lastSide)->add(page);
@@ -232,11 +239,26 @@ void PagePanes::moveTab(Page *page, PagePane *to)
         move(*each, to);
 }
 
-void PagePanes::setOutlineVisible(bool isVisible)
+void PagePanes::setOutlineWanted(bool isWanted)
 {
-    m_isOutlineVisible = isVisible;
-    for (PagePane *side : std::as_const(m_sides))
-        side->setOutlineMenuOffered(!isVisible);
+    m_isOutlineWanted = isWanted;
+    for (PagePane *pane : panes())
+        pane->setOutlineWanted(isWanted);
+}
+
+void PagePanes::setCornerWidgets(QWidget *left, QWidget *right)
+{
+    m_leftCorner = left;
+    m_rightCorner = right;
+    placeCornerWidgets();
+}
+
+void PagePanes::placeCornerWidgets()
+{
+    if (m_leftCorner && m_leftCorner->parentWidget() != m_sides.first())
+        m_sides.first()->addCornerWidget(m_leftCorner, Qt::LeftEdge);
+    if (m_rightCorner && m_rightCorner->parentWidget() != m_sides.last())
+        m_sides.last()->addCornerWidget(m_rightCorner, Qt::RightEdge);
 }
 
 bool PagePanes::isInWindow(const Page *page) const
@@ -343,6 +365,8 @@ std::vector<PagePanes::State> PagePanes::state() const
         for (const Page *page : pane->pages()) {
             if (page == pane->current())
                 state.current = int(state.locations.size());
+            else if (!isChannelSection(page->location()))
+                continue;
             state.locations << withoutMessageFilter(page->location()).toString();
         }
         all.push_back(std::move(state));

@@ -19,8 +19,8 @@ class PagePanes : public QWidget
     Q_OBJECT
 
 public:
-    /// `channels` must outlive this object.
-    explicit PagePanes(const ChannelList &channels, QWidget *parent = nullptr);
+    /// `context` must outlive this object.
+    explicit PagePanes(const PageContext &context, QWidget *parent = nullptr);
     ~PagePanes() override;
 
     /// Returns the pane that the user is working in. Never null.
@@ -30,7 +30,7 @@ public:
     QList<Page *> pages() const;
     PagePane *paneOf(const Page *page) const;
 
-    /// Adds `page` to `pane`. The default is a pane with a tab for its channel, or else the main
+    /// Adds `page` to `pane`. The default is the pane that is its home, or else the main
     /// window's most recently active pane.
     void add(Page *page, PagePane *pane = nullptr);
     void bringToFront(Page *page);
@@ -51,12 +51,15 @@ public:
     void moveBack(Page *page);
     /// Merges the two sides into one pane.
     void join();
-    /// Sets whether the main window shows the outline. Panes offer it as a menu if not.
-    void setOutlineVisible(bool isVisible);
+    /// Calls PagePane::setOutlineWanted() for all panes, present and future.
+    void setOutlineWanted(bool isWanted);
+    /// Keeps `left` before the main window's first tabs and `right` after its last. Takes
+    /// ownership.
+    void setCornerWidgets(QWidget *left, QWidget *right);
     /// Hides the detached windows without closing their pages.
     void hideWindows();
 
-    /// The saved layout of one pane.
+    /// The saved layout of one pane: its tabs, and the current page if that is a place.
     struct State
     {
         enum class Where { Side, Window };
@@ -76,8 +79,10 @@ Q_SIGNALS:
     void entered();
     void closeRequested(millrace::ui::Page *page);
     void menuRequested(millrace::ui::Page *page, const QPoint &position);
-    /// Forwards PagePane::outlineRequested().
-    void outlineRequested(const QPoint &position);
+    /// These forward the signals of PagePane.
+    void navigationRequested(const millrace::ui::NavigationTarget &location);
+    void splitRequested(const millrace::ui::NavigationTarget &location);
+    void channelListRequested(const QPoint &position);
     /// Emitted when isSplit() changes.
     void splitChanged();
     void windowCreated(QWidget *window);
@@ -92,13 +97,16 @@ private:
     void move(Page *page, PagePane *to);
     void moveTab(Page *page, PagePane *to);
     void drop(Page *page, const QPoint &globalPosition);
+    void placeCornerWidgets();
     void activate(PagePane *pane);
     void focusMoved(QWidget *now);
     QList<PagePane *> panes() const;
     PagePane *otherSide(const PagePane *pane) const;
 
-    const ChannelList &m_channels;
-    bool m_isOutlineVisible = true;
+    const PageContext &m_context;
+    bool m_isOutlineWanted = true;
+    QWidget *m_leftCorner = nullptr;
+    QWidget *m_rightCorner = nullptr;
     QSplitter *m_splitter;
     QList<PagePane *> m_sides; ///< One or two.
     QList<PagePane *> m_windows; ///< Each is the only child of its window.

@@ -2,81 +2,116 @@
 #include "ui/shell/page_rail.h"
 
 #include "engine/base/literals.h"
-#include "ui/shell/pages.h"
+#include "ui/shell/rail_groups.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/style.h"
 
-#include <QLayout>
-#include <QMenu>
-#include <QToolButton>
+#include <QAbstractButton>
+#include <QPainter>
+#include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace millrace::ui {
 
-PageRail::PageRail(QWidget *parent) : QToolBar(parent)
+class PageRail::Button : public QAbstractButton
+{
+public:
+    Button(const RailGroup &shown, QWidget *parent)
+        : QAbstractButton(parent), group(shown), page(shown.pages.front())
+    {
+        setObjectName(u"rail."_s + pageName(page));
+        setText(group.title());
+        setAccessibleName(text());
+        setCheckable(true);
+        setFocusPolicy(Qt::TabFocus);
+        setAttribute(Qt::WA_Hover);
+        setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+    }
+
+    QSize sizeHint() const override
+    {
+        const int label = QFontMetrics(counterFont(font())).horizontalAdvance(text());
+        return {std::max(scaled(63, this), label + scaled(6, this)), scaled(52, this)};
+    }
+
+    const RailGroup &group;
+    PageId page; ///< What a click opens.
+    bool isModified = false;
+
+protected:
+    void nextCheckState() override {} // It follows the current page, not the click.
+
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        const Tokens &tokens = Tokens::of(palette());
+        if (isChecked() || underMouse())
+            painter.fillRect(rect(),
+                             tokens[isChecked() ? Token::Selection : Token::QuietSelection]);
+        const int side = scaled(16, this);
+        const QRect symbol((width() - side) / 2, scaled(10, this), side, side);
+        paintIcon(&painter, symbol, QLatin1String(group.iconName), tokens[Token::Text]);
+        painter.setFont(counterFont(font()));
+        painter.setPen(tokens[Token::Text]);
+        painter.drawText(rect().adjusted(0, symbol.bottom() + scaled(4, this), 0, 0),
+                         Qt::AlignHCenter | Qt::AlignTop, text());
+        if (hasFocus())
+            paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
+        if (isModified) {
+            const double radius = scaled(7, this) / 2.0;
+            painter.setRenderHint(QPainter::Antialiasing);
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(tokens[Token::Accent]);
+            painter.drawEllipse(QPointF(symbol.right() + 2 * radius, symbol.top()), radius, radius);
+        }
+    }
+};
+
+PageRail::PageRail(QWidget *parent) : QWidget(parent)
 {
     setObjectName(u"pageRail"_s);
-    setWindowTitle(tr("Workspace pages"));
-    setMovable(false);
-    setContextMenuPolicy(Qt::PreventContextMenu);
-    setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
-    addButton(tr("Dashboard"), u"columns"_s, {PageId::Dashboard});
-    addButton(tr("Messages"), u"search"_s, {PageId::Messages});
-    addButton(tr("Code"), u"code"_s,
-              {PageId::CodeTemplates, PageId::GlobalScripts, PageId::History, PageId::Files});
-    addButton(tr("Tests"), u"flask"_s, {PageId::Tests});
-    addButton(tr("Sender"), u"send"_s, {PageId::TestPeer});
-    addButton(tr("Broker"), u"stack"_s, {PageId::Broker});
-    addButton(tr("AS4"), u"globe"_s, {PageId::As4});
-    addButton(tr("Alerts"), u"bell"_s, {PageId::Alerts});
-    addButton(tr("Events"), u"clock"_s, {PageId::Events});
-    addButton(tr("Settings"), u"settings"_s,
-              {PageId::Settings, PageId::ConfigurationMap, PageId::Certificates, PageId::Resources,
-               PageId::Keys});
-    int widest = 0;
-    for (QAction *action : actions())
-        widest = std::max(widest, widgetForAction(action)->sizeHint().width());
-    for (QAction *action : actions())
-        widgetForAction(action)->setFixedWidth(widest);
-    layout()->setContentsMargins(0, scaled(4, this), 0, 0);
-}
-
-void PageRail::addButton(const QString &text, const QString &iconName, const QList<PageId> &pages)
-{
-    QAction *action = addAction(icon(iconName), text);
-    action->setCheckable(true);
-    action->setData(QVariant::fromValue(pages));
-    auto *button = static_cast<QToolButton *>(widgetForAction(action));
-    button->setObjectName(u"rail."_s + pageName(pages.front()));
-    button->setAccessibleName(text);
-    button->setFont(counterFont(font()));
-    button->setFixedHeight(scaled(48, this));
-    const auto open = [this](PageId page) {
-        setLocation(m_location); // A click has toggled the button.
-        Q_EMIT navigationRequested({page});
-    };
-    QStringList titles;
-    auto *menu = pages.size() > 1 ? new QMenu(button) : nullptr;
-    for (PageId page : pages) {
-        const auto type = std::ranges::find(pageTypes(), page, &PageType::id);
-        titles << (type->title ? type->title() : text);
-        if (menu)
-            menu->addAction(titles.last(), this, [open, page] { open(page); });
+    setAccessibleName(tr("Workspace pages"));
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 1, 0);
+    layout->setSpacing(0);
+    for (const RailGroup &group : railGroups()) {
+        auto *button = new Button(group, this);
+        connect(button, &QAbstractButton::clicked, this,
+                [this, button] { Q_EMIT navigationRequested({button->page}); });
+        layout->addWidget(button);
+        m_buttons << button;
     }
-    action->setToolTip(titles.join(u", "_s));
-    if (menu) {
-        button->setMenu(menu);
-        button->setPopupMode(QToolButton::InstantPopup);
-    } else {
-        connect(action, &QAction::triggered, this, [open, page = pages.front()] { open(page); });
-    }
+    layout->addStretch();
 }
 
 void PageRail::setLocation(const NavigationTarget &location)
 {
-    m_location = location;
-    for (QAction *action : actions())
-        action->setChecked(location.subject.isEmpty()
-                           && action->data().value<QList<PageId>>().contains(location.page));
+    for (Button *button : std::as_const(m_buttons)) {
+        button->setChecked(&button->group == railGroupOf(location));
+        if (button->isChecked() && std::ranges::count(button->group.pages, location.page) > 0)
+            button->page = location.page;
+    }
+}
+
+void PageRail::setModified(const QList<NavigationTarget> &pages)
+{
+    for (Button *button : std::as_const(m_buttons)) {
+        button->isModified = std::ranges::any_of(pages, [button](const NavigationTarget &page) {
+            return !isChannelSection(page) && railGroupOf(page) == &button->group;
+        });
+        button->setToolTip(button->isModified ? tr("%1 (not saved)").arg(button->text())
+                                              : QString());
+        button->setAccessibleDescription(button->toolTip());
+        button->update();
+    }
+}
+
+void PageRail::paintEvent(QPaintEvent *)
+{
+    QPainter(this).fillRect(width() - 1, 0, 1, height(), Tokens::of(palette())[Token::Line]);
 }
 
 } // namespace millrace::ui

@@ -3,13 +3,13 @@
 
 #include "ui/core/navigation_target.h"
 
-#include <QToolBar>
+#include <QWidget>
 
 namespace millrace::ui {
 
-/// The column of buttons at the left edge of the main window that opens the workspace's pages.
-/// Related pages share a button with a menu. UI thread only.
-class PageRail : public QToolBar
+/// The column of buttons at the left edge of the main window, one for each of railGroups(). A
+/// button returns to the page of its group that was shown last. UI thread only.
+class PageRail : public QWidget
 {
     Q_OBJECT
 
@@ -18,14 +18,18 @@ public:
 
     /// Highlights the button that leads to `location`, if there is one.
     void setLocation(const NavigationTarget &location);
+    /// Marks the buttons that lead to pages with unsaved edits. Channels are marked in their tabs.
+    void setModified(const QList<NavigationTarget> &pages);
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
-private:
-    void addButton(const QString &text, const QString &iconName, const QList<PageId> &pages);
+protected:
+    void paintEvent(QPaintEvent *event) override;
 
-    NavigationTarget m_location;
+private:
+    class Button;
+    QList<Button *> m_buttons;
 };
 
 } // namespace millrace::ui

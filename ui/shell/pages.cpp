@@ -24,7 +24,12 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
+#include "ui/monitor/engine_panels.h"
 #include "ui/monitor/events_page.h"
+#include "ui/monitor/panel_page.h"
+#include "ui/monitor/queues_panel.h"
+#include "ui/monitor/tail_panel.h"
+#include "ui/monitor/timings_panel.h"
 #include "ui/monitor/trace_page.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
@@ -87,27 +92,6 @@ TestStatus *makeTestStatus(const EditedChannel &channel, const PageContext &cont
     return status;
 }
 
-// Creates the page with `make`, and gives it a header if it belongs to a channel.
-template<auto make>
-Page *withChannelHeader(const NavigationTarget &location, const PageContext &context,
-                        QWidget *parent)
-{
-    Page *page = make(location, context, parent);
-    if (!page || location.subject.isEmpty())
-        return page;
-    auto *header = new ChannelHeader(
-        {context.services.channels, context.documents, context.channels, context.problems},
-        context.commands, page);
-    if (qobject_cast<TestsPage *>(page))
-        return page;
-    TestStatus *tests = makeTestStatus(header->channel(), context);
-    QObject::connect(tests, &TestStatus::clicked, page, [page, id = location.subject] {
-        Q_EMIT page->navigationRequested({PageId::Tests, id, TestsPlace()});
-    });
-    header->addStatus(tests);
-    return page;
-}
-
 Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new StartPage(context.channels, context.services.dataDir, parent);
@@ -130,6 +114,8 @@ Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *p
 Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new DashboardPage(context.channels, context.activity, context.commands, parent);
+    page->setNewChannelMenu(context.newChannelMenu);
+    QObject::connect(page, &DashboardPage::groupMenuFilled, page, context.fillGroupMenu);
     page->showUndelivered(context.undelivered.work());
     QObject::connect(&context.undelivered, &UndeliveredFeed::changed, page,
                      &DashboardPage::showUndelivered);
@@ -274,6 +260,52 @@ Page *makeEvents(const NavigationTarget &, const PageContext &context, QWidget *
     return new EventsPage(context.services.monitor, context.channels, parent);
 }
 
+// Makes a page of Monitor, and calls `followMask` now and whenever Mask is switched.
+Page *makePanelPage(
+    PageId id, QWidget *panel, QWidget *parent, const std::function<void()> &followMask = [] {})
+{
+    auto *page = new PanelPage(id, std::ranges::find(pageTypes(), id, &PageType::id)->title(),
+                               panel, parent);
+    if (const auto *table = qobject_cast<StatePanel *>(panel))
+        QObject::connect(table, &StatePanel::navigationRequested, page, &Page::navigationRequested);
+    onMaskChanged(panel, followMask);
+    followMask();
+    return page;
+}
+
+Page *makeQueues(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    auto *panel = new QueuesPanel(context.services, context.channels, context.undelivered,
+                                  context.commands);
+    return makePanelPage(location.page, panel, parent, [panel] { panel->setMasked(isMaskOn()); });
+}
+
+Page *makeConnections(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    auto *panel = new ConnectionsPanel(context.services.monitor);
+    return makePanelPage(location.page, panel, parent,
+                         [panel] { panel->model()->setMasked(isMaskOn()); });
+}
+
+Page *makeGlobalMaps(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    auto *panel = new MapsPanel(context.services.configuration, context.services.monitor,
+                                context.channels);
+    return makePanelPage(location.page, panel, parent, [panel] { panel->setMasked(isMaskOn()); });
+}
+
+Page *makeThreads(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    return makePanelPage(location.page,
+                         new ThreadsPanel(context.services.monitor, context.channels), parent);
+}
+
+Page *makeTimings(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    return makePanelPage(location.page,
+                         new TimingsPanel(context.services.monitor, context.channels), parent);
+}
+
 Page *makeTrace(const NavigationTarget &location, const PageContext &context, QWidget *parent)
 {
     return context.channels.find(location.subject)
@@ -359,9 +391,9 @@ const std::vector<PageType> &pageTypes()
          [] { return MessagesPage::tr("Messages of all channels"); }},
         {PageId::Compare, makeCompare},
         {PageId::Keys, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
-        {PageId::Channel, withChannelHeader<makeChannel>},
-        {PageId::Tests, withChannelHeader<makeTests>, [] { return TestsPage::tr("Tests"); }},
-        {PageId::ConnectorText, withChannelHeader<makeConnectorText>},
+        {PageId::Channel, makeChannel},
+        {PageId::Tests, makeTests, [] { return TestsPage::tr("Tests"); }},
+        {PageId::ConnectorText, makeConnectorText},
         {PageId::ScriptReference, makeScriptReference},
         {PageId::GlobalScripts, makeGlobalScripts,
          [] { return GlobalScriptsPage::tr("Global scripts"); }},
@@ -372,6 +404,11 @@ const std::vector<PageType> &pageTypes()
         {PageId::Certificates, makeCertificates,
          [] { return CertificatesPage::tr("Certificates"); }},
         {PageId::Resources, makeResources, [] { return ResourcesPage::tr("Resources"); }},
+        {PageId::Connections, makeConnections, [] { return PageArea::tr("Connections"); }, "Alt+3"},
+        {PageId::Queues, makeQueues, [] { return PageArea::tr("Queues"); }, "Alt+4"},
+        {PageId::GlobalMaps, makeGlobalMaps, [] { return PageArea::tr("Global maps"); }, "Alt+5"},
+        {PageId::Threads, makeThreads, [] { return PageArea::tr("Threads"); }, "Alt+6"},
+        {PageId::Timings, makeTimings, [] { return PageArea::tr("Timings"); }, "Alt+7"},
         {PageId::Alerts, makeAlerts, [] { return AlertsPage::tr("Alerts"); }},
         {PageId::Events, makeEvents, [] { return EventsPage::tr("Events"); }},
         {PageId::Broker, makeBroker, [] { return BrokerPage::tr("Broker"); }},
@@ -379,14 +416,27 @@ const std::vector<PageType> &pageTypes()
         {PageId::TestPeer, makeTestPeer,
          [] { return TestPeerPage::tr("Test sender and listener"); }},
         {PageId::Trace, makeTrace},
-        {PageId::History, withChannelHeader<makeHistory>,
-         [] { return HistoryPage::tr("Revisions"); }},
+        {PageId::History, makeHistory, [] { return HistoryPage::tr("Revisions"); }},
         {PageId::Files, makeFiles, [] { return FilesPage::tr("Files for git"); }},
         {PageId::Search, makeSearch},
         {PageId::Settings, makeSettings, [] { return SettingsPage::tr("Settings"); }},
-        {PageId::Steps, withChannelHeader<makeSteps>},
+        {PageId::Steps, makeSteps},
     };
     return types;
+}
+
+ChannelHeader *makeChannelHeader(const ChannelId &channel, const PageContext &context,
+                                 QWidget *parent,
+                                 const std::function<void(const NavigationTarget &)> &navigate)
+{
+    auto *header = new ChannelHeader(
+        {context.services.channels, context.documents, context.channels, context.problems},
+        context.commands, channel, parent);
+    TestStatus *tests = makeTestStatus(header->channel(), context);
+    QObject::connect(tests, &TestStatus::clicked, header,
+                     [navigate, channel] { navigate({PageId::Tests, channel, TestsPlace()}); });
+    header->setTestStatus(tests);
+    return header;
 }
 
 } // namespace millrace::ui

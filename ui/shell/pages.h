@@ -10,11 +10,14 @@
 #include <functional>
 #include <vector>
 
+class QMenu;
+
 namespace millrace::ui {
 
 class Activity;
 class ChannelCommands;
 class ChannelDocuments;
+class ChannelHeader;
 class ChannelList;
 class ChannelMaker;
 class CommandRegistry;
@@ -41,6 +44,9 @@ struct PageContext
     std::function<bool(const ChannelId &channel)> hasUnsavedEdits = {};
     std::function<void(const std::vector<ChannelId> &channels, const std::function<void()> &deploy)>
         saveAndDeploy = {};
+    /// Adds the commands that rename, export and delete a group of channels.
+    std::function<void(QMenu *menu, const QString &groupId)> fillGroupMenu = {};
+    QMenu *newChannelMenu = nullptr; ///< Lists the channel templates.
 };
 
 /// Describes one kind of page and how to create it.
@@ -55,9 +61,14 @@ struct PageType
     /// If set, the page has no subject and gets a command "tools.<pageName>" with this title in the
     /// Tools menu and the locator.
     QString (*title)() = nullptr;
+    const char *keys = ""; ///< The default shortcut of that command.
 };
 
 /// Returns all page types.
 const std::vector<PageType> &pageTypes();
+/// Creates the header of an existing channel's tab. Its links call `navigate`.
+ChannelHeader *makeChannelHeader(const ChannelId &channel, const PageContext &context,
+                                 QWidget *parent,
+                                 const std::function<void(const NavigationTarget &)> &navigate);
 
 } // namespace millrace::ui

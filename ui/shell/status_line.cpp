@@ -2,11 +2,11 @@
 #include "ui/shell/status_line.h"
 
 #include "engine/base/literals.h"
+#include "ui/core/activity.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
 #include <QAccessible>
@@ -18,23 +18,22 @@
 namespace millrace::ui {
 
 StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
-                       const UndeliveredFeed &undelivered, const ChannelCommands &commands,
-                       const Theme &theme)
+                       const UndeliveredFeed &undelivered, const Activity &activity,
+                       const ChannelCommands &commands, const Theme &theme)
     : QObject(bar), m_bar(bar), m_channels(channels), m_undelivered(undelivered),
-      m_commands(commands), m_theme(theme), m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)),
-      m_queued(new QLabel(bar)), m_warned(new QToolButton(bar)), m_failed(new QToolButton(bar)),
-      m_failurePlaces(new QMenu(bar))
+      m_activity(activity), m_theme(theme), m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)),
+      m_queued(new QToolButton(bar)), m_warned(new QToolButton(bar)),
+      m_failed(new QToolButton(bar)), m_failurePlaces(new QMenu(bar))
 {
     bar->setSizeGripEnabled(false);
     bar->setFixedHeight(scaled(26, bar));
     m_text->setObjectName(u"statusText"_s);
     m_text->setContentsMargins(scaled(8, bar), 0, 0, 0);
     bar->addWidget(m_text, 1);
-    for (QLabel *label : {m_count, m_queued}) {
-        label->setContentsMargins(scaled(8, bar), 0, scaled(8, bar), 0);
-        bar->addPermanentWidget(label);
-    }
-    for (QToolButton *button : {m_warned, m_failed}) {
+    m_count->setObjectName(u"statusStarted"_s);
+    m_count->setContentsMargins(scaled(8, bar), 0, scaled(8, bar), 0);
+    bar->addPermanentWidget(m_count);
+    for (QToolButton *button : {m_warned, m_queued, m_failed}) {
         button->setAutoRaise(true);
         button->setFocusPolicy(Qt::TabFocus);
         bar->addPermanentWidget(button);
@@ -46,6 +45,8 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     m_warned->setObjectName(u"statusWarned"_s);
     m_warned->setToolTip(tr("Show the messages with warnings"));
     m_failurePlaces->setObjectName(u"statusFailurePlaces"_s);
+    connect(m_queued, &QToolButton::clicked, this,
+            [this] { Q_EMIT navigationRequested({PageId::Queues}); });
     connect(m_failed, &QToolButton::clicked, this, &StatusLine::openFailures);
     connect(m_warned, &QToolButton::clicked, this,
             [this] { Q_EMIT navigationRequested(targetForSearch(u"has:warning"_s)); });
@@ -58,7 +59,7 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     connect(&theme, &Theme::changed, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::channelsChanged, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::listChanged, this, &StatusLine::refresh);
-    connect(&commands, &ChannelCommands::selectionChanged, this, &StatusLine::refresh);
+    connect(&activity, &Activity::rateChanged, this, &StatusLine::refresh);
     refresh();
 }
 
@@ -79,14 +80,15 @@ void StatusLine::showSuccess(const QString &text)
     QAccessible::updateAccessibility(&event);
 }
 
-QString StatusLine::channelText() const
+QString StatusLine::startedText() const
 {
-    const auto &selection = m_commands.selection();
-    const ChannelSnapshot *channel = selection.size() == 1 ? m_channels.find(selection.front())
-                                                           : nullptr;
-    if (channel && channel->isChangedSinceDeployed())
-        return u"%1: %2"_s.arg(channel->name, changeText(*channel));
-    return tr("Ready");
+    const std::vector<ChannelSnapshot> &all = m_channels.all();
+    QString text = tr("%1 of %2 started")
+                       .arg(std::ranges::count(all, ChannelState::Started, &ChannelSnapshot::state))
+                       .arg(all.size());
+    if (const double rate = m_activity.messagesPerSecond(); rate > 0)
+        text += tr(" · %1 msg/s").arg(QLocale().toString(rate, 'f', rate < 10 ? 1 : 0));
+    return text;
 }
 
 void StatusLine::refresh()
@@ -100,19 +102,18 @@ void StatusLine::refresh()
                                     : secondaryFont(m_bar->font()));
         label->setText(text);
     };
-    const auto count = qint64(m_channels.all().size());
-    show(m_count, count == 1 ? tr("1 channel") : tr("%1 channels").arg(count), false, Token::Text2);
+    show(m_count, startedText(), false, Token::Text2);
     const UndeliveredWork &work = m_undelivered.work();
-    const QString queued = work.problem.isEmpty() ? tr("%1 queued") : tr("%1 queued (outdated)");
+    const QString queued = work.problem.isEmpty() ? tr("%1 waiting") : tr("%1 waiting (outdated)");
     show(m_queued, queued.arg(grouped(work.waiting())), work.waiting() > 0, Token::Warning);
-    m_queued->setToolTip(work.problem);
+    m_queued->setToolTip(work.problem.isEmpty() ? tr("Show the queues") : work.problem);
     show(m_warned, tr("%1 with warnings").arg(grouped(work.warned())), true, Token::Warning);
     m_warned->setVisible(work.warned() > 0);
     show(m_failed, tr("%1 failed").arg(grouped(work.unresolved())), work.unresolved() > 0,
          Token::Error);
     m_failed->setEnabled(work.unresolved() > 0);
     if (m_success.isEmpty())
-        show(m_text, m_pageText.isEmpty() ? channelText() : m_pageText, false, Token::Text2);
+        show(m_text, m_pageText, false, Token::Text2);
     else
         show(m_text, u"✓ "_s + m_success, true, Token::Good);
 }

@@ -14,11 +14,12 @@ class QToolButton;
 
 namespace millrace::ui {
 
+class Activity;
 class UndeliveredFeed;
 
-/// Keeps the status bar up to date. The left side shows the current page's status text or the
-/// selected channel's undeployed changes, and briefly a deployment or an undo; the right side shows
-/// workspace totals. No operation can fail. UI thread only.
+/// Keeps the status bar up to date. The left side shows the current page's status text, and briefly
+/// a deployment or an undo; the right side shows workspace totals. No operation can fail. UI thread
+/// only.
 class StatusLine : public QObject
 {
     Q_OBJECT
@@ -27,9 +28,9 @@ public:
     /// Adds its widgets to `bar`, which takes ownership of this object. The other arguments
     /// must outlive this object.
     StatusLine(QStatusBar *bar, const ChannelList &channels, const UndeliveredFeed &undelivered,
-               const ChannelCommands &commands, const Theme &theme);
+               const Activity &activity, const ChannelCommands &commands, const Theme &theme);
 
-    /// Sets the current page's status text. If it is empty, the channel's status is shown.
+    /// Sets the current page's status text.
     void setPageText(const QString &text);
     /// Replaces the left text for a few seconds. Unlike a message bar, this moves nothing.
     void showSuccess(const QString &text);
@@ -40,19 +41,19 @@ Q_SIGNALS:
 private:
     void refresh();
     void openFailures();
-    QString channelText() const;
+    QString startedText() const;
 
     QStatusBar *m_bar;
     const ChannelList &m_channels;
     const UndeliveredFeed &m_undelivered;
-    const ChannelCommands &m_commands;
+    const Activity &m_activity;
     const Theme &m_theme;
     QString m_pageText;
     QString m_success;
     QTimer m_successTimer;
     QLabel *m_text;
     QLabel *m_count;
-    QLabel *m_queued;
+    QToolButton *m_queued;
     QToolButton *m_warned;
     QToolButton *m_failed;
     QMenu *m_failurePlaces;

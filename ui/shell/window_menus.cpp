@@ -3,18 +3,15 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
-#include "ui/theme/icons.h"
 
 #include <QMainWindow>
 #include <QMenuBar>
-#include <QToolBar>
-#include <QToolButton>
 
 namespace millrace::ui {
 
 WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
                          QMenu *newChannelMenu)
-    : QObject(window), m_window(window), m_registry(registry), m_newChannelMenu(newChannelMenu)
+    : QObject(window), m_window(window), m_registry(registry)
 {
     QMenu *file = addMenu(tr("&File"),
                           {"file.newChannel", "file.import", "-", "file.openWorkspace",
@@ -26,7 +23,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
              "edit.history"});
     QMenu *view = addMenu(tr("&View"),
                           {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back",
-                           "go.forward", "-", "view.mask", "-", "view.workspace"});
+                           "go.forward", "-", "view.mask", "-", "view.channelList",
+                           "view.outline"});
     addAll(view, u"view.panel."_s);
     view->addSeparator();
     addAll(view->addMenu(tr("&Theme")), u"view.theme."_s);
@@ -37,15 +35,36 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     view->addAction(m_registry.find(u"view.reduceMotion"_s));
     QMenu *channel = addMenu(tr("&Channel"), {});
     addAll(channel, u"channel."_s);
-    for (const char *group : {"channel.start", "channel.sendMessage", "channel.edit",
-                              "channel.enable", "channel.export", "channel.tests"})
+    for (const char *group :
+         {"channel.start", "channel.sendMessage", "channel.edit", "channel.enable",
+          "channel.export", "channel.addDestination", "channel.tests"})
         channel->insertSeparator(m_registry.find(QLatin1String(group)));
     m_pageMenu = addMenu(tr("&Page"), {});
     addMenu(tr("&Tools"),
-            {"tools.codeTemplates", "tools.globalScripts", "tools.history", "tools.files", "-",
-             "tools.tests", "tools.testPeer", "-", "tools.broker", "tools.as4", "-", "tools.alerts",
-             "tools.events", "-", "tools.settings", "tools.configurationMap", "tools.certificates",
-             "tools.resources", "tools.keys"});
+            {"tools.codeTemplates",
+             "tools.globalScripts",
+             "tools.history",
+             "tools.files",
+             "-",
+             "tools.tests",
+             "tools.testPeer",
+             "-",
+             "tools.broker",
+             "tools.as4",
+             "-",
+             "tools.queues",
+             "tools.connections",
+             "tools.globalMaps",
+             "tools.threads",
+             "tools.timings",
+             "tools.alerts",
+             "tools.events",
+             "-",
+             "tools.settings",
+             "tools.configurationMap",
+             "tools.certificates",
+             "tools.resources",
+             "tools.keys"});
     addMenu(tr("&Window"),
             {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside",
              "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
@@ -53,7 +72,6 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     addMenu(tr("&Help"),
             {"help.context", "help.contents", "help.tutorial", "help.scriptReference", "-",
              "help.start", "help.as4Example", "help.about"});
-    makeToolBar();
     connect(&registry, &CommandRegistry::pageCommandsChanged, this, &WindowMenus::fillPageMenu);
     fillPageMenu();
 }
@@ -91,55 +109,6 @@ void WindowMenus::fillPageMenu()
         m_pageMenu->addAction(action);
     }
     m_pageMenu->setEnabled(!m_pageMenu->isEmpty()); // Hiding it would move the other menus.
-}
-
-void WindowMenus::makeToolBar()
-{
-    m_bar = m_window->addToolBar(tr("Main"));
-    m_bar->setObjectName(u"mainToolBar"_s);
-    m_bar->setMovable(false);
-    m_bar->setContextMenuPolicy(Qt::PreventContextMenu);
-    m_bar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    addToToolBar({"view.workspace", "go.back", "go.forward", "-"});
-    auto *newChannel = new QToolButton(m_bar);
-    newChannel->setObjectName(u"toolNewChannel"_s);
-    newChannel->setText(tr("New channel"));
-    newChannel->setAccessibleName(newChannel->text());
-    newChannel->setIcon(icon(u"plus"_s));
-    newChannel->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    newChannel->setToolTip(m_registry.find(u"file.newChannel"_s)->toolTip());
-    newChannel->setMenu(m_newChannelMenu);
-    newChannel->setPopupMode(QToolButton::InstantPopup);
-    m_bar->addWidget(newChannel);
-    addToToolBar({"file.import", "-", "channel.deploy", "channel.start", "channel.pause",
-                  "channel.stop", "-", "edit.undo", "edit.redo", "-"});
-    for (const char *id : {"view.workspace", "go.back", "go.forward", "edit.undo", "edit.redo"}) {
-        QAction *action = m_registry.find(QLatin1String(id));
-        if (auto *button = qobject_cast<QToolButton *>(m_bar->widgetForAction(action)))
-            button->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    }
-}
-
-void WindowMenus::addToToolBar(std::initializer_list<const char *> ids)
-{
-    for (const char *id : ids) {
-        QAction *action = m_registry.find(QLatin1String(id));
-        Q_ASSERT_X(action || *id == '-', "toolbar", id);
-        if (!action) {
-            m_bar->addSeparator();
-            continue;
-        }
-        m_bar->addAction(action);
-        if (QWidget *button = m_bar->widgetForAction(action)) {
-            button->setObjectName(u"tool."_s + action->objectName());
-            button->setAccessibleName(action->text().remove(QLatin1Char('&')));
-        }
-    }
-}
-
-void WindowMenus::addToToolBar(QWidget *widget)
-{
-    m_bar->addWidget(widget);
 }
 
 } // namespace millrace::ui

@@ -39,8 +39,7 @@ QString newId()
 
 } // namespace
 
-WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands,
-                             QMenu *newChannelMenu, QWidget *parent)
+WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands, QWidget *parent)
     : QWidget(parent), m_channels(channels), m_commands(commands),
       m_model(new WorkspaceModel(channels, this)), m_proxy(new WorkspaceProxy(this)),
       m_filter(new FilterEdit(u"search"_s, tr("Filter by name or tag"), this)),
@@ -61,7 +60,7 @@ WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    makeTitle(newChannelMenu, layout);
+    makeTitle(layout);
     layout->addWidget(m_empty);
     layout->addWidget(m_view, 1);
 
@@ -91,39 +90,21 @@ QTreeView *WorkspacePane::view() const
     return m_view;
 }
 
-void WorkspacePane::makeTitle(QMenu *newChannelMenu, QVBoxLayout *layout)
+void WorkspacePane::makeTitle(QVBoxLayout *layout)
 {
-    auto *title = new QLabel(tr("Channels"), this);
-    title->setFont(semibold(font()));
-    auto *add = new QToolButton(this);
-    add->setObjectName(u"workspaceNew"_s);
-    add->setIcon(icon(u"plus"_s));
-    add->setToolTip(tr("New channel from a template (Ctrl+N)"));
-    add->setAccessibleName(tr("New channel from a template"));
-    add->setMenu(newChannelMenu);
-    add->setPopupMode(QToolButton::InstantPopup);
-    add->setFocusPolicy(Qt::TabFocus);
-    auto *titleRow = new QHBoxLayout;
-    titleRow->setContentsMargins(scaled(12, this), scaled(2, this), scaled(4, this),
-                                 scaled(2, this));
-    titleRow->addWidget(title);
-    titleRow->addStretch();
-    titleRow->addWidget(add);
-    auto *filterRow = new QHBoxLayout;
-    filterRow->setContentsMargins(scaled(8, this), scaled(7, this), scaled(8, this),
-                                  scaled(7, this));
-    filterRow->addWidget(m_filter);
-    const auto line = [this] {
-        auto *frame = new QWidget(this);
-        frame->setFixedHeight(1);
-        frame->setBackgroundRole(QPalette::Mid);
-        frame->setAutoFillBackground(true);
-        return frame;
-    };
-    layout->addLayout(titleRow);
-    layout->addWidget(line());
-    layout->addLayout(filterRow);
-    layout->addWidget(line());
+    auto *unpin = new QToolButton(this);
+    unpin->setObjectName(u"workspaceUnpin"_s);
+    unpin->setIcon(icon(u"close"_s, Token::Text2));
+    unpin->setToolTip(tr("Unpin the channel list"));
+    unpin->setAccessibleName(unpin->toolTip());
+    unpin->setFocusPolicy(Qt::TabFocus);
+    connect(unpin, &QToolButton::clicked, this, &WorkspacePane::unpinRequested);
+    auto *row = new QHBoxLayout;
+    row->setContentsMargins(scaled(6, this), scaled(2, this), scaled(2, this), scaled(3, this));
+    row->setSpacing(scaled(2, this));
+    row->addWidget(m_filter);
+    row->addWidget(unpin);
+    layout->addLayout(row);
 }
 
 QWidget *WorkspacePane::makeEmptyState()
@@ -181,13 +162,13 @@ void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
         menu->addSeparator();
     }
     menu->addAction(m_newGroup);
-    if (!isGroup)
-        return;
-    const QString id = idOf(index);
-    QAction *rename = menu->addAction(
-        tr("Rename group"), this,
-        [this, index = QPersistentModelIndex(index)] { m_view->edit(index); });
-    rename->setShortcut(Qt::Key_F2);
+    if (isGroup)
+        fillGroupMenu(menu, idOf(index));
+}
+
+void WorkspacePane::fillGroupMenu(QMenu *menu, const QString &id)
+{
+    menu->addAction(tr("Rename group"), this, [this, id] { askForGroupName(id); });
     menu->addAction(tr("Export group…"), this, [this, id] { Q_EMIT groupExportRequested(id); });
     menu->addAction(tr("Delete group, keep its channels"), this, [this, id] { removeGroup(id); });
 }
@@ -251,12 +232,30 @@ void WorkspacePane::newGroup(const std::vector<ChannelId> &channels)
     groups.push_back(group);
     moveToGroup(groups, channels, group.id);
     m_channels.saveGroups(groups);
-    // Edit the name inline.
-    m_filter->clear();
-    if (const QStandardItem *item = m_model->findGroup(group.id)) {
+    askForGroupName(group.id);
+}
+
+// Edits the name inline, or in a dialog while the sidebar is hidden.
+void WorkspacePane::askForGroupName(const QString &id)
+{
+    const QStandardItem *item = m_model->findGroup(id);
+    if (item && isVisible()) {
+        m_filter->clear();
         const QModelIndex index = m_proxy->mapFromSource(item->index());
         m_view->setCurrentIndex(index);
         m_view->edit(index);
+    } else if (item) {
+        auto *dialog = new QInputDialog(window());
+        dialog->setObjectName(u"groupName"_s);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setWindowTitle(tr("Rename group"));
+        dialog->setLabelText(tr("Group name:"));
+        dialog->setTextValue(item->text());
+        connect(dialog, &QInputDialog::textValueSelected, this, [this, id](const QString &name) {
+            if (!name.trimmed().isEmpty())
+                renameGroup(id, name.trimmed());
+        });
+        dialog->open();
     }
 }
 

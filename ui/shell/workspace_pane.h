@@ -17,7 +17,7 @@ class WorkspaceModel;
 class WorkspaceProxy;
 class WorkspaceTree;
 
-/// The sidebar with the tree of groups and channels. Its selection determines what
+/// The optional sidebar with the tree of groups and channels. Its selection determines what
 /// ChannelCommands acts on, and it lets the user group and tag channels.
 ///
 /// Changes are saved immediately; errors are reported through ChannelList::failed(). UI thread
@@ -28,8 +28,7 @@ class WorkspacePane : public QWidget
 
 public:
     /// `channels` and `commands` must outlive this object.
-    WorkspacePane(ChannelList &channels, ChannelCommands &commands, QMenu *newChannelMenu,
-                  QWidget *parent = nullptr);
+    WorkspacePane(ChannelList &channels, ChannelCommands &commands, QWidget *parent = nullptr);
     ~WorkspacePane() override;
 
     /// Selects the channel's row without updating ChannelCommands. Clears the selection if the
@@ -38,25 +37,30 @@ public:
     QTreeView *view() const;
     QAction *newGroupAction() const { return m_newGroup; }
     QAction *editTagsAction() const { return m_editTags; }
+    /// Adds the actions that rename, export and delete a group.
+    void fillGroupMenu(QMenu *menu, const QString &groupId);
+    /// Adds the submenus that put the selected channels into a group and tag them.
+    void addGroupMenu(QMenu *menu);
+    void addTagMenu(QMenu *menu);
     /// Adds the context menu actions for the row at `index`.
     void fillMenu(QMenu *menu, const QModelIndex &index);
 
 Q_SIGNALS:
     void channelOpened(const QString &channelId);
     void newChannelRequested();
+    void unpinRequested();
     void groupExportRequested(const QString &groupId);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void makeTitle(QMenu *newChannelMenu, QVBoxLayout *layout);
+    void makeTitle(QVBoxLayout *layout);
     QWidget *makeEmptyState();
     void connectTree();
-    void addGroupMenu(QMenu *menu);
-    void addTagMenu(QMenu *menu);
     void openRow(const QModelIndex &index);
     void newGroup(const std::vector<ChannelId> &channels);
+    void askForGroupName(const QString &id);
     void renameGroup(const QString &id, const QString &name);
     void removeGroup(const QString &id);
     void moveTo(const QString &groupId, const std::vector<ChannelId> &channels);

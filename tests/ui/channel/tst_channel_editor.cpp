@@ -8,7 +8,6 @@
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/channel_header.h"
-#include "ui/channel/channel_outline.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/channel/destination_table.h"
@@ -23,6 +22,7 @@
 #include "ui/forms/property_form.h"
 #include "ui/problems/problem_list.h"
 #include "ui/scripts/channel_scripts_view.h"
+#include "ui/shell/page_outline.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/message_bar.h"
 
@@ -55,7 +55,7 @@ private:
     std::unique_ptr<ChannelList> m_channels;
     std::unique_ptr<ChannelCommands> m_commands;
     std::unique_ptr<ChannelPage> m_page;
-    std::unique_ptr<ChannelOutline> m_outline;
+    std::unique_ptr<PageOutline> m_outline;
     ChannelId m_id;
 
     std::shared_ptr<ChannelDocument> document() { return m_documents->open(m_id); }
@@ -98,11 +98,11 @@ private:
                                                *m_problems, pathMappings());
         const EditedChannel::Sources sources{m_workspace->engine().channels(), *m_documents,
                                              *m_channels, *m_problems};
-        new ChannelHeader(sources, *m_commands, m_page.get());
-        m_outline = std::make_unique<ChannelOutline>(sources);
+        m_page->layout()->setMenuBar(new ChannelHeader(sources, *m_commands, m_id, m_page.get()));
+        m_outline = std::make_unique<PageOutline>(sources);
         m_outline->resize(200, 760);
         m_outline->setLocation(m_page->location());
-        connect(m_outline.get(), &ChannelOutline::navigationRequested, m_page.get(), &Page::goTo);
+        connect(m_outline.get(), &PageOutline::navigationRequested, m_page.get(), &Page::goTo);
         connect(m_page.get(), &Page::moved, m_outline.get(),
                 [this] { m_outline->setLocation(m_page->location()); });
         m_page->resize(1200, 760);
@@ -499,12 +499,12 @@ private Q_SLOTS:
                     .ok());
         QVERIFY(waitForIdle());
         QVERIFY(!deploy->isEnabled());
-        QCOMPARE(described(u"Scripts"_s), u"Scripts, 1 error"_s);
+        QCOMPARE(described(u"Scripts"_s), u"Scripts, 1, 1 error"_s);
         QVERIFY(described(u"Destinations"_s).contains(u"error"_s));
         document()->undoStack()->undo();
         QVERIFY(waitForIdle());
         QVERIFY(deploy->isEnabled());
-        QCOMPARE(described(u"Scripts"_s), u"Scripts"_s);
+        QVERIFY(!described(u"Scripts"_s).contains(u"error"_s));
         QVERIFY(!described(u"Destinations"_s).contains(u"error"_s));
     }
 
@@ -691,15 +691,18 @@ private Q_SLOTS:
         QCOMPARE(reported.size(), 1);
         QVERIFY(m_page->findChild<QPushButton *>(u"editorSend"_s)->isEnabled());
         QVERIFY(waitForIdle());
-        QCOMPARE(m_page->findChild<QLabel *>(u"channelState"_s)->text(), u"Started"_s);
+        QCOMPARE(m_page->findChild<QAbstractButton *>(u"channelState"_s)->text(), u"Started"_s);
         // Saved again, another revision runs than the one that is saved.
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
         QSignalSpy saved(document().get(), &ChannelDocument::saved);
         m_page->save();
         QVERIFY(saved.wait(10000));
-        auto *tag = m_page->findChild<QLabel *>(u"revisionTag"_s);
+        auto *tag = m_page->findChild<QLabel *>(u"editedSinceDeployment"_s);
         QVERIFY(waitForIdle());
-        QCOMPARE(tag->text(), u"r%1 ≠ r%2"_s.arg(revision + 2).arg(revision + 1));
+        QCOMPARE(tag->text(), u"Edited since deployment"_s);
+        QVERIFY(tag->toolTip().startsWith(
+            u"Saved revision %1 is not the deployed revision %2."_s.arg(revision + 2)
+                .arg(revision + 1)));
         shoot(u"deployed"_s);
     }
 

@@ -250,12 +250,13 @@ void tst_Dashboard::countersAreLinks()
     QCOMPARE(asked.count(), 2);
     QCOMPARE(asked.last().at(2).toInt(), 1);
 
-    // The name opens all of them.
+    // The name opens the editor.
+    QSignalSpy opened(m_page.get(), &Page::navigationRequested);
     const QPoint name = centreOf(cell(u"Counted"_s, DashboardModel::Name));
     QTest::mouseClick(viewport, Qt::LeftButton, {}, name);
     QTest::mouseDClick(viewport, Qt::LeftButton, {}, name);
-    QCOMPARE(asked.count(), 3);
-    QVERIFY(asked.last().at(1).value<std::vector<MessageStatus>>().empty());
+    QCOMPARE(asked.count(), 2);
+    QCOMPARE(opened.takeFirst().at(0).value<NavigationTarget>().page, PageId::Channel);
 }
 
 void tst_Dashboard::lifetimeOutlivesADeploy()

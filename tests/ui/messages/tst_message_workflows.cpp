@@ -408,7 +408,7 @@ void tst_MessageWorkflows::showsBadFrames()
     QVERIFY(client.sendRaw("\013MSH|^~\\&|Doe"));
     client.finishSending();
     QVERIFY(client.waitForClose());
-    m_window->registry()->run(u"view.panel.connections"_s);
+    m_window->registry()->run(u"tools.connections"_s);
     auto *panel = m_window->findChild<ConnectionsPanel *>();
     QTableView *view = panel->view();
     const auto link = [view] {

@@ -458,19 +458,18 @@ void tst_Problems::theWindowCounts()
     save(u"Beta"_s, deployScript("toIso(1);"));
     MainWindow window(m_workspace->engine().services());
     window.show();
-    auto *count = window.findChild<QToolButton *>(u"statusProblems"_s);
+    auto *count = window.findChild<QToolButton *>(u"status.problems"_s);
     QVERIFY(waitForIdle());
-    QCOMPARE(count->text(), u"Problems: 1 error, 1 warning"_s);
+    QCOMPARE(count->text(), u"Problems 2"_s);
+    QCOMPARE(count->accessibleDescription(), u"1 error, 1 warning"_s);
     auto *bottom = window.findChild<BottomPanel *>(u"bottom"_s);
-    QVERIFY(bottom->isFolded());
-    QVERIFY(waitForIdle());
-    QCOMPARE(bottom->findChild<CountBadge *>(u"problemErrors"_s)->count(), 1);
+    QVERIFY(bottom->isHidden());
     QTest::mouseClick(count, Qt::LeftButton);
-    QVERIFY(!bottom->isFolded());
+    QVERIFY(!bottom->isHidden());
     auto *tree = window.findChild<QTreeView *>(u"problemsTree"_s);
     QVERIFY(tree->isVisible());
     QTest::keyClick(&window, Qt::Key_1, Qt::AltModifier);
-    QVERIFY(bottom->isFolded());
+    QVERIFY(bottom->isHidden());
 }
 
 MILLRACE_GUI_TEST(tst_Problems)

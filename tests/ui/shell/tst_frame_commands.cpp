@@ -261,6 +261,7 @@ void tst_FrameCommands::locatorFindsChannels()
 
 void tst_FrameCommands::locatorGoesBackOnEscape()
 {
+    m_window->registry()->run(u"view.channelList"_s);
     auto *filter = find<QWidget>("workspaceFilter");
     filter->setFocus();
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);

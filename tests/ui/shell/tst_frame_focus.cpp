@@ -16,7 +16,6 @@
 #include <QPointer>
 #include <QSignalSpy>
 #include <QTabBar>
-#include <QToolBar>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -71,6 +70,7 @@ void tst_FrameFocus::init()
     m_second = addChannel(u"Second"_s);
     m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(1440, 900);
+    m_window->registry()->run(u"view.channelList"_s);
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -107,7 +107,7 @@ ChannelState tst_FrameFocus::state(const ChannelId &id) const
 QString tst_FrameFocus::marked() const
 {
     const QModelIndexList rows = find<QTreeView>("workspaceTree")->selectionModel()->selectedRows();
-    for (const QAction *action : find<QToolBar>("pageRail")->actions()) {
+    for (const auto *action : find<QWidget>("pageRail")->findChildren<QAbstractButton *>()) {
         if (action->isChecked() && rows.isEmpty())
             return action->text();
     }
@@ -173,11 +173,7 @@ void tst_FrameFocus::commandsFollowAPressBesideTheFields()
     QCOMPARE(marked(), u"First"_s);
     QVERIFY(waitForIdle());
     QVERIFY(command("channel.stop")->isEnabled());
-    // The tool bar's buttons take no focus: they mean the page as well.
-    for (QToolButton *button : find<QToolBar>("mainToolBar")->findChildren<QToolButton *>()) {
-        if (button->defaultAction() == command("channel.stop"))
-            QTest::mouseClick(button, Qt::LeftButton);
-    }
+    command("channel.stop")->trigger();
     QVERIFY(waitForIdle());
     QCOMPARE(state(m_first), ChannelState::Stopped);
     QCOMPARE(state(m_second), ChannelState::Started);
@@ -209,16 +205,16 @@ void tst_FrameFocus::commandsReachNoChannelOutOfSight()
     clickRow(u"Second"_s);
     QVERIFY(command("channel.stop")->isEnabled());
     QTest::keyClick(m_window.get(), Qt::Key_Tab, Qt::ControlModifier);
-    QTest::keyClick(m_window.get(), Qt::Key_Tab, Qt::ControlModifier | Qt::ShiftModifier);
+    QTest::mouseClick(find<QWidget>("rail.settings"), Qt::LeftButton);
     QCOMPARE(marked(), u"Settings"_s);
     QVERIFY(!command("channel.stop")->isEnabled());
 }
 
 void tst_FrameFocus::workspaceMarksThePageInFront()
 {
-    QTest::mouseClick(find<QWidget>("rail.alerts"), Qt::LeftButton);
-    QCOMPARE(page()->location().page, PageId::Alerts);
-    QCOMPARE(marked(), u"Alerts"_s);
+    QTest::mouseClick(find<QWidget>("rail.queues"), Qt::LeftButton);
+    QCOMPARE(page()->location().page, PageId::Queues);
+    QCOMPARE(marked(), u"Monitor"_s);
     for (const QString &kind : {u"steps"_s, u"messages"_s, u"channel"_s}) {
         m_window->navigateTo({PageId::CodeTemplates});
         QCOMPARE(marked(), u"Code"_s);

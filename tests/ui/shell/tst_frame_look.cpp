@@ -36,7 +36,6 @@
 #include <QTabBar>
 #include <QTableView>
 #include <QThread>
-#include <QToolBar>
 #include <QTranslator>
 #include <QTreeView>
 
@@ -137,7 +136,8 @@ ChannelId tst_FrameLook::addQueue()
 
 void tst_FrameLook::openPanel(const QString &id)
 {
-    m_window->registry()->run(u"view.panel."_s + id);
+    m_window->registry()->run(id == u"log" || id == u"problems" ? u"view.panel."_s + id
+                                                                : u"tools."_s + id);
 }
 
 void tst_FrameLook::shoot(const QString &name) const
@@ -171,6 +171,7 @@ void tst_FrameLook::columnsFollowTheScale()
     m_window->navigateTo({PageId::Dashboard});
     openPanel(u"log"_s);
     const auto dashboard = [this] {
+        m_window->navigateTo({PageId::Dashboard});
         return m_window->findChild<QTreeView *>(u"dashboardTree"_s)->header();
     };
     const auto log = [this] { return table("logTable")->horizontalHeader(); };
@@ -207,62 +208,63 @@ void tst_FrameLook::restoresTabsAfterRestart()
 {
     open();
     const auto tabs = [this] { return m_window->findChild<QTabBar *>(u"pageTabs"_s); };
+    const ChannelId id = addQueue();
+    m_window->navigateTo({PageId::Channel, id});
+    m_window->navigateTo({PageId::Settings});
     m_window->navigateTo({PageId::Keys});
-    QCOMPARE(tabs()->count(), 2);
-    QCOMPARE(tabs()->currentIndex(), 1);
+    QVERIFY(waitForIdle());
+    QCOMPARE(tabs()->count(), 1);
     const QSize size = tabs()->size();
     QVERIFY(!size.isEmpty());
     m_window.reset();
     open();
-    QCOMPARE(tabs()->count(), 2);
-    QCOMPARE(tabs()->currentIndex(), 1);
+    QCOMPARE(tabs()->count(), 1);
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Keys);
+    QCOMPARE(m_window->pages()->pages().size(), 2); // Other places are opened when they are needed.
     QVERIFY(waitForIdle());
     QCOMPARE(tabs()->size(), size);
     shoot(u"restarted"_s);
-    // The way back to the other page.
     QTest::mouseClick(tabs(), Qt::LeftButton, {}, tabs()->tabRect(0).center());
-    QVERIFY(m_window->pages()->current()->location().page != PageId::Keys);
+    QCOMPARE(m_window->pages()->current()->location().subject, id);
 }
 
 void tst_FrameLook::scaleIsTheFonts()
 {
     open();
-    const int height = m_window->findChild<QToolBar *>(u"mainToolBar"_s)->height();
+    const int height = m_window->findChild<QWidget *>(u"rail.dashboard"_s)->height();
     const double points = m_window->font().pointSizeF();
     m_window.reset();
     QSettings().setValue(u"scale"_s, 200);
     open();
     QCOMPARE(m_window->font().pointSizeF(), points * 2);
-    QCOMPARE(m_window->findChild<QToolBar *>(u"mainToolBar"_s)->height(), height * 2);
+    QCOMPARE(m_window->findChild<QWidget *>(u"rail.dashboard"_s)->height(), height * 2);
 }
 
 void tst_FrameLook::locatorIsReachedAtEveryScale_data()
 {
     QTest::addColumn<QString>("theme");
     QTest::addColumn<int>("scale");
-    QTest::addColumn<bool>("isInToolBar");
     for (const char *theme : {"light", "dark"}) {
-        QTest::addRow("%s-100", theme) << QString::fromLatin1(theme) << 100 << true;
-        QTest::addRow("%s-200", theme) << QString::fromLatin1(theme) << 200 << false;
+        QTest::addRow("%s-100", theme) << QString::fromLatin1(theme) << 100;
+        QTest::addRow("%s-200", theme) << QString::fromLatin1(theme) << 200;
     }
 }
 
-// At double scale on the same screen, the locator does not fit in the toolbar.
 void tst_FrameLook::locatorIsReachedAtEveryScale()
 {
     QFETCH(QString, theme);
     QFETCH(int, scale);
-    QFETCH(bool, isInToolBar);
     QSettings().setValue(u"theme"_s, theme);
     QSettings().setValue(u"scale"_s, scale);
     open();
     m_window->resize(1600, 1000);
-    auto *inToolBar = m_window->findChild<Locator *>(u"locator"_s);
+    auto *locator = m_window->findChild<Locator *>(u"locator"_s);
     QVERIFY(waitForIdle());
-    QCOMPARE(inToolBar->isVisible(), isInToolBar);
+    QVERIFY(locator->isVisible());
+    m_window->registry()->run(u"view.channelList"_s);
     auto *filter = m_window->findChild<QLineEdit *>(u"workspaceFilter"_s);
     filter->setFocus();
-    QVERIFY(inToolBar->textMargins().right() > 0); // its hint was cut by the key
+    QVERIFY(locator->textMargins().right() > 0); // its hint was cut by the key
     const auto focused = [] { return qobject_cast<Locator *>(QApplication::focusWidget()); };
     const auto type = [&focused](const QString &text) {
         QTest::keyClicks(QApplication::focusWidget(), text);
@@ -270,7 +272,7 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     };
     QTest::keyClick(filter, Qt::Key_K, Qt::ControlModifier);
     QVERIFY(focused());
-    QCOMPARE(focused() == inToolBar, isInToolBar);
+    QCOMPARE(focused(), locator);
     QCOMPARE(type(u"da"_s), u"da"_s);
     QVERIFY(m_window->rect().contains(
         QRect(focused()->mapTo(m_window.get(), QPoint()), focused()->size())));
@@ -287,20 +289,17 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QTest::keyClick(used, Qt::Key_Escape);
     QCOMPARE(QApplication::focusWidget(), filter);
     QVERIFY(filter->text().isEmpty());
-    QCOMPARE(used->isVisible(), isInToolBar);
     QVERIFY(!used->list()->isVisible());
     // A command by its name, and it does what it says.
     QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(type(u"shortcuts"_s), u"> shortcuts"_s);
     QTest::keyClick(focused(), Qt::Key_Return);
     QCOMPARE(m_window->pages()->current()->location().page, PageId::Keys);
-    QCOMPARE(used->isVisible(), isInToolBar);
     // Whoever clicks elsewhere has done with it.
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
     QCOMPARE(focused(), used);
     QTest::mouseClick(filter, Qt::LeftButton);
     QCOMPARE(QApplication::focusWidget(), filter);
-    QCOMPARE(used->isVisible(), isInToolBar);
 }
 
 void tst_FrameLook::menusHoldTheirTexts_data()
@@ -371,7 +370,7 @@ void tst_FrameLook::maskCoversTheToolPanes()
 {
     open();
     m_window->navigateTo({PageId::Messages, addQueue()});
-    openPanel(u"maps"_s);
+    openPanel(u"globalMaps"_s);
     Log::info("script", u"born 1970-03-04"_s);
     const auto shows = [this](const char *name, const QString &text) {
         const QAbstractItemModel *model = table(name)->model();
@@ -409,7 +408,7 @@ void tst_FrameLook::queuesMapsAndThreads()
     QCOMPARE(location.subject, id);
     QCOMPARE(pathOf(location).value(1), u"status:Q connector:\"File\""_s);
 
-    openPanel(u"maps"_s);
+    openPanel(u"globalMaps"_s);
     QTableView *maps = table("mapsTable");
     QTRY_COMPARE_WITH_TIMEOUT(maps->model()->rowCount(), 3, pollTimeoutMs);
     QCOMPARE(cell(maps, 0, 1), u"patients"_s);
@@ -590,7 +589,7 @@ void tst_FrameLook::pseudoLocale_data()
                                "search",
                                "settings",
                                "queues",
-                               "maps",
+                               "globalMaps",
                                "log"})
         QTest::newRow(screen) << QString::fromLatin1(screen);
 }
@@ -657,7 +656,7 @@ void tst_FrameLook::screens()
     QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, pollTimeoutMs);
     shoot(u"split-queues"_s + suffix);
     m_window->pages()->panes()->join();
-    openPanel(u"maps"_s);
+    openPanel(u"globalMaps"_s);
     QTRY_COMPARE_WITH_TIMEOUT(table("mapsTable")->model()->rowCount(), 3, pollTimeoutMs);
     table("mapsTable")->setCurrentIndex(table("mapsTable")->model()->index(1, 0));
     auto *locator = m_window->findChild<Locator *>(u"locator"_s);

@@ -43,7 +43,6 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTableView>
-#include <QToolBar>
 #include <QToolButton>
 #include <QTreeView>
 #include <QTreeWidget>
@@ -82,7 +81,7 @@ private Q_SLOTS:
     void deployingSavesFirst();
     void offersNewAddressForQueuedMessages();
     void failedSavePreventsDeploy();
-    void lifecycleFromTheToolBar();
+    void lifecycleFromTheHeader();
     void removeWarnsAboutDataLoss();
     void sendsTheFilesBytes();
     void sendsTextWithCarriageReturns();
@@ -132,6 +131,7 @@ void tst_MainWindow::init()
     m_workspace = std::make_unique<Workspace>();
     m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->resize(1440, 900);
+    m_window->registry()->run(u"view.channelList"_s);
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -690,33 +690,29 @@ void tst_MainWindow::failedSavePreventsDeploy()
     QVERIFY(m_window->pages()->current()->isModified());
 }
 
-void tst_MainWindow::lifecycleFromTheToolBar()
+void tst_MainWindow::lifecycleFromTheHeader()
 {
-    deployed(u"Toolbar"_s);
-    auto *bar = find<QToolBar>("mainToolBar");
-    auto button = [&](const QString &text) -> QToolButton * {
-        for (QToolButton *candidate : bar->findChildren<QToolButton *>()) {
-            if (candidate->defaultAction()
-                && candidate->defaultAction()->text().remove(QLatin1Char('&')) == text)
-                return candidate;
+    m_window->navigateTo({PageId::Channel, deployed(u"Header"_s)});
+    auto *state = find<QToolButton>("channelState");
+    const auto choose = [state](const QString &text) {
+        Q_EMIT state->menu()->aboutToShow();
+        for (QAction *entry : state->menu()->actions()) {
+            if (entry->text().remove(u'&') == text)
+                entry->trigger();
         }
-        return nullptr;
+        return waitForIdle();
     };
-    QVERIFY(waitForIdle());
-    QVERIFY(button(u"Stop"_s)->isEnabled());
-    click(button(u"Stop"_s));
-    QVERIFY(waitForIdle());
-    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Stopped);
-    QVERIFY(button(u"Start"_s)->isEnabled());
-    click(button(u"Start"_s));
-    QVERIFY(waitForIdle());
-    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
+    QVERIFY(choose(u"Stop"_s));
+    QVERIFY(channel(u"Header"_s)->state == ChannelState::Stopped);
+    QCOMPARE(state->text(), u"Stopped"_s);
+    QVERIFY(choose(u"Start"_s));
+    QVERIFY(channel(u"Header"_s)->state == ChannelState::Started);
     m_window->registry()->run(u"channel.undeploy"_s);
     QVERIFY(waitForIdle());
-    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Undeployed);
+    QVERIFY(channel(u"Header"_s)->state == ChannelState::Undeployed);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
     QVERIFY(waitForIdle());
-    QVERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
+    QVERIFY(channel(u"Header"_s)->state == ChannelState::Started);
 }
 
 void tst_MainWindow::removeWarnsAboutDataLoss()
@@ -972,9 +968,9 @@ void tst_MainWindow::errorsLeadToTheirMessages()
 void tst_MainWindow::logIsShown()
 {
     auto *bottom = find<BottomPanel>("bottom");
-    QVERIFY(bottom->isFolded());
+    QVERIFY(bottom->isHidden());
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
-    QVERIFY(!bottom->isFolded());
+    QVERIFY(!bottom->isHidden());
     Log::warning("test", u"A warning for the panel."_s, {{"channel", u"c1"_s}});
     auto *table = find<QTableView>("logTable");
     auto contains = [&](const QString &text) {
@@ -990,7 +986,7 @@ void tst_MainWindow::logIsShown()
     QTest::keyClick(find<QLineEdit>("logFilter"), Qt::Key_Escape);
     QVERIFY(contains(u"A warning for the panel."_s));
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
-    QVERIFY(bottom->isFolded());
+    QVERIFY(bottom->isHidden());
 }
 
 void tst_MainWindow::logFollowsFromItsOpening()
@@ -1009,6 +1005,7 @@ void tst_MainWindow::logFollowsFromItsOpening()
 void tst_MainWindow::panesByKey()
 {
     deployed(u"Panes"_s);
+    QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QCOMPARE(QApplication::focusWidget(), find<QWidget>("dashboardTree"));
     QTest::keyClick(m_window.get(), Qt::Key_F6);
@@ -1023,14 +1020,13 @@ void tst_MainWindow::panesByKey()
 void tst_MainWindow::layoutIsRemembered()
 {
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
-    action(u"Workspace"_s)->trigger();
-    QVERIFY(!find<QWidget>("workspaceTree")->isVisible());
+    action(u"Outline"_s)->trigger();
     m_window->close();
     m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->show();
-    QVERIFY(!find<QWidget>("workspaceTree")->isVisible());
-    QVERIFY(!find<BottomPanel>("bottom")->isFolded());
-    QCOMPARE(find<BottomPanel>("bottom")->current(), 1);
+    QVERIFY(find<QWidget>("workspaceTree")->isVisible() && !action(u"Outline"_s)->isChecked());
+    QVERIFY(!find<BottomPanel>("bottom")->isHidden());
+    QCOMPARE(find<BottomPanel>("bottom")->openPane(), 1);
 }
 
 void tst_MainWindow::everythingHasAName()

@@ -6,18 +6,19 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/channel/channel_outline.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_pane.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/document/channel_edits.h"
 #include "ui/shell/locator.h"
+#include "ui/shell/page_outline.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
 #include <QComboBox>
+#include <QInputDialog>
 #include <QListView>
 #include <QListWidget>
 #include <QMenu>
@@ -30,6 +31,7 @@
 #include <QSpinBox>
 #include <QTabBar>
 #include <QTableView>
+#include <QToolBar>
 #include <QTreeView>
 
 namespace tst_workbench {
@@ -185,9 +187,9 @@ private Q_SLOTS:
     void aChannelHasOneTab()
     {
         ExampleWindow window;
-        const QTabBar *tabs = window.find<QTabBar>("pageTabs");
         QVERIFY(window.open(u"channel"_s));
-        auto *outline = window.find<ChannelOutline>("channelOutline");
+        const QTabBar *tabs = window.find<QTabBar>("pageTabs");
+        auto *outline = window.find<PageOutline>("pageOutline");
         for (QTreeWidgetItemIterator item(outline); *item; ++item) {
             QTest::mouseClick(outline->viewport(), Qt::LeftButton, {},
                               outline->visualItemRect(*item).center());
@@ -195,7 +197,7 @@ private Q_SLOTS:
             const bool isCurrent = outline->currentItem() == *item
                 || (*item)->text(0) == u"Destinations"_s; // It leads to the first one.
             QVERIFY2(isCurrent, qPrintable((*item)->text(0)));
-            QCOMPARE(tabs->count(), 2);
+            QCOMPARE(tabs->count(), 1);
             QCOMPARE(tabs->tabText(tabs->currentIndex()), u"ADT example"_s);
         }
         QCOMPARE(window.page()->location().page, PageId::History);
@@ -209,8 +211,8 @@ private Q_SLOTS:
         QVERIFY(window.run(u"window.closeTab"_s) && window.clickLink(u"Cancel"_s));
         QCOMPARE(window->pages()->pages().size(), pages);
         QVERIFY(window.run(u"window.closeTab"_s) && window.clickLink(u"Discard"_s));
-        QCOMPARE(tabs->count(), 1);
-        QVERIFY(window->documents().all().empty() && !window.find("channelOutline"));
+        QCOMPARE(tabs->count(), 0);
+        QVERIFY(window->documents().all().empty() && !window.find("pageOutline"));
     }
 
     void twoSectionsOfAChannelCanBeSideBySide()
@@ -225,7 +227,107 @@ private Q_SLOTS:
         window.find<QMenu>("outlineMenu")->close();
         QCOMPARE(pathOf(right->current()->location()), QStringList{u"summary"_s});
         QVERIFY(window.run(u"window.split"_s));
-        QCOMPARE(window.find<QTabBar>("pageTabs")->count(), 2);
+        QCOMPARE(window.find<QTabBar>("pageTabs")->count(), 1);
+    }
+
+    void placesHaveNoTabsAndKeepTheirEdits()
+    {
+        ExampleWindow window({1280, 720});
+        QVERIFY(window->findChildren<QToolBar *>().isEmpty() && !window.find("bottom"));
+        QVERIFY(window.click(window.find("rail.settings")));
+        QVERIFY(window.click(window.find("deployAtStart")) && window.page()->isModified());
+        QVERIFY(window.click(window.find("rail.queues")) && window.run(u"tools.events"_s));
+        QVERIFY(!window.find("pageTabs"));
+        QCOMPARE(window.find("rail.settings")->toolTip(), u"Settings (not saved)"_s);
+        QCOMPARE(window.find<PageOutline>("pageOutline")->currentItem()->text(0), u"Events"_s);
+        QVERIFY(window.open(u"channel"_s) && window.run(u"window.closeOthers"_s));
+        QVERIFY(window.click(window.find("rail.queues")));
+        QCOMPARE(window.page()->location().page, PageId::Events); // Where the user left it.
+        QVERIFY(window.click(window.find("rail.settings")) && window.page()->isModified());
+        QVERIFY(window.run(u"file.save"_s) && window.find("rail.settings")->toolTip().isEmpty());
+        // Closing the last tab returns to the page that was shown before it.
+        QVERIFY(window.run(u"window.nextTab"_s) && window.run(u"window.closeTab"_s));
+        QCOMPARE(window.page()->location().page, PageId::Settings);
+    }
+
+    void theNameSwitchesChannels()
+    {
+        ExampleWindow window;
+        const ChannelId other = window.import(
+            fillTemplate(channelTemplates()[1], {u"Night export"_s, freePort(), {}}));
+        QVERIFY(waitForIdle() && window.open(u"channel"_s)
+                && window.click(window.find("channelName")));
+        QTest::keyClicks(window.find("switcherFilter"), u"exp nig"_s);
+        QTest::keyClick(window.find("switcherFilter"), Qt::Key_Return);
+        QVERIFY(waitForIdle() && !window.find("channelSwitcher"));
+        QCOMPARE(window.page()->location().subject, other);
+        QCOMPARE(window.find<QAbstractButton>("channelName")->text(), u"Night export"_s);
+        QVERIFY(window.click(window.find("openChannel"))
+                && window.clickLink(u"Pin the channel list"_s));
+        QVERIFY(window.click(window.find("workspaceUnpin")) && !window.find("workspaceTree"));
+    }
+
+    void messagesTakeTheOutlinesRoomInASmallWindow()
+    {
+        ExampleWindow window({1280, 720});
+        QVERIFY(window.open(u"channel"_s) && window.find("pageOutline")
+                && window.open(u"messages"_s));
+        QVERIFY(!window.find("pageOutline") && !window.find("channelHeader")
+                && window.find("outlineButton"));
+        window->resize(1440, 900);
+        QVERIFY(waitForIdle() && window.find("pageOutline") && window.find("channelHeader"));
+    }
+
+    void channelCommandsAreFoundFromATransformer()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"steps"_s) && window.run(u"channel.moveToGroup"_s));
+        auto *menu = window.find<QMenu>("moveToGroup");
+        menu->actions().last()->trigger(); // New group.
+        menu->close();
+        QVERIFY(waitForIdle());
+        auto *name = window.find<QInputDialog>("groupName");
+        name->setTextValue(u"Wards"_s);
+        name->accept();
+        QVERIFY(waitForIdle());
+        const std::vector<ChannelGroup> groups = window.engine().configuration().channelGroups();
+        QCOMPARE(groups.at(0).name, u"Wards"_s);
+        QCOMPARE(groups.at(0).channels.size(), 1u);
+        QVERIFY(window->registry()->find(u"channel.addDestination"_s)->isEnabled());
+    }
+
+    void showsOneBannerAtATime()
+    {
+        ExampleWindow window;
+        const auto bar = [&window](const QString &name) {
+            return window->findChild<MessageBar *>(name);
+        };
+        const auto shown = [&window] {
+            QStringList names;
+            for (const MessageBar *each : window->findChildren<MessageBar *>()) {
+                if (each->isVisible())
+                    names << each->objectName();
+            }
+            return names.join(u' ');
+        };
+        QVERIFY(window.open(u"channel"_s));
+        bar(u"notice"_s)->show(MessageBar::Kind::Good, u"Imported"_s);
+        bar(u"editorBar"_s)->show(MessageBar::Kind::Error, u"Not saved"_s);
+        QCOMPARE(shown(), u"editorBar"_s);
+        QVERIFY(window.open(u"settings"_s));
+        QCOMPARE(shown(), u"notice"_s);
+        QVERIFY(window.open(u"channel"_s));
+        QCOMPARE(shown(), u"editorBar"_s);
+        bar(u"question"_s)->show(MessageBar::Kind::Warning, u"Quit?"_s);
+        bar(u"notice"_s)->show(MessageBar::Kind::Good, u"Exported"_s);
+        for (const QString &next : {u"question"_s, u"notice"_s, u"editorBar"_s, u"question"_s}) {
+            QCOMPARE(shown(), next);
+            QVERIFY(window.click(window.find("messageBarMore")));
+        }
+        bar(u"question"_s)->dismiss();
+        bar(u"notice"_s)->dismiss();
+        QCOMPARE(shown(), u"editorBar"_s);
+        QVERIFY(!window.find("messageBarMore"));
     }
 
     void showsWhatWouldBeSent()
@@ -246,7 +348,7 @@ private Q_SLOTS:
             fillTemplate(channelTemplates()[1], {u"Queued"_s, freePort(), {}})
                 .replace("<respondAfterProcessing>true", "<respondAfterProcessing>false"));
         QVERIFY(waitForIdle());
-        window.find<QTreeView>("workspaceTree")->selectAll();
+        window.find<QTreeView>("dashboardTree")->selectAll();
         QVERIFY(window.run(u"channel.storage"_s));
         window.find<QComboBox>("bulkStorageMode")->setCurrentText(u"Metadata"_s);
         window.find<QSpinBox>("bulkMetadataDays")->setValue(30);
@@ -263,6 +365,7 @@ private Q_SLOTS:
     void splitViewBorrowsTheSidebar()
     {
         ExampleWindow window;
+        QVERIFY(!window.find("workspaceTree") && window.run(u"view.channelList"_s));
         QVERIFY(window.open(u"channel"_s) && window.run(u"window.split"_s));
         QVERIFY(!window.find("workspaceTree"));
         QVERIFY(window.run(u"window.split"_s) && window.find("workspaceTree"));

@@ -66,7 +66,6 @@ private:
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<ChannelList> m_channels;
     std::unique_ptr<ChannelCommands> m_commands;
-    std::unique_ptr<QMenu> m_newChannels;
     std::unique_ptr<WorkspacePane> m_pane;
 };
 
@@ -79,8 +78,7 @@ void tst_WorkspacePane::init()
     m_commands = std::make_unique<ChannelCommands>(m_workspace->engine().channels(),
                                                    m_workspace->engine().deployment(),
                                                    m_workspace->engine().messages(), *m_channels);
-    m_newChannels = std::make_unique<QMenu>();
-    m_pane = std::make_unique<WorkspacePane>(*m_channels, *m_commands, m_newChannels.get());
+    m_pane = std::make_unique<WorkspacePane>(*m_channels, *m_commands);
     m_pane->resize(260, 500);
     m_pane->show();
     m_pane->activateWindow();

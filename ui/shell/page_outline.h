@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/channel/edited_channel.h"
 #include "ui/channel/outline_rows.h"
 
 #include <QTreeWidget>
@@ -12,17 +11,22 @@ class QMenu;
 
 namespace millrace::ui {
 
-/// Lists the sections of one channel with their problems, and marks the one that is open. A click
-/// or Enter asks to open a section. It is empty while no channel is shown. UI thread only.
-class ChannelOutline : public QTreeWidget
+/// Lists the sections of a channel with their problems, or the pages behind a button of the rail,
+/// and marks the one that is open. A click or Enter asks to open another. UI thread only.
+class PageOutline : public QTreeWidget
 {
     Q_OBJECT
 
 public:
-    explicit ChannelOutline(const EditedChannel::Sources &sources, QWidget *parent = nullptr);
+    explicit PageOutline(const EditedChannel::Sources &sources, QWidget *parent = nullptr);
 
-    /// Shows the channel of `location` and marks its section; see isChannelSection().
+    /// Shows the outline that contains `location`, if there is one, and marks its row.
     void setLocation(const NavigationTarget &location);
+    /// Marks the rows of pages with unsaved edits. A channel is marked in its tab instead.
+    void setModified(const QList<NavigationTarget> &pages);
+    bool isEmpty() const { return m_rows.empty(); }
+    /// Returns a size that is wide enough for the names of all rows but destinations.
+    QSize minimumSizeHint() const override;
     /// Adds the sections to `menu`, for use where the outline is not visible.
     void fillMenu(QMenu *menu);
     /// Returns the item of the section that contains `location`, or null.
@@ -46,6 +50,7 @@ private:
     const EditedChannel::Sources m_sources;
     std::unique_ptr<EditedChannel> m_channel;
     NavigationTarget m_location;
+    QList<NavigationTarget> m_modified;
     std::vector<OutlineRow> m_rows;
     QList<QTreeWidgetItem *> m_items; ///< One for each of m_rows.
 };

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/channel/channel_outline.h"
+#include "ui/shell/page_outline.h"
 
+#include "engine/base/literals.h"
 #include "ui/problems/problem_list.h"
+#include "ui/shell/rail_groups.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/selection_highlight.h"
@@ -9,21 +11,24 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QPainter>
 
 namespace millrace::ui {
 
 namespace {
 
 enum OutlineColumn { SectionColumn, DetailColumn };
+constexpr int startsGroupRole = Qt::UserRole + 100;
 
 void showOutlineRow(QTreeWidgetItem &item, const OutlineRow &row)
 {
     const bool hasProblems = row.errors + row.warnings > 0;
     const QString problems = hasProblems ? ProblemList::countText({row.errors, row.warnings})
                                          : QString();
-    QStringList description{row.text, row.detail, problems};
+    QStringList description{row.text, row.detail, row.longDetail, problems};
     description.removeAll(QString());
     item.setText(SectionColumn, row.text);
+    item.setData(SectionColumn, startsGroupRole, row.startsGroup);
     item.setData(SectionColumn, TextColorTokenRole,
                  int(row.isEnabled ? Token::Text : Token::Text2));
     item.setData(SectionColumn, Qt::AccessibleTextRole, description.join(u", "_s));
@@ -55,7 +60,13 @@ public:
         const int wanted = detail.data().toString().isEmpty()
             ? 0
             : TextDelegate::sizeHint(option, detail).width();
-        const int width = std::min(wanted, option.rect.width() * 3 / 5);
+        const int left = option.rect.width() - TextDelegate::sizeHint(option, index).width();
+        const int width = std::min(wanted, std::max(left, scaled(48, option.font)));
+        if (index.data(startsGroupRole).toBool()) {
+            painter->fillRect(QRect(part.rect.topLeft(), QSize(part.rect.width(), 1)),
+                              Tokens::of(option.palette)[Token::Line]);
+            part.rect.adjust(0, 1, 0, 0);
+        }
         part.rect.adjust(0, 0, -width, 0);
         TextDelegate::paint(painter, part, index);
         if (width == 0)
@@ -67,24 +78,25 @@ public:
 
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        return {TextDelegate::sizeHint(option, index).width(), scaled(24, option.font)};
+        return {TextDelegate::sizeHint(option, index).width(), scaled(26, option.font)};
     }
 };
 
 } // namespace
 
-ChannelOutline::ChannelOutline(const EditedChannel::Sources &sources, QWidget *parent)
+PageOutline::PageOutline(const EditedChannel::Sources &sources, QWidget *parent)
     : QTreeWidget(parent), m_sources(sources)
 {
-    setObjectName(u"channelOutline"_s);
-    setAccessibleName(tr("Channel outline"));
+    setObjectName(u"pageOutline"_s);
+    setAccessibleName(tr("Outline"));
     setColumnCount(2);
     setColumnHidden(DetailColumn, true); // The delegate paints it.
     header()->setSectionResizeMode(SectionColumn, QHeaderView::Stretch);
-    header()->setSectionsClickable(false);
+    setHeaderHidden(true);
+    setRootIsDecorated(false);
     setFrameShape(QFrame::NoFrame);
     setUniformRowHeights(true);
-    setIndentation(scaled(16, this));
+    setIndentation(scaled(14, this));
     setExpandsOnDoubleClick(false);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new OutlineDelegate(this));
@@ -93,37 +105,64 @@ ChannelOutline::ChannelOutline(const EditedChannel::Sources &sources, QWidget *p
             [this](const QTreeWidgetItem *item) { Q_EMIT navigationRequested(targetOf(item)); });
 }
 
-NavigationTarget ChannelOutline::targetOf(const QTreeWidgetItem *item) const
+NavigationTarget PageOutline::targetOf(const QTreeWidgetItem *item) const
 {
     return m_rows[size_t(m_items.indexOf(item))].target;
 }
 
-QTreeWidgetItem *ChannelOutline::itemFor(const NavigationTarget &location) const
+QTreeWidgetItem *PageOutline::itemFor(const NavigationTarget &location) const
 {
     const std::vector<size_t> path = outlinePath(m_rows, location);
     return path.empty() ? nullptr : m_items[qsizetype(path.back())];
 }
 
-void ChannelOutline::setLocation(const NavigationTarget &location)
+void PageOutline::setLocation(const NavigationTarget &location)
 {
     m_location = location;
     if (!isChannelSection(location)) {
         m_channel.reset();
-        rebuild({});
+        refresh();
     } else if (!m_channel || m_channel->id() != location.subject) {
         m_channel = std::make_unique<EditedChannel>(m_sources, location.subject);
-        connect(m_channel.get(), &EditedChannel::changed, this, &ChannelOutline::refresh);
+        connect(m_channel.get(), &EditedChannel::changed, this, &PageOutline::refresh);
         refresh();
     }
     markLocation();
 }
 
-void ChannelOutline::refresh()
+void PageOutline::setModified(const QList<NavigationTarget> &pages)
 {
-    const std::vector<OutlineRow> rows = outlineRows(m_channel->config(), m_channel->problems());
-    setHeaderLabel(m_channel->config().name);
+    if (std::exchange(m_modified, pages) != pages)
+        refresh();
+}
+
+QSize PageOutline::minimumSizeHint() const
+{
+    int width = scaled(150, this);
+    for (const OutlineRow &row : m_rows) {
+        if (row.target.at<ConnectorPlace>() && row.depth > 0)
+            continue;
+        const int detail = row.detail.isEmpty() ? 0 : scaled(28, this);
+        width = std::max(width,
+                         row.depth * indentation() + fontMetrics().horizontalAdvance(row.text)
+                             + scaled(20, this) + detail);
+    }
+    return {width, 0};
+}
+
+void PageOutline::refresh()
+{
+    std::vector<OutlineRow> rows = m_channel ? outlineRows(*m_channel, m_sources.channels)
+                                             : railOutlineRows(m_location);
+    for (OutlineRow &row : rows) {
+        if (!m_channel && m_modified.contains(row.target)) {
+            row.detail = u"●"_s;
+            row.longDetail = tr("not saved");
+        }
+    }
     if (!std::ranges::equal(rows, m_rows, {}, &OutlineRow::target, &OutlineRow::target)) {
         rebuild(rows);
+        updateGeometry();
         markLocation();
     }
     m_rows = rows;
@@ -134,7 +173,7 @@ void ChannelOutline::refresh()
 
 // Destinations start collapsed. Those that are expanded stay so, or rows would move under the
 // mouse.
-void ChannelOutline::rebuild(const std::vector<OutlineRow> &rows)
+void PageOutline::rebuild(const std::vector<OutlineRow> &rows)
 {
     QList<NavigationTarget> expanded;
     for (const QTreeWidgetItem *item : std::as_const(m_items)) {
@@ -155,7 +194,7 @@ void ChannelOutline::rebuild(const std::vector<OutlineRow> &rows)
                                             || expanded.contains(rows[at].target));
 }
 
-void ChannelOutline::markLocation()
+void PageOutline::markLocation()
 {
     QTreeWidgetItem *item = itemFor(m_location);
     if (item == currentItem())
@@ -165,7 +204,7 @@ void ChannelOutline::markLocation()
         item->setExpanded(true);
 }
 
-void ChannelOutline::fillMenu(QMenu *menu)
+void PageOutline::fillMenu(QMenu *menu)
 {
     QMenu *destination = nullptr;
     for (size_t at = 0; at < m_rows.size(); ++at) {
@@ -185,7 +224,7 @@ void ChannelOutline::fillMenu(QMenu *menu)
     }
 }
 
-void ChannelOutline::keyPressEvent(QKeyEvent *event)
+void PageOutline::keyPressEvent(QKeyEvent *event)
 {
     if (currentItem() && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
         Q_EMIT navigationRequested(targetOf(currentItem()));
@@ -193,7 +232,7 @@ void ChannelOutline::keyPressEvent(QKeyEvent *event)
         QTreeWidget::keyPressEvent(event);
 }
 
-void ChannelOutline::contextMenuEvent(QContextMenuEvent *event)
+void PageOutline::contextMenuEvent(QContextMenuEvent *event)
 {
     if (!currentItem())
         return;
@@ -208,4 +247,4 @@ void ChannelOutline::contextMenuEvent(QContextMenuEvent *event)
 
 } // namespace millrace::ui
 
-#include "moc_channel_outline.cpp"
+#include "moc_page_outline.cpp"

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/rail_groups.h"
+
+#include "ui/shell/page_rail.h"
+#include "ui/shell/pages.h"
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+const std::vector<RailGroup> &railGroups()
+{
+    using enum PageId;
+    static const std::vector<RailGroup> groups{
+        {[] { return PageRail::tr("Channels"); }, "channel", {Dashboard}},
+        {[] { return PageRail::tr("Messages"); }, "search", {Messages}},
+        {[] { return PageRail::tr("Code"); },
+         "code",
+         {CodeTemplates, GlobalScripts, History, Files}},
+        {[] { return PageRail::tr("Tests"); }, "flask", {Tests, TestPeer}},
+        {[] { return PageRail::tr("Broker"); }, "stack", {Broker}},
+        {[] { return PageRail::tr("AS4"); }, "globe", {As4}},
+        {[] { return PageRail::tr("Monitor"); },
+         "watch",
+         {Queues, Connections, GlobalMaps, Threads, Timings, Alerts, Events}},
+        {[] { return PageRail::tr("Settings"); },
+         "settings",
+         {Settings, ConfigurationMap, Certificates, Resources, Keys}},
+    };
+    return groups;
+}
+
+const RailGroup *railGroupOf(const NavigationTarget &location)
+{
+    PageId page = location.page;
+    if (isChannelSection(location) || page == PageId::Start)
+        page = PageId::Dashboard;
+    else if (page == PageId::Compare)
+        page = PageId::Messages;
+    const auto found = std::ranges::find_if(railGroups(), [page](const RailGroup &group) {
+        return std::ranges::count(group.pages, page) > 0;
+    });
+    return found == railGroups().end() ? nullptr : &*found;
+}
+
+std::vector<OutlineRow> railOutlineRows(const NavigationTarget &location)
+{
+    const RailGroup *group = railGroupOf(location);
+    if (!group || group->pages.size() == 1)
+        return {};
+    std::vector<OutlineRow> rows;
+    for (const PageId page : group->pages)
+        rows.push_back({std::ranges::find(pageTypes(), page, &PageType::id)->title(), {page}});
+    return rows;
+}
+
+} // namespace millrace::ui
