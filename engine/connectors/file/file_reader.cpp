@@ -234,6 +234,11 @@ ConnectorType FileReader::descriptor()
             problems.push_back({ProblemSeverity::Warning, "errorResponseAction",
                                 u"Delete has no effect if Process Batch is on."_s});
         }
+        if (properties.trimmed("afterProcessingAction", u"NONE"_s) == "NONE"_L1) {
+            problems.push_back({ProblemSeverity::Warning, "afterProcessingAction",
+                                u"each file stays in place and is sent again at every poll. "
+                                "Choose Move or Delete to send it once."_s});
+        }
         return problems;
     };
     type.iconName = u"file"_s;
