@@ -35,6 +35,7 @@ millrace_add_module(millrace_authoring COLD
         patient_fields.cpp
         scripts.cpp
         sent_content.cpp
+        sent_request.cpp
         syntax_spans.cpp
         windows_paths.cpp
 )

@@ -108,6 +108,20 @@ Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
 Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
                                      const OutgoingMessage &message)
 {
+    ASSIGN_OR_RETURN(
+        HttpHeaders headers,
+        outgoingHeaders(context, message, {"headers", "useHeadersVariable", "headersVariable"}));
+    const HttpHeaders parameters = nameValues(
+        context, message, {"parameters", "useParametersVariable", "parametersVariable"});
+    Result<HttpRequest> request = buildHttpRequest(message, std::move(headers), parameters);
+    if (request)
+        request->maxResponseBytes = context.limits().maxFrameBytes;
+    return request;
+}
+
+Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders headers,
+                                     const HttpHeaders &parameters)
+{
     const PropertyTree &properties = *message.properties;
     HttpRequest request;
     request.method = properties.trimmed("method", u"post"_s).toUpper().toLatin1();
@@ -118,7 +132,6 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
     request.connectTimeout = std::chrono::milliseconds(
         std::clamp<qint64>(timeout, 0, 24LL * 3600 * 1000));
     request.idleTimeout = request.connectTimeout;
-    request.maxResponseBytes = context.limits().maxFrameBytes;
     request.redirects = HttpRedirects::Safe;
     request.keepsCookies = true;
     request.authentication = authenticationOf(properties);
@@ -134,12 +147,7 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
     if (charsetName == "DEFAULT_ENCODING")
         charsetName = "UTF-8";
 
-    ASSIGN_OR_RETURN(
-        HttpHeaders headers,
-        outgoingHeaders(context, message, {"headers", "useHeadersVariable", "headersVariable"}));
     request.headers = std::move(headers);
-    const HttpHeaders parameters = nameValues(
-        context, message, {"parameters", "useParametersVariable", "parametersVariable"});
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {

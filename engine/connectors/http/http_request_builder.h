@@ -14,6 +14,10 @@ namespace millrace {
 /// invalid Base64.
 Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
                                      const OutgoingMessage &message);
+/// Like the above, with the headers and query parameters given, and with the default limit for the
+/// size of the response.
+Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders headers,
+                                     const HttpHeaders &parameters);
 
 /// Returns the configured charset, or nothing for NONE, which means ISO-8859-1 for requests and
 /// UTF-8 for responses. Fails with Invalid for an unknown name.

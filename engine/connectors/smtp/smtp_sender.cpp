@@ -304,6 +304,7 @@ ConnectorType SmtpSender::descriptor()
     type.elementClasses.emplace("headers", "linked-hash-map");
     type.iconName = u"send"_s;
     type.summary = smtpAddress;
+    type.summaryLabel = SpecText::tr("SMTP host");
     type.payloadKey = "body";
     type.externalResources = [](const PropertyTree &properties) -> std::vector<ExternalResource> {
         return {{ExternalResource::Kind::Connects, "smtpHost", fixedText(properties, "smtpHost"),
