@@ -78,27 +78,20 @@
         <source>Always</source>
         <translation>Immer</translation>
     </message>
-    <message>
-        <source>Validated</source>
-        <translation>Validiert</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n rules</source>
-        <translation>
-            <numerusform>%n Regel</numerusform>
-            <numerusform>%n Regeln</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n steps</source>
         <translation>
             <numerusform>%n Schritt</numerusform>
             <numerusform>%n Schritte</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
     </message>
 </context>
 <context>
@@ -320,10 +313,6 @@
 <context>
     <name>FormGroups</name>
     <message>
-        <source>Queue and response</source>
-        <translation>Warteschlange und Antwort</translation>
-    </message>
-    <message>
         <source>Processing and response</source>
         <translation>Verarbeitung und Antwort</translation>
     </message>
@@ -370,6 +359,18 @@
     <message>
         <source>Response</source>
         <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Queue options</source>
+        <translation>Warteschlangenoptionen</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
     </message>
 </context>
 <context>
@@ -1047,6 +1048,10 @@
     <message>
         <source>a file path</source>
         <translation>ein Dateipfad</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keins</translation>
     </message>
 </context>
 <context>
@@ -5183,6 +5188,10 @@
         <source>Incrementing counter</source>
         <translation>Jedes Mal eine neue Nummer</translation>
     </message>
+    <message>
+        <source>Configuration map</source>
+        <translation>Konfigurations-Map</translation>
+    </message>
 </context>
 <context>
     <name>TestDisplay</name>
@@ -7569,10 +7578,6 @@
         <translation>Speichern ist möglich, Bereitstellen nicht. %1: %2</translation>
     </message>
     <message>
-        <source>Storage: %1</source>
-        <translation>Speicherung: %1</translation>
-    </message>
-    <message>
         <source>Import connector…</source>
         <translation>Konnektor importieren…</translation>
     </message>
@@ -7623,6 +7628,10 @@
     <message>
         <source>Add destination…</source>
         <translation>Ziel hinzufügen …</translation>
+    </message>
+    <message>
+        <source>Help and variables</source>
+        <translation>Hilfe und Variablen</translation>
     </message>
 </context>
 <context>
@@ -8587,17 +8596,6 @@
         <translation>Konnektortyp in %1 ändern</translation>
     </message>
     <message>
-        <source>1 field needs attention</source>
-        <translation>1 Feld ist zu prüfen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n fields need attention</source>
-        <translation>
-            <numerusform>%n Feld ist zu prüfen</numerusform>
-            <numerusform>%n Felder sind zu prüfen</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 · %2: %3</source>
         <translation>%1 · %2: %3</translation>
     </message>
@@ -8606,20 +8604,16 @@
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>More commands</source>
-        <translation>Weitere Befehle</translation>
-    </message>
-    <message>
         <source>Open in the editor</source>
         <translation>Im Editor öffnen</translation>
     </message>
     <message>
-        <source>Help and variables</source>
-        <translation>Hilfe und Variablen</translation>
-    </message>
-    <message>
         <source>The message format. It determines how scripts see messages and how batches are split. Its properties are in the Summary.</source>
         <translation>Das Nachrichtenformat. Es bestimmt, wie Skripte Nachrichten sehen und wie Stapel aufgeteilt werden. Seine Eigenschaften stehen in der Übersicht.</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
     </message>
 </context>
 <context>
@@ -9349,6 +9343,14 @@
         <source>Destinations</source>
         <translation>Ziele</translation>
     </message>
+    <message>
+        <source>+ Add</source>
+        <translation>+ Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add destination</source>
+        <translation>Ziel hinzufügen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DestinationTableModel</name>
@@ -9385,10 +9387,6 @@
         <translation>Transformer</translation>
     </message>
     <message>
-        <source>Response</source>
-        <translation>Antwort</translation>
-    </message>
-    <message>
         <source>Chain %1</source>
         <translation>Kette %1</translation>
     </message>
@@ -9403,10 +9401,6 @@
     <message>
         <source>off</source>
         <translation>aus</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Öffnen</translation>
     </message>
     <message>
         <source>Rename destination</source>
@@ -9429,12 +9423,12 @@
         <translation>Kette beginnen</translation>
     </message>
     <message>
-        <source>A checked destination waits for the previous one</source>
-        <translation>Ein Ziel mit Haken wartet auf das vorige</translation>
-    </message>
-    <message>
         <source>Chain</source>
         <translation>Kette</translation>
+    </message>
+    <message>
+        <source>Chains run in parallel. A checked destination waits for the previous one.</source>
+        <translation>Ketten laufen parallel. Ein angehaktes Ziel wartet auf das vorherige.</translation>
     </message>
 </context>
 <context>
@@ -9642,10 +9636,6 @@
         <translation>Nach unten</translation>
     </message>
     <message>
-        <source>Chains run in parallel. Destinations within a chain run in order.</source>
-        <translation>Ketten laufen nebeneinander. In einer Kette wartet jedes Ziel auf das vorige.</translation>
-    </message>
-    <message>
         <source>Destination</source>
         <translation>Ziel</translation>
     </message>
@@ -9672,6 +9662,22 @@
     <message>
         <source>Move destination down</source>
         <translation>Ziel nach unten</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Aktivieren</translation>
+    </message>
+    <message>
+        <source>Enable destination</source>
+        <translation>Ziel aktivieren</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Deaktivieren</translation>
+    </message>
+    <message>
+        <source>Disable destination</source>
+        <translation>Ziel deaktivieren</translation>
     </message>
 </context>
 <context>
@@ -13395,10 +13401,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>More</source>
         <translation>Mehr</translation>
     </message>
-    <message>
-        <source>More: %1</source>
-        <translation>Mehr: %1</translation>
-    </message>
 </context>
 <context>
     <name>millrace::ui::OutboundTab</name>
@@ -16359,8 +16361,36 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Was gesendet würde</translation>
     </message>
     <message>
-        <source>for %1</source>
-        <translation>für %1</translation>
+        <source>Binary content, %1.</source>
+        <translation>Binärer Inhalt, %1.</translation>
+    </message>
+    <message>
+        <source>First %1 of %2 shown</source>
+        <translation>Erste %1 von %2 angezeigt</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>for the first message of this sample</source>
+        <translation>für die erste Nachricht dieses Beispiels</translation>
+    </message>
+    <message>
+        <source>for this sample</source>
+        <translation>für dieses Beispiel</translation>
+    </message>
+    <message>
+        <source>The script of this destination decides what is sent.</source>
+        <translation>Das Skript dieses Ziels bestimmt, was gesendet wird.</translation>
+    </message>
+    <message>
+        <source>The content is empty.</source>
+        <translation>Der Inhalt ist leer.</translation>
     </message>
 </context>
 <context>
@@ -17632,14 +17662,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Disabled</translation>
     </message>
     <message>
-        <source>%1. Keeps %2.</source>
-        <translation>%1. Speichert %2.</translation>
-    </message>
-    <message>
-        <source>Not stored: %1.</source>
-        <translation>Nicht: %1.</translation>
-    </message>
-    <message>
         <source>removed</source>
         <translation>entfernt</translation>
     </message>
@@ -17686,6 +17708,62 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>all</source>
         <translation>alles</translation>
+    </message>
+    <message>
+        <source>you can queue, recover after a crash and reprocess failed messages</source>
+        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz und das erneute Verarbeiten fehlgeschlagener Nachrichten möglich sind</translation>
+    </message>
+    <message>
+        <source>you can queue, recover after a crash and reprocess</source>
+        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz und das erneute Verarbeiten möglich sind</translation>
+    </message>
+    <message>
+        <source>every stage of each message</source>
+        <translation>jede Nachricht in allen Stufen</translation>
+    </message>
+    <message>
+        <source>you can queue, recover after a crash, reprocess and see what each transformer did</source>
+        <translation>Warteschlangen, die Wiederherstellung nach einem Absturz, das erneute Verarbeiten und das Prüfen jedes Transformers möglich sind</translation>
+    </message>
+    <message>
+        <source>each message as it was received, sent and answered</source>
+        <translation>jede Nachricht wie empfangen, gesendet und beantwortet</translation>
+    </message>
+    <message>
+        <source>each message only as it was received</source>
+        <translation>jede Nachricht nur wie empfangen</translation>
+    </message>
+    <message>
+        <source>you can reprocess failed messages and queue at the source, but not queue at a destination or recover after a crash</source>
+        <translation>das erneute Verarbeiten fehlgeschlagener Nachrichten und eine Warteschlange an der Quelle möglich sind, aber keine an einem Ziel und keine Wiederherstellung nach einem Absturz</translation>
+    </message>
+    <message>
+        <source>you can reprocess and queue at the source, but not queue at a destination or recover after a crash</source>
+        <translation>das erneute Verarbeiten und eine Warteschlange an der Quelle möglich sind, aber keine an einem Ziel und keine Wiederherstellung nach einem Absturz</translation>
+    </message>
+    <message>
+        <source>Keeps the status, errors and metadata of each message but not its content, so you can look it up, but not queue, recover or reprocess it.</source>
+        <translation>Speichert Status, Fehler und Metadaten jeder Nachricht, aber nicht ihren Inhalt, sodass Sie sie nachschlagen, aber nicht einreihen, wiederherstellen oder erneut verarbeiten können.</translation>
+    </message>
+    <message>
+        <source>Keeps only statistics, so you can count messages, but not look them up, queue, recover or reprocess them.</source>
+        <translation>Speichert nur Statistiken, sodass Sie Nachrichten zählen, aber nicht nachschlagen, einreihen, wiederherstellen oder erneut verarbeiten können.</translation>
+    </message>
+    <message>
+        <source>%1 (encrypted)</source>
+        <translation>%1 (verschlüsselt)</translation>
+    </message>
+    <message>
+        <source>Keeps %1 until it is completed, so %2.</source>
+        <translation>Speichert %1, bis sie abgeschlossen ist, sodass %2.</translation>
+    </message>
+    <message>
+        <source>Keeps %1 unless it is filtered, so %2.</source>
+        <translation>Speichert %1, sofern sie nicht gefiltert wird, sodass %2.</translation>
+    </message>
+    <message>
+        <source>Keeps %1, so %2.</source>
+        <translation>Speichert %1, sodass %2.</translation>
     </message>
 </context>
 <context>

@@ -4,13 +4,6 @@
 <context>
     <name>ConnectorText</name>
     <message numerus="yes">
-        <source>%n rules</source>
-        <translation>
-            <numerusform>%n rule</numerusform>
-            <numerusform>%n rules</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n steps</source>
         <translation>
             <numerusform>%n step</numerusform>
@@ -97,16 +90,6 @@
         <translation>
             <numerusform>%n channel already exists in this workspace.</numerusform>
             <numerusform>%n channels already exist in this workspace.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::ConnectorPane</name>
-    <message numerus="yes">
-        <source>%n fields need attention</source>
-        <translation>
-            <numerusform>%n field needs attention</numerusform>
-            <numerusform>%n fields need attention</numerusform>
         </translation>
     </message>
 </context>

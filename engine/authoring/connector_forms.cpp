@@ -23,13 +23,44 @@ bool queueSettingApplies(const QByteArray &key, const PropertyTree &properties)
     return true;
 }
 
-// These would push a destination's content out of sight. The form states their values instead.
-bool isFolded(const PropertySpec &spec)
+// Returns whether `spec` decides if a setting with a field of its own is shown.
+bool revealsField(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+{
+    return std::ranges::any_of(specs, [&spec](const PropertySpec &other) {
+        return other.shownWhenKey == spec.key && other.rank == PropertyRank::Usual
+            && (other.kind == PropertyKind::Text || other.kind == PropertyKind::Password);
+    });
+}
+
+// A destination's form shares its page with the table and the preview. To keep the address and the
+// content in sight, it states the values of switches and timeouts instead of showing their fields.
+bool isFolded(const PropertySpec &spec, const ConnectorTypeInfo &type)
 {
     const QByteArray parent = "destinationConnectorProperties/";
-    if (spec.key.startsWith(parent))
-        return spec.key != parent + "queueEnabled" && spec.key != parent + "sendFirst";
-    return spec.kind == PropertyKind::NameValues;
+    if (spec.key.startsWith(parent)) {
+        const QByteArray name = spec.key.mid(parent.size());
+        return name != "queueEnabled" && name != "sendFirst" && name != "retryIntervalMillis";
+    }
+    if (type.mode == ConnectorMode::Source || spec.group == PropertyGroup::Authentication
+        || spec.group == PropertyGroup::Tls)
+        return false;
+    return spec.kind == PropertyKind::Duration || spec.kind == PropertyKind::Encoding
+        || (spec.kind == PropertyKind::Flag && !revealsField(spec, type.properties));
+}
+
+PropertyGroup groupOf(const PropertySpec &spec, ConnectorMode mode)
+{
+    if (spec.group != PropertyGroup::Automatic)
+        return spec.group;
+    static const QByteArrayList login{"anonymous", "passwordAuth", "keyAuth", "keyFile",
+                                      "useDefaultCredentialProviderChain"};
+    const QByteArray name = spec.key.mid(spec.key.lastIndexOf('/') + 1);
+    if (targetOf(spec) == TemplateTarget::UserName || login.contains(name)
+        || (spec.kind == PropertyKind::Password && !spec.protectsOutput))
+        return PropertyGroup::Authentication;
+    if (mode == ConnectorMode::Destination && name.toLower().contains("response"))
+        return PropertyGroup::Response;
+    return name == "updateMode" ? PropertyGroup::Content : PropertyGroup::Automatic;
 }
 
 } // namespace
@@ -38,7 +69,8 @@ std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const Propert
 {
     std::vector<PropertySpec> specs = editableSpecs(type, properties);
     for (PropertySpec &spec : specs) {
-        if (isFolded(spec))
+        spec.group = groupOf(spec, type.mode);
+        if (isFolded(spec, type))
             spec.rank = PropertyRank::Rare;
         if (spec.kind != PropertyKind::Script || spec.scriptWhenKey.isEmpty())
             continue;

@@ -10,7 +10,8 @@
 
 namespace millrace::authoring {
 
-/// Returns editableSpecs(), with the labels that fit `properties`.
+/// Returns editableSpecs(), with the labels that fit `properties`, and the ranks and groups that
+/// arrange the form.
 std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const PropertyTree &properties);
 
 /// Returns false if other settings keep the setting `key` from having an effect; see isInUse().

@@ -138,7 +138,7 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
 {
     QVERIFY(m_person->openSection({u"Destinations"_s}));
     m_person->keepScreen("build-7-no-destinations");
-    QVERIFY(m_person->chooseFromMenu("addFirstDestination", {u"File Writer"_s}));
+    QVERIFY(m_person->chooseFromMenu("addDestination", {u"File Writer"_s}));
     QVERIFY(m_person->write("field.properties/host", m_folder));
     QVERIFY(m_person->write("field.properties/outputPattern", u"${message.messageId}.hl7"_s));
     QVERIFY(m_person->chooseFromMenu("addDestination", {u"TCP Sender"_s}));

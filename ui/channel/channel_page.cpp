@@ -79,6 +79,10 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageServi
     layout->addWidget(m_views, 1);
     addDestinationCommands();
     addFileCommands();
+    m_showHelp = new QAction(tr("Help and variables"), this);
+    m_showHelp->setObjectName(u"page.fieldHelp"_s);
+    m_showHelp->setCheckable(true);
+    addAction(m_showHelp);
     connectParts();
     showView(viewOf(place).value_or(View::Destinations));
     syncWithDocument();
@@ -143,7 +147,6 @@ QWidget *ChannelPage::makeView(View name)
 QWidget *ChannelPage::makeSummary()
 {
     m_summary = new SummaryView(*m_document, m_messageService, m_configurationService, m_channels);
-    connect(m_summary->storage(), &StorageView::sentenceChanged, this, &Page::statusTextChanged);
     connect(
         m_summary->storage(), &StorageView::settingRequested, this,
         [this](const ConnectorPlace &place) { goTo({PageId::Channel, m_document->id(), place}); });
@@ -153,19 +156,15 @@ QWidget *ChannelPage::makeSummary()
 QWidget *ChannelPage::makeSource()
 {
     m_source = new ConnectorPane(*m_document, m_types, m_channels);
-    m_source->setPathMappings(m_pathMappings);
+    connectPane(m_source);
     m_source->setConnector(sourceMetaDataId);
-    m_source->addMenuActions({m_importConnector, m_exportConnector});
-    connect(m_source, &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
-    connectTextPage(m_source);
     return m_source;
 }
 
 QWidget *ChannelPage::makeDestinations()
 {
     m_destinations = new DestinationsView(*m_document, m_channels);
-    m_destinations->pane()->setPathMappings(m_pathMappings);
-    m_destinations->pane()->addMenuActions({m_importConnector, m_exportConnector});
+    connectPane(m_destinations->pane());
     m_destinations->table()->addActions({m_importConnector, m_exportConnector});
     if (m_previews)
         m_destinations->enablePreview(*m_previews);
@@ -174,10 +173,8 @@ QWidget *ChannelPage::makeDestinations()
         Q_EMIT statusTextChanged();
     });
     connect(m_destinations, &DestinationsView::stepsRequested, this, &ChannelPage::openSteps);
-    connect(m_destinations->pane(), &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
     for (QAction *command : m_destinations->commands())
         connect(command, &QAction::changed, this, &ChannelPage::enableDestinationCommands);
-    connectTextPage(m_destinations->pane());
     return m_destinations;
 }
 
@@ -203,8 +200,13 @@ void ChannelPage::enablePreview(Previews &previews)
         m_destinations->enablePreview(previews);
 }
 
-void ChannelPage::connectTextPage(ConnectorPane *pane)
+void ChannelPage::connectPane(ConnectorPane *pane)
 {
+    pane->setPathMappings(m_pathMappings);
+    pane->addActions({m_showHelp, m_importConnector, m_exportConnector});
+    pane->setHelpShown(m_showHelp->isChecked());
+    connect(m_showHelp, &QAction::toggled, pane, &ConnectorPane::setHelpShown);
+    connect(pane, &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
     connect(pane, &ConnectorPane::textPageRequested, this, [this, pane](const QByteArray &key) {
         Q_EMIT navigationRequested(
             {PageId::ConnectorText, m_document->id(), ConnectorPlace{pane->connector(), key}});
@@ -324,12 +326,14 @@ void ChannelPage::importConnector(const QString &fileName)
 void ChannelPage::enableDestinationCommands()
 {
     const std::vector<DestinationCommand> commands = destinationCommands();
-    const int rows = int(m_document->channel().destinations.size());
+    const ChannelConfig &channel = m_document->channel();
+    std::vector<MetaDataId> first;
+    if (!channel.destinations.empty())
+        first.push_back(channel.destinations.front().metaDataId);
     for (qsizetype at = 0; at < m_destinationCommands.size(); ++at) {
         // A table that has not been shown yet starts on its first row.
-        const bool isPossible = m_destinations
-            ? m_destinations->commands()[at]->isEnabled()
-            : commands[size_t(at)].isPossible(rows > 0 ? 0 : -1, rows);
+        const bool isPossible = m_destinations ? m_destinations->commands()[at]->isEnabled()
+                                               : commands[size_t(at)].isPossible(channel, first);
         m_destinationCommands[at]->setEnabled(isPossible);
     }
 }
@@ -449,8 +453,6 @@ QString ChannelPage::statusText() const
 {
     if (m_view == View::Scripts)
         return m_scripts->statusText();
-    if (m_view == View::Summary)
-        return tr("Storage: %1").arg(m_summary->storage()->sentence());
     return m_view == View::Source      ? m_source->statusText()
         : m_view == View::Destinations ? m_destinations->pane()->statusText()
                                        : QString();

@@ -69,7 +69,7 @@ private:
     QWidget *makeDestinations();
     QWidget *makeScripts();
     void openSteps(MetaDataId connector, StepPart part);
-    void connectTextPage(ConnectorPane *pane);
+    void connectPane(ConnectorPane *pane);
     void addDestinationCommands();
     void addFileCommands();
     const ConnectorConfig *shownConnector() const; ///< Null if the view shows none.
@@ -98,6 +98,7 @@ private:
     ChannelScriptsView *m_scripts = nullptr;
     Previews *m_previews = nullptr;
     QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
+    QAction *m_showHelp = nullptr;
     QAction *m_importConnector = nullptr;
     QAction *m_exportConnector = nullptr;
 };

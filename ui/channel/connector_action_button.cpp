@@ -11,8 +11,8 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/link_button.h"
 
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
@@ -21,19 +21,20 @@ ConnectorActionButton::ConnectorActionButton(ChannelDocument &document, MetaData
                                              const ConnectorTypeInfo &type,
                                              ConnectorActionInfo action, Run run, QWidget *parent)
     : QWidget(parent), m_document(document), m_connector(connector), m_type(type),
-      m_action(std::move(action)), m_run(std::move(run)), m_button(new QPushButton(this)),
+      m_action(std::move(action)), m_run(std::move(run)),
+      m_button(new LinkButton(specText(m_action.label), this)),
       m_message(new ColorLabel(Token::Good, this)), m_error(new ErrorLine(this))
 {
     m_button->setObjectName(u"action."_s + QString::fromUtf8(m_action.id));
     m_button->setToolTip(specText(m_action.help));
     m_message->setWordWrap(true);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, scaled(4, this), 0, 0);
+    layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(4, this));
     layout->addWidget(m_button, 0, Qt::AlignLeft);
     layout->addWidget(m_message);
     layout->addWidget(m_error);
-    connect(m_button, &QPushButton::clicked, this, [this] {
+    connect(m_button, &QAbstractButton::clicked, this, [this] {
         if (m_running)
             return reset();
         m_document.flush();

@@ -11,7 +11,7 @@
 #include <functional>
 
 class QDialog;
-class QPushButton;
+class QAbstractButton;
 
 namespace millrace::ui {
 
@@ -54,7 +54,7 @@ private:
     std::optional<QFuture<Result<ActionOutcome>>> m_running;
     int m_round = 0; ///< Identifies the latest run, so that stale results are dropped.
     QPointer<QDialog> m_dialog;
-    QPushButton *m_button;
+    QAbstractButton *m_button;
     ColorLabel *m_message;
     ErrorLine *m_error;
 };

@@ -21,18 +21,13 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/caret.h"
-#include "ui/widgets/compact_row.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QMenu>
-#include <QPainter>
 #include <QScrollArea>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -40,9 +35,6 @@
 namespace millrace::ui {
 
 namespace {
-
-constexpr double paneHeaderHeight = 36;
-constexpr double helpFrom = 1100; // Below this width, the form needs the room for two columns.
 
 const QByteArray propertiesPrefix = "properties/";
 const QByteArray listenerPortKey = "listenerConnectorProperties/port";
@@ -59,62 +51,44 @@ PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
     return spec;
 }
 
+// Ends the left column with `incoming`. It takes over a group such as "Content: Encoding", which
+// does not need a heading of its own.
+void addIncomingGroup(std::vector<FormGroup> &groups, FormGroup incoming)
+{
+    auto end = std::ranges::find(groups, FormColumn::Right, &FormGroup::column);
+    if (end != groups.begin() && end[-1].title != connectionTitle()
+        && std::ranges::none_of(end[-1].specs, isEditorKind, &PropertySpec::kind)) {
+        std::ranges::move(end[-1].specs, std::inserter(incoming.specs, incoming.specs.begin() + 1));
+        end = groups.erase(end - 1);
+    }
+    groups.insert(end, std::move(incoming));
+}
+
 } // namespace
 
 ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTypeInfo> types,
                              const ChannelList &channels, QWidget *parent)
     : QWidget(parent), m_document(document), m_channels(channels), m_types(std::move(types)),
-      m_dataTypes(authoring::dataTypes()), m_title(new ElidedLabel(this)),
-      m_type(new QComboBox(this)), m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
-      m_form(new PropertyForm(document, channels)), m_unknown(new QLabel),
-      m_help(new FieldHelp(this)),
-      m_showHelp(new QAction(icon(u"info"_s), tr("Help and variables"), this))
+      m_dataTypes(authoring::dataTypes()), m_type(new QComboBox), m_scroll(new QScrollArea(this)),
+      m_form(new PropertyForm(document, channels)), m_unknown(new QLabel(this)),
+      m_help(new FieldHelp(this))
 {
-    m_title->setFont(semibold(font()));
-    m_title->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    setContextMenuPolicy(Qt::ActionsContextMenu);
     m_type->setObjectName(u"connectorType"_s);
     m_type->setAccessibleName(tr("Connector type"));
     m_type->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_problems->setObjectName(u"connectorProblems"_s);
-    m_problems->setWordWrap(false);
-    auto *headerRow = new CompactRow(this);
-    auto *header = new QHBoxLayout(headerRow);
-    header->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this),
-                               scaled(4, this));
-    header->setSpacing(scaled(8, this));
-    header->addWidget(m_title);
-    header->addWidget(m_type);
-    header->addWidget(m_problems);
-    header->addStretch();
-    m_showHelp->setCheckable(true);
-    connect(m_showHelp, &QAction::toggled, m_help, &QWidget::setVisible);
-    connect(m_showHelp, &QAction::triggered, this, [this] { m_isHelpChosen = true; });
+    m_type->installEventFilter(this);
     m_help->hide();
-    auto *help = new QToolButton(this);
-    help->setObjectName(u"connectorHelp"_s);
-    help->setDefaultAction(m_showHelp);
-    help->setAccessibleName(m_showHelp->text());
-    help->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    help->setFocusPolicy(Qt::TabFocus);
-    header->addWidget(help);
-    headerRow->addCompactable(help);
-    m_more = new QToolButton(this);
-    m_more->setObjectName(u"connectorMore"_s);
-    m_more->setIcon(icon(u"more"_s));
-    m_more->setAccessibleName(tr("More commands"));
-    m_more->setToolTip(m_more->accessibleName());
-    m_more->setPopupMode(QToolButton::InstantPopup);
-    m_more->setMenu(new QMenu(m_more));
-    header->addWidget(m_more);
-
-    m_form->setTabPredecessor(m_type);
+    m_form->setLead(connectionTitle(), tr("Type"), m_type);
+    m_form->fillHeight();
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setBackgroundRole(QPalette::Base);
     m_scroll->viewport()->setAutoFillBackground(true);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidget(m_form);
-    m_unknown->setParent(m_scroll);
     m_unknown->setWordWrap(true);
     m_unknown->setTextFormat(Qt::PlainText);
     m_unknown->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), 0);
@@ -123,13 +97,12 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
     body->setSpacing(0);
     m_rawSettings = new RawSettingsView(this);
     m_rawSettings->hide();
-    body->addWidget(m_rawSettings, 1);
     body->addWidget(m_scroll, 1);
+    body->addWidget(m_rawSettings, 1);
     body->addWidget(m_help);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(headerRow);
     layout->addWidget(m_unknown);
     m_settingError = new ErrorLine(this);
     m_settingError->setContentsMargins(0, scaled(8, this), 0, 0);
@@ -142,6 +115,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
 
     connect(m_type, &QComboBox::activated, this, &ConnectorPane::changeType);
     connect(m_form, &PropertyForm::fieldEntered, this, [this](const PropertySpec &spec) {
+        updateVariables(); // The configuration map may have changed.
         m_currentKey = spec.key.startsWith(propertiesPrefix) ? spec.key.mid(propertiesPrefix.size())
                                                              : spec.key;
         m_help->setField(spec);
@@ -189,7 +163,7 @@ void ConnectorPane::syncWithDocument()
     if (m_id < 0)
         return;
     if (shape() == m_shape) {
-        updateHeader();
+        updateVariables();
         return;
     }
     // Rebuild later, because the field that caused the change may still be emitting its signal.
@@ -200,7 +174,8 @@ void ConnectorPane::syncWithDocument()
             [this] {
                 m_isRebuilding = false;
                 const QByteArray key = m_currentKey;
-                const bool hadFocus = m_form->isAncestorOf(focusWidget());
+                const bool hadFocus = m_form->isAncestorOf(focusWidget())
+                    && focusWidget() != m_type;
                 rebuild();
                 if (hadFocus && !goTo(key))
                     focusForm();
@@ -232,17 +207,16 @@ void ConnectorPane::rebuild()
     m_unknown->setVisible(!isKnown);
     m_rawSettings->setProperties(m_shape.rawSettings);
     m_rawSettings->setVisible(!isKnown);
-    m_scroll->setVisible(isKnown || connector->isSource());
 
     m_specs = isKnown ? authoring::formSpecs(*type, connector->properties)
                       : std::vector<PropertySpec>();
-    std::vector<FormGroup> groups = formGroups(m_specs);
+    std::vector<FormGroup> groups = connectorGroups(m_specs);
     for (FormGroup &group : groups) {
         for (PropertySpec &spec : group.specs)
             spec = prefixed(std::move(spec), propertiesPrefix);
     }
     if (connector->isSource())
-        groups.push_back(incomingGroup(*connector, m_dataTypes));
+        addIncomingGroup(groups, incomingGroup(*connector, m_dataTypes));
     m_form->setAfterEdit([this, type](PropertyTree &document, const PropertySpec &spec) {
         PropertyTree *properties = connectorElement(document, m_id)->child("properties");
         if (type && properties && spec.key.startsWith(propertiesPrefix)) {
@@ -271,16 +245,39 @@ void ConnectorPane::rebuild()
     if (!groups.empty() && !groups.front().specs.empty())
         m_help->setField(groups.front().specs.front());
     m_scroll->ensureVisible(0, 0);
-    updateHeader();
+    updateVariables();
+    offerVariables();
+    Q_EMIT rebuilt();
 }
 
 void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
 {
     const auto run = [this](const ActionCall &call) { return m_document.runConnectorAction(call); };
+    // An action whose setting is folded away goes below the address, so that it stays in sight.
+    const auto address = std::ranges::find_if(m_specs, [this](const PropertySpec &spec) {
+        using enum TemplateTarget;
+        const TemplateTarget target = targetOf(spec);
+        return (target == Url || target == Host || target == Folder || target == RemoteFolder)
+            && spec.shownWhenKey.isEmpty() && m_form->isUnfolded(propertiesPrefix + spec.key);
+    });
+    std::map<QByteArray, QHBoxLayout *> lines;
     for (const ConnectorActionInfo &action : type.actions) {
-        m_form->addBelow(propertiesPrefix + action.afterKey,
-                         new ConnectorActionButton(m_document, m_id, type, action, run, m_form));
+        const bool staysAtSetting = m_form->isUnfolded(propertiesPrefix + action.afterKey)
+            || address == m_specs.end();
+        const QByteArray key = propertiesPrefix + (staysAtSetting ? action.afterKey : address->key);
+        QHBoxLayout *&line = lines[key];
+        if (!line) {
+            line = new QHBoxLayout(new QWidget(m_form));
+            line->setContentsMargins(0, 0, 0, 0);
+        } else {
+            line->setStretch(line->count() - 1, 0);
+        }
+        line->addWidget(
+            new ConnectorActionButton(m_document, m_id, type, action, run, line->parentWidget()), 1,
+            Qt::AlignTop);
     }
+    for (const auto &[key, line] : lines)
+        m_form->addBelow(key, line->parentWidget());
 }
 
 void ConnectorPane::addTextPageLinks()
@@ -293,7 +290,7 @@ void ConnectorPane::addTextPageLinks()
         link->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
         connect(link, &LinkButton::clicked, this,
                 [this, key = spec.key] { Q_EMIT textPageRequested(key); });
-        m_form->addBelow(propertiesPrefix + spec.key, link);
+        m_form->addLink(propertiesPrefix + spec.key, link);
     }
 }
 
@@ -301,6 +298,7 @@ void ConnectorPane::setPathMappings(const PathMappings &mappings)
 {
     m_pathMappings = mappings;
     addMappedPaths();
+    updateVariables();
 }
 
 void ConnectorPane::addMappedPaths()
@@ -404,33 +402,46 @@ void ConnectorPane::markFields()
     m_form->setWarnings(warnings);
 }
 
-void ConnectorPane::updateHeader()
-{
-    const ConnectorConfig *connector = config();
-    if (!connector)
-        return;
-    m_title->setText(connectorLabel(m_id, connector->isSource() ? QString() : connector->name));
-    m_title->setMinimumWidth(std::min(m_title->sizeHint().width(), scaled(80, this)));
-    const int problems = int(propertyProblems(m_specs, connector->properties).size());
-    m_problems->setText(problems == 1 ? tr("1 field needs attention")
-                                      : tr("%n fields need attention", nullptr, problems));
-    m_problems->setVisible(problems > 0);
-    updateVariables();
-}
-
 // Rescans only when scripts or steps have changed.
 void ConnectorPane::updateVariables()
 {
     VariableSources texts = variableSources(m_document.channel());
+    if (m_pathMappings) {
+        for (const ConfigurationEntry &entry : m_pathMappings->configuration().configurationMap())
+            texts.configurationKeys << entry.key;
+    }
     if (texts == m_variableSources)
         return;
     m_variableSources = texts;
     runInlineOrAsync(
         this, texts.bytes(), [texts] { return templateVariables(texts); },
         [this, round = ++m_variablesRound](const std::vector<TemplateVariable> &variables) {
-            if (round == m_variablesRound)
-                m_help->setVariables(variables);
+            if (round != m_variablesRound)
+                return;
+            m_variables = variables;
+            m_help->setVariables(variables);
+            offerVariables();
         });
+}
+
+// The settings of a source, and those that are read at the start, have no message.
+void ConnectorPane::offerVariables()
+{
+    const ConnectorConfig *connector = config();
+    const ConnectorTypeInfo *type = connector
+        ? findConnectorType(m_types, connector->transportName, connector->mode)
+        : nullptr;
+    if (!type)
+        return;
+    std::vector<TemplateVariable> withoutMessage = m_variables;
+    std::erase_if(withoutMessage, [](const TemplateVariable &variable) {
+        return variable.text.startsWith("${message."_L1);
+    });
+    for (const PropertySpec &spec : type->properties) {
+        const bool hasMessage = !connector->isSource() && spec.use == PropertyUse::Template;
+        if (PropertyField *field = m_form->field(propertiesPrefix + spec.key))
+            field->setVariables(hasMessage ? m_variables : withoutMessage);
+    }
 }
 
 bool ConnectorPane::goTo(const QByteArray &key)
@@ -444,9 +455,9 @@ void ConnectorPane::focusForm()
         m_type->setFocus(Qt::OtherFocusReason);
 }
 
-void ConnectorPane::addMenuActions(const QList<QAction *> &actions)
+void ConnectorPane::setHelpShown(bool isShown)
 {
-    m_more->menu()->addActions(actions);
+    m_help->setVisible(isShown);
 }
 
 QByteArray ConnectorPane::currentKey() const
@@ -459,33 +470,24 @@ QString ConnectorPane::statusText() const
     const ConnectorConfig *connector = config();
     if (!connector)
         return {};
+    const QString title = connectorLabel(m_id, connector->isSource() ? QString() : connector->name);
     for (const PropertyProblem &problem : propertyProblems(m_specs, connector->properties)) {
         const auto spec = std::find_if(
             m_specs.begin(), m_specs.end(),
             [&](const PropertySpec &each) { return each.key == problem.key; });
-        return tr("%1 · %2: %3").arg(m_title->text(), specText(spec->label), problem.sentence);
+        return tr("%1 · %2: %3").arg(title, specText(spec->label), problem.sentence);
     }
     const PropertyField *field = m_form->currentField();
-    return field ? tr("%1 · %2").arg(m_title->text(), specText(field->spec().label))
-                 : m_title->text();
+    return field ? tr("%1 · %2").arg(title, specText(field->spec().label)) : title;
 }
 
-void ConnectorPane::resizeEvent(QResizeEvent *event)
+// Scrolling the form with the wheel must not change the type.
+bool ConnectorPane::eventFilter(QObject *, QEvent *event)
 {
-    QWidget::resizeEvent(event);
-    if (!m_isHelpChosen)
-        m_showHelp->setChecked(width() >= scaled(helpFrom, this));
-}
-
-void ConnectorPane::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    const Tokens &tokens = Tokens::of(palette());
-    const int height = scaled(paneHeaderHeight, this);
-    painter.fillRect(rect(), tokens[Token::Base]);
-    painter.fillRect(QRect(0, 0, width(), height), tokens[Token::Window]);
-    painter.fillRect(QRect(0, 0, width(), 1), tokens[Token::Line]);
-    painter.fillRect(QRect(0, height - 1, width(), 1), tokens[Token::Line]);
+    if (event->type() != QEvent::Wheel)
+        return false;
+    event->ignore();
+    return true;
 }
 
 } // namespace millrace::ui

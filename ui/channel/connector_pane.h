@@ -14,7 +14,6 @@
 class QComboBox;
 class QLabel;
 class QScrollArea;
-class QToolButton;
 
 namespace millrace::ui {
 
@@ -26,9 +25,10 @@ class PropertyForm;
 class RawSettingsView;
 struct FormGroup;
 
-/// Edits one connector: its type, a form generated from the type's property specs, and help for the
-/// current field. For the source it adds the inbound data type and batch settings. Problems appear
-/// at their fields, and an unsupported type shows its raw settings in place of the form.
+/// Edits one connector: its type, a form generated from the type's property specs, and on request
+/// help for the current field. For the source it adds the inbound data type and batch settings.
+/// Problems appear at their fields, and an unsupported type shows its raw settings in place of the
+/// form.
 ///
 /// UI thread only. The document and channel list must outlive it.
 class ConnectorPane : public QWidget
@@ -45,8 +45,8 @@ public:
     /// Focuses the field of property `key`. Returns false if it is unknown or hidden.
     bool goTo(const QByteArray &key);
     void focusForm();
-    /// Adds commands to the menu at the end of the header.
-    void addMenuActions(const QList<QAction *> &actions);
+    /// Shows or hides the column with help and variables.
+    void setHelpShown(bool isShown);
     /// Returns the key of the field that last had the focus.
     QByteArray currentKey() const;
     PropertyForm *form() const { return m_form; }
@@ -59,12 +59,13 @@ public:
 
 Q_SIGNALS:
     void fieldEntered();
+    /// The form has other fields, and so needs another height.
+    void rebuilt();
     /// The user wants to edit the script or template `key` on a page of its own.
     void textPageRequested(const QByteArray &key);
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     /// The form is rebuilt when any of these changes.
@@ -85,8 +86,8 @@ private:
     void addActionButtons(const ConnectorTypeInfo &type);
     void addTextPageLinks();
     void addMappedPaths();
-    void updateHeader();
     void updateVariables();
+    void offerVariables();
     void changeType(int row);
     void markFields();
     static FormGroup incomingGroup(const ConnectorConfig &source,
@@ -104,20 +105,16 @@ private:
     bool m_isRebuilding = false;
     QByteArray m_currentKey;
     std::optional<VariableSources> m_variableSources;
+    std::vector<TemplateVariable> m_variables;
     int m_variablesRound = 0; ///< Identifies the latest scan, so that stale results are dropped.
 
-    QLabel *m_title;
     QComboBox *m_type;
-    ErrorLine *m_problems;
-    QToolButton *m_more;
     QScrollArea *m_scroll;
     PropertyForm *m_form;
     QLabel *m_unknown;
     RawSettingsView *m_rawSettings = nullptr;
     ErrorLine *m_settingError = nullptr; ///< For a setting that has no field, such as a plugin.
     FieldHelp *m_help;
-    QAction *m_showHelp;
-    bool m_isHelpChosen = false; ///< Until the user chooses, the width decides.
 };
 
 } // namespace millrace::ui

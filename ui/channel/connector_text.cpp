@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/channel_list.h"
+#include "ui/document/step_text.h"
 
 #include <QCoreApplication>
 
@@ -40,19 +41,24 @@ QString queueText(const ConnectorConfig &connector)
                                   : ConnectorTextTr::tr("Always");
 }
 
-QString responseText(const ConnectorConfig &connector)
+QString filterText(const ConnectorConfig &connector, const ChannelConfig &channel)
 {
-    QStringList parts;
-    if (DestinationSettings::from(connector.properties).validateResponse)
-        parts += ConnectorTextTr::tr("Validated");
-    if (connector.responseTransformer && !connector.responseTransformer->steps.empty())
-        parts += stepCountText(int(connector.responseTransformer->steps.size()));
-    return parts.isEmpty() ? u"–"_s : parts.join(ConnectorTextTr::tr(", "));
-}
-
-QString ruleCountText(int count)
-{
-    return count == 0 ? u"–"_s : ConnectorTextTr::tr("%n rules", nullptr, count);
+    QString text;
+    for (const ScriptElement &rule : connector.filter.rules) {
+        if (!rule.enabled)
+            continue;
+        const bool isNamedCode = stepKind(rule.className) != StepKind::RuleBuilder
+            && !rule.name.trimmed().isEmpty();
+        const QString condition = isNamedCode ? stepTitle(rule.properties)
+                                              : stepSummary(rule.properties, channel);
+        if (text.isEmpty())
+            text = condition;
+        else if (rule.ruleOperator == RuleOperator::Or)
+            text = ConnectorTextTr::tr("%1 or %2").arg(text, condition);
+        else
+            text = ConnectorTextTr::tr("%1 and %2").arg(text, condition);
+    }
+    return text.isEmpty() ? u"–"_s : text;
 }
 
 QString stepCountText(int count)

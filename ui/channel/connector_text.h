@@ -18,10 +18,10 @@ QString endpointText(const std::vector<ConnectorTypeInfo> &types, const Connecto
                      const ChannelList &channels);
 /// Returns when the destination queues messages: never, on failure or always.
 QString queueText(const ConnectorConfig &connector);
-/// Describes response handling, such as "Validated, 2 steps", or returns a dash.
-QString responseText(const ConnectorConfig &connector);
+/// Returns the condition of the enabled rules, such as "MSH-9.1 is ORU", or a dash if there is
+/// none.
+QString filterText(const ConnectorConfig &connector, const ChannelConfig &channel);
 /// Returns a text such as "2 rules", or a dash for 0.
-QString ruleCountText(int count);
 /// Returns a text such as "1 step", or a dash for 0.
 QString stepCountText(int count);
 /// Returns the one-based chain number of each destination, including disabled ones.

@@ -160,6 +160,7 @@ void ConnectorTextPage::makeField(const PropertySpec &spec)
         m_field, sources.bytes(), [sources] { return templateVariables(sources); },
         [this](const std::vector<TemplateVariable> &variables) {
             m_help->setVariables(variables);
+            m_field->setVariables(variables);
         });
 }
 

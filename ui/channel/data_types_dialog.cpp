@@ -254,7 +254,7 @@ void DataTypesDialog::showTypeSlot()
     std::vector<FormGroup> groups{{{}, FormColumn::Left, {choice}}};
     if (const DataTypeDescription *type = findDataType(m_types, m_shownType)) {
         const QByteArray prefix = m_shown.propertiesPrefix();
-        for (FormGroup group : formGroups(relevant(*type, m_shown))) {
+        for (FormGroup group : dataTypeGroups(relevant(*type, m_shown))) {
             for (PropertySpec &spec : group.specs) {
                 spec.key = prefix + spec.key;
                 if (!spec.shownWhenKey.isEmpty())

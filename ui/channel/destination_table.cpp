@@ -7,6 +7,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/column_width.h"
+#include "ui/widgets/link_button.h"
 
 #include <QApplication>
 #include <QHeaderView>
@@ -14,16 +15,27 @@
 #include <QMouseEvent>
 #include <QPainter>
 
+#include <array>
+#include <numeric>
+
 namespace millrace::ui {
 
 namespace {
 
 using Column = DestinationTableModel::Column;
 
-constexpr double rowLength = 28;
+constexpr double rowLength = 22;
+constexpr double headerLength = 24;
 constexpr double tickSide = 16;
-constexpr double tickLeft = 48;
-constexpr double bracketLeft = 34;
+constexpr double tickLeft = 42;
+constexpr double bracketLeft = 28;
+
+// A click with Shift or Ctrl selects rows, wherever it lands.
+bool isSelectingClick(const QEvent *event)
+{
+    const auto *mouse = dynamic_cast<const QMouseEvent *>(event);
+    return mouse && mouse->modifiers() != Qt::NoModifier;
+}
 
 QRect tickIn(const QRect &cell, const QFont &font)
 {
@@ -84,17 +96,29 @@ public:
                      const QModelIndex &index) override
     {
         const QVariant waits = index.data(DestinationTableModel::WaitsRole);
-        if (event->type() == QEvent::MouseButtonRelease && waits.isValid()) {
+        if (event->type() == QEvent::MouseButtonRelease && waits.isValid()
+            && !isSelectingClick(event)) {
             const auto *mouse = static_cast<QMouseEvent *>(event);
             if (mouse->button() == Qt::LeftButton
-                && tickIn(option.rect, option.font)
-                       .adjusted(-4, -4, 4, 4)
-                       .contains(mouse->position().toPoint())) {
+                && tickIn(option.rect, option.font).contains(mouse->position().toPoint())) {
                 static_cast<DestinationTableModel *>(model)->setWaits(index.row(), !waits.toBool());
                 return true;
             }
         }
         return TextDelegate::editorEvent(event, model, option, index);
+    }
+};
+
+class EnabledDelegate : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    bool editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option,
+                     const QModelIndex &index) override
+    {
+        return !isSelectingClick(event)
+            && QStyledItemDelegate::editorEvent(event, model, option, index);
     }
 };
 
@@ -120,7 +144,7 @@ public:
     }
 };
 
-// "2 rules", as a link.
+// The filter or the transformer, as a link.
 class LinkDelegate : public TextDelegate
 {
 public:
@@ -129,16 +153,19 @@ public:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
     {
         TextDelegate::initStyleOption(option, index);
-        const bool isHovered = option->state.testFlag(QStyle::State_MouseOver) && option->widget
-            && option->rect.contains(option->widget->mapFromGlobal(QCursor::pos()));
-        option->font.setUnderline(isHovered);
+        const auto *view = qobject_cast<const QAbstractItemView *>(option->widget);
+        option->font.setUnderline(
+            option->state.testFlag(QStyle::State_MouseOver) && view
+            && view->viewport()->cursor().shape() == Qt::PointingHandCursor
+            && option->rect.contains(view->viewport()->mapFromGlobal(QCursor::pos())));
+        option->textElideMode = Qt::ElideRight;
     }
 };
 
 } // namespace
 
 DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent)
-    : QTableView(parent), m_model(model)
+    : QTableView(parent), m_model(model), m_add(new LinkButton(tr("+ Add"), horizontalHeader()))
 {
     setObjectName(u"destinationTable"_s);
     setAccessibleName(tr("Destinations"));
@@ -146,7 +173,7 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     setShowGrid(false);
     setModel(&model);
     setSelectionBehavior(QAbstractItemView::SelectRows);
-    setSelectionMode(QAbstractItemView::SingleSelection);
+    setSelectionMode(QAbstractItemView::ExtendedSelection);
     setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::DoubleClicked);
     setTabKeyNavigation(false);
     setMouseTracking(true);
@@ -159,19 +186,87 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setMinimumSectionSize(scaled(32, this));
-    const std::pair<Column, double> widths[] = {
-        {Column::Chain, 92},  {Column::On, 40},          {Column::Id, 44},
-        {Column::Name, 150},  {Column::Type, 152},       {Column::Queue, 92},
-        {Column::Filter, 84}, {Column::Transformer, 96}, {Column::Response, 96}};
-    for (const auto &[column, width] : widths)
-        setColumnWidth(column, titledColumnWidth(width, horizontalHeader(), column));
-    horizontalHeader()->setSectionResizeMode(Column::Endpoint, QHeaderView::Stretch);
+    horizontalHeader()->setFixedHeight(scaled(headerLength, this));
+    horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    horizontalHeader()->setSectionsClickable(false);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_add->setObjectName(u"addDestination"_s);
+    m_add->setAccessibleName(tr("Add destination"));
     setItemDelegate(new TextDelegate(this));
     setItemDelegateForColumn(Column::Chain, new ChainDelegate(this));
     setItemDelegateForColumn(Column::Name, new NameDelegate(this));
-    setItemDelegateForColumn(Column::On, new QStyledItemDelegate(this));
-    for (const Column column : {Column::Filter, Column::Transformer, Column::Response})
+    setItemDelegateForColumn(Column::On, new EnabledDelegate(this));
+    for (const Column column : {Column::Filter, Column::Transformer})
         setItemDelegateForColumn(column, new LinkDelegate(this));
+    connect(&model, &QAbstractItemModel::dataChanged, this, &DestinationTable::fitColumns);
+}
+
+int DestinationTable::heightForRows(int rows) const
+{
+    return scaled(headerLength, this) + rows * scaled(rowLength, this);
+}
+
+// Every column gets the width of its contents. If that is too much, the widest of the endpoint and
+// the filter give way first, and then the name and the type.
+void DestinationTable::fitColumns()
+{
+    std::array<int, Column::columnCountValue> widths;
+    QStyleOptionViewItem option;
+    initViewItemOption(&option);
+    for (int column = 0; column < Column::columnCountValue; ++column) {
+        int &width = widths[size_t(column)];
+        width = titledColumnWidth(column == Column::Chain ? tickLeft + tickSide + 6 : 36,
+                                  horizontalHeader(), column);
+        for (int row = 0; column > Column::On && row < m_model.rowCount(); ++row) {
+            const QModelIndex index = m_model.index(row, column);
+            const bool hasMark = column == Column::Name
+                && index.data(DestinationTableModel::ProblemsRole).toInt() > 0;
+            width = std::max(width,
+                             itemDelegateForIndex(index)->sizeHint(option, index).width()
+                                 + (hasMark ? scaled(20, this) : 0));
+        }
+    }
+    const QSize add = m_add->sizeHint();
+    widths.back() = std::max(widths.back(),
+                             titledColumnWidth(0, horizontalHeader(), Column::Transformer)
+                                 + add.width() + scaled(8, this));
+    int spare = viewport()->width() - std::accumulate(widths.begin(), widths.end(), 0);
+    const auto shrink = [&](Column first, Column second, double least) {
+        for (; spare < 0; ++spare) {
+            int &wider = widths[widths[first] > widths[second] ? first : second];
+            if (wider <= scaled(least, this))
+                return;
+            --wider;
+        }
+    };
+    shrink(Column::Endpoint, Column::Filter, 96);
+    shrink(Column::Name, Column::Type, 72);
+    shrink(Column::Endpoint, Column::Filter, 32);
+    const int share = std::max(0, spare) / (Column::Transformer - Column::Name);
+    for (int column = Column::Name; column < Column::Transformer; ++column) {
+        widths[size_t(column)] += share;
+        spare -= share;
+    }
+    widths.back() += spare;
+    for (int column = 0; column < Column::columnCountValue; ++column)
+        setColumnWidth(column, widths[size_t(column)]);
+    m_add->setGeometry(viewport()->width() - add.width() - scaled(8, this),
+                       (scaled(headerLength, this) - add.height()) / 2, add.width(), add.height());
+}
+
+void DestinationTable::resizeEvent(QResizeEvent *event)
+{
+    QTableView::resizeEvent(event);
+    fitColumns();
+}
+
+// Only the text is a link, so that a click beside it selects the row.
+bool DestinationTable::isOnLink(const QPoint &position) const
+{
+    const QModelIndex index = indexAt(position);
+    return index.data(LinkRole).toBool()
+        && position.x() - visualRect(index).left()
+        < fontMetrics().horizontalAdvance(index.data().toString()) + scaled(12, this);
 }
 
 void DestinationTable::initViewItemOption(QStyleOptionViewItem *option) const
@@ -201,7 +296,9 @@ void DestinationTable::mousePressEvent(QMouseEvent *event)
 {
     QTableView::mousePressEvent(event);
     m_pressedAt = event->position().toPoint();
-    m_pressedRow = event->button() == Qt::LeftButton ? rowAt(m_pressedAt.y()) : -1;
+    m_pressedRow = event->button() == Qt::LeftButton && !isSelectingClick(event)
+        ? rowAt(m_pressedAt.y())
+        : -1;
 }
 
 void DestinationTable::mouseMoveEvent(QMouseEvent *event)
@@ -210,10 +307,10 @@ void DestinationTable::mouseMoveEvent(QMouseEvent *event)
     const bool isDragging = event->buttons().testFlag(Qt::LeftButton) && m_pressedRow >= 0
         && (m_gap >= 0 || std::abs(at.y() - m_pressedAt.y()) >= QApplication::startDragDistance());
     if (!isDragging) {
-        QTableView::mouseMoveEvent(event);
-        const QModelIndex index = indexAt(at);
-        viewport()->setCursor(index.data(LinkRole).toBool() ? Qt::PointingHandCursor
-                                                            : Qt::ArrowCursor);
+        if (m_pressedRow < 0) // Otherwise a slip of the mouse would change the selection.
+            QTableView::mouseMoveEvent(event);
+        viewport()->setCursor(isOnLink(at) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+        viewport()->update();
         return;
     }
     viewport()->setCursor(Qt::ClosedHandCursor);
@@ -228,14 +325,13 @@ void DestinationTable::mouseReleaseEvent(QMouseEvent *event)
     endDrag();
     if (gap >= 0) {
         setState(QAbstractItemView::NoState);
-        const int to = gap > from ? gap - 1 : gap;
-        if (to != from)
-            Q_EMIT moveRequested(from, to);
+        Q_EMIT moveRequested(gap);
         return;
     }
     QTableView::mouseReleaseEvent(event);
     const QModelIndex index = indexAt(event->position().toPoint());
-    if (event->button() == Qt::LeftButton && index.row() == from && index.data(LinkRole).toBool())
+    if (event->button() == Qt::LeftButton && index.row() == from
+        && isOnLink(event->position().toPoint()))
         Q_EMIT linkActivated(index);
 }
 

@@ -94,12 +94,12 @@ int DestinationTableModel::columnCount(const QModelIndex &parent) const
 QVariant DestinationTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation == Qt::Horizontal && role == Qt::ToolTipRole && section == Chain)
-        return tr("A checked destination waits for the previous one");
+        return tr("Chains run in parallel. A checked destination waits for the previous one.");
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QString titles[] = {tr("Chain"),       tr("On"),       tr("ID"),    tr("Name"),
-                              tr("Type"),        tr("Endpoint"), tr("Queue"), tr("Filter"),
-                              tr("Transformer"), tr("Response")};
+    const QString titles[] = {tr("Chain"), tr("On"),     tr("ID"),
+                              tr("Name"),  tr("Type"),   tr("Endpoint"),
+                              tr("Queue"), tr("Filter"), tr("Transformer")};
     return section < columnCountValue ? titles[section] : QString();
 }
 
@@ -111,9 +111,8 @@ QString DestinationTableModel::text(const ConnectorConfig &destination, int colu
     case Type: return destination.transportName;
     case Endpoint: return endpointText(authoring::connectorTypes(), destination, m_channels);
     case Queue: return queueText(destination);
-    case Filter: return ruleCountText(int(destination.filter.rules.size()));
+    case Filter: return filterText(destination, m_document.channel());
     case Transformer: return stepCountText(int(destination.transformer.steps.size()));
-    case Response: return responseText(destination);
     default: return {};
     }
 }
@@ -147,7 +146,7 @@ QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
     const int column = index.column();
     if (column == Chain)
         return chainData(index.row(), role);
-    const bool isLink = column == Filter || column == Transformer || column == Response;
+    const bool isLink = column == Filter || column == Transformer;
     switch (role) {
     case Qt::DisplayRole:
     case Qt::EditRole:
@@ -157,12 +156,12 @@ QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
                 ? QVariant(destination->enabled ? tr("on") : tr("off"))
                 : QVariant();
         return text(*destination, column);
-    case Qt::ToolTipRole: return isLink ? tr("Open") : text(*destination, column);
+    case Qt::ToolTipRole: return text(*destination, column);
     case Qt::CheckStateRole:
         return column == On ? QVariant(destination->enabled ? Qt::Checked : Qt::Unchecked)
                             : QVariant();
     case TextColorTokenRole: {
-        const bool isQuiet = !destination->enabled || column == Id || column == Endpoint;
+        const bool isQuiet = !destination->enabled || column == Id;
         return int(isQuiet ? Token::Text2 : Token::Text);
     }
     case LinkRole: return isLink;
@@ -189,12 +188,14 @@ Qt::ItemFlags DestinationTableModel::flags(const QModelIndex &index) const
 bool DestinationTableModel::setData(const QModelIndex &index, const QVariant &value, int role)
 {
     if (index.column() == On && role == Qt::CheckStateRole) {
-        setEnabled(index.row(), value.toInt() == Qt::Checked);
+        setEnabled({idAt(index.row())}, value.toInt() == Qt::Checked);
         return true;
     }
     const QString name = value.toString().trimmed();
     if (index.column() != Name || role != Qt::EditRole || name.isEmpty())
         return false;
+    if (value == index.data(Qt::EditRole))
+        return true; // Leaving the editor must not trim an imported name.
     return m_document
         .edit(tr("Rename destination"),
               [id = idAt(index.row()), name](PropertyTree &document) {
@@ -204,13 +205,15 @@ bool DestinationTableModel::setData(const QModelIndex &index, const QVariant &va
         .ok();
 }
 
-void DestinationTableModel::setEnabled(int row, bool enabled)
+void DestinationTableModel::setEnabled(const std::vector<MetaDataId> &ids, bool enabled)
 {
     [[maybe_unused]] const auto done = m_document.edit(
         enabled ? tr("Enable destination") : tr("Disable destination"),
-        [id = idAt(row), enabled](PropertyTree &document) {
-            if (PropertyTree *element = connectorElement(document, id))
-                element->set("enabled", enabled ? "true" : "false");
+        [&ids, enabled](PropertyTree &document) {
+            for (const MetaDataId id : ids) {
+                if (PropertyTree *element = connectorElement(document, id))
+                    element->set("enabled", enabled ? "true" : "false");
+            }
         });
     Q_ASSERT(done.ok());
 }

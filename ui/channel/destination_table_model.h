@@ -30,7 +30,6 @@ public:
         Queue,
         Filter,
         Transformer,
-        Response,
         columnCountValue
     };
     /// Roles for painting the chain column and problem markers.
@@ -53,7 +52,8 @@ public:
     void setProblems(const std::map<MetaDataId, int> &problems);
     /// Sets "Wait for previous destination". Ignores a row that is out of range.
     void setWaits(int row, bool waits);
-    void setEnabled(int row, bool enabled);
+    /// Enables or disables the destinations `ids`, as one undo step.
+    void setEnabled(const std::vector<MetaDataId> &ids, bool enabled);
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;

@@ -7,32 +7,51 @@
 #include "ui/channel/sent_preview.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
+#include "ui/forms/property_form.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
-#include "ui/widgets/compact_row.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
-#include "ui/widgets/text.h"
 
 #include <QAction>
-#include <QHeaderView>
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QSplitter>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
 
 namespace {
-constexpr int minTableRows = 2;
-constexpr int maxTableRows = 8;
 
-int tableHeight(int rows, const QWidget *widget)
+constexpr int alwaysShownRows = 6;
+constexpr double minFormHeight = 324; // Keeps the preview in place for most connectors.
+
+bool isAmong(const std::vector<MetaDataId> &ids, MetaDataId id)
 {
-    return scaled(28, widget) * (std::clamp(rows, minTableRows, maxTableRows) + 1);
+    return std::ranges::find(ids, id) != ids.end();
 }
+
+// Both "Lab" and "Lab 1" give "Lab 2". A longer number, such as a port, is part of the name.
+QString nameOfCopy(const QString &original, const QStringList &taken)
+{
+    static const QRegularExpression counted(uR"(^(.+) ([1-9]\d?)$)"_s);
+    const QRegularExpressionMatch match = counted.match(original);
+    const QString base = match.hasMatch() ? match.captured(1) : original;
+    for (int number = std::max(1, match.captured(2).toInt()) + 1;; ++number) {
+        if (const QString name = base + u' ' + QString::number(number); !taken.contains(name))
+            return name;
+    }
+}
+
+template<bool isEnabled>
+bool isAnyInState(const ChannelConfig &channel, const std::vector<MetaDataId> &ids)
+{
+    return std::ranges::any_of(channel.destinations, [&ids](const ConnectorConfig &each) {
+        return each.enabled == isEnabled && isAmong(ids, each.metaDataId);
+    });
+}
+
 } // namespace
 
 DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList &channels,
@@ -40,7 +59,7 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
     : QWidget(parent), m_document(document), m_types(authoring::connectorTypes()),
       m_model(new DestinationTableModel(document, channels, this)),
       m_table(new DestinationTable(*m_model)),
-      m_pane(new ConnectorPane(document, m_types, channels)),
+      m_pane(new ConnectorPane(document, m_types, channels)), m_channels(channels),
       m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
       m_addMenu(new QMenu(tr("Add destination"), this))
 {
@@ -54,10 +73,9 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
                            m_empty);
     why->setWordWrap(true);
     auto *addFirst = new LinkButton(tr("Add a destination"), m_empty);
-    addFirst->setObjectName(u"addFirstDestination"_s);
-    connect(addFirst, &QAbstractButton::clicked, this, [this, addFirst] {
-        m_addMenu->popup(addFirst->mapToGlobal(QPoint(0, addFirst->height())));
-    });
+    addFirst->setObjectName(u"addDestination"_s);
+    for (LinkButton *add : {addFirst, m_table->addButton()})
+        connect(add, &QAbstractButton::clicked, this, &DestinationsView::chooseNewDestination);
     emptyLayout->addWidget(why);
     emptyLayout->addWidget(addFirst);
     emptyLayout->addStretch();
@@ -69,75 +87,106 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeToolRow());
     layout->addWidget(m_rows, 1);
     layout->addWidget(m_empty, 1);
-    m_table->setMinimumHeight(scaled(28 * 3, this));
-    setFocusProxy(m_table); // not the buttons above it
+    m_table->setMinimumHeight(m_table->heightForRows(1));
+    setFocusProxy(m_table);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &DestinationsView::currentRowChanged);
-    connect(m_table, &DestinationTable::moveRequested, this, &DestinationsView::moveRow);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &DestinationsView::update);
+    connect(m_table, &DestinationTable::moveRequested, this, &DestinationsView::moveBefore);
     connect(m_table, &DestinationTable::linkActivated, this, [this](const QModelIndex &index) {
-        const StepPart part = index.column() == DestinationTableModel::Filter ? StepPart::Filter
-            : index.column() == DestinationTableModel::Transformer ? StepPart::Transformer
-                                                                   : StepPart::ResponseTransformer;
+        const StepPart part = index.column() == DestinationTableModel::Filter
+            ? StepPart::Filter
+            : StepPart::Transformer;
         Q_EMIT stepsRequested(m_model->idAt(index.row()), part);
     });
     connect(m_model, &QAbstractItemModel::rowsInserted, this,
-            [this](const QModelIndex &, int first) {
-                m_table->setCurrentIndex(m_model->index(first, DestinationTableModel::Name));
-                fitTable();
-            });
-    connect(&document, &ChannelDocument::changed, this, &DestinationsView::update);
-    if (m_model->rowCount() > 0)
-        m_table->setCurrentIndex(m_model->index(0, DestinationTableModel::Name));
+            [this](const QModelIndex &, int first) { select(m_model->idAt(first)); });
+    connect(&document, &ChannelDocument::changed, this, [this] {
+        if (!m_table->selectionModel()->hasSelection())
+            select(current()); // The selected rows were deleted.
+        update();
+    });
+    for (const auto signal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
+        connect(m_model, signal, this, &DestinationsView::shareHeight);
+    connect(m_pane, &ConnectorPane::rebuilt, this, &DestinationsView::shareHeight,
+            Qt::QueuedConnection);
+    select(m_model->idAt(0));
     update();
     connect(m_rows, &QSplitter::splitterMoved, this, [this] { m_isSplitByUser = true; });
 }
 
 void DestinationsView::chooseNewDestination()
 {
-    m_addMenu->popup(mapToGlobal(QPoint(scaled(8, this), scaled(36, this))));
+    const QWidget *link = m_empty->isHidden() ? m_table->addButton()
+                                              : m_empty->findChild<LinkButton *>();
+    const int x = m_empty->isHidden() ? link->width() - m_addMenu->sizeHint().width() : 0;
+    m_addMenu->popup(link->mapToGlobal(QPoint(x, link->height())));
 }
 
 void DestinationsView::enablePreview(Previews &previews)
 {
-    m_sent = new SentPreview(previews, m_document.id(), m_pane);
-    m_pane->layout()->addWidget(m_sent);
+    m_sent = new SentPreview(previews, m_document.id(), m_channels, m_rows);
+    m_rows->addWidget(m_sent);
     m_sent->setDestination(m_pane->connector());
+    connect(m_sent, &SentPreview::foldingChanged, this, [this] {
+        m_isSplitByUser = false;
+        shareHeight();
+    });
+    shareHeight();
 }
 
-// Shows all rows, unless that would take more than a quarter of the height from the form.
-void DestinationsView::fitTable()
+// The table shows its rows, but more than six only while they take less than a third of the page.
+// The preview gets what the form can spare, up to two fifths of the rest.
+void DestinationsView::shareHeight()
 {
+    int rows = std::max(1, m_model->rowCount());
+    m_table->setMaximumHeight(m_table->heightForRows(rows));
     if (m_isSplitByUser)
         return;
-    const int fitting = height() / 4 / scaled(28, this) - 1;
-    const int table = tableHeight(std::min(m_model->rowCount(), fitting), this);
-    m_rows->setSizes({table, std::max(1, m_rows->height() - m_rows->handleWidth() - table)});
+    while (rows > alwaysShownRows && m_table->heightForRows(rows) > height() / 3)
+        --rows;
+    const int table = m_table->heightForRows(rows);
+    const int rest = height() - table - (m_rows->count() - 1) * m_rows->handleWidth();
+    if (!m_sent)
+        return m_rows->setSizes({table, std::max(1, rest)});
+    const int form = std::max(scaled(minFormHeight, this), m_pane->form()->heightForWidth(width()));
+    const int spare = std::min(rest - form, rest * 2 / 5);
+    const int sent = std::min(std::max(spare, m_sent->minimumHeight()), m_sent->maximumHeight());
+    m_rows->setSizes({table, std::max(1, rest - sent), sent});
 }
 
 void DestinationsView::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    fitTable();
+    shareHeight();
 }
 
 std::vector<DestinationCommand> destinationCommands()
 {
-    const auto isAny = [](int row, int) { return row >= 0; };
-    const auto isNotFirst = [](int row, int) { return row > 0; };
-    const auto isNotLast = [](int row, int rows) { return row >= 0 && row + 1 < rows; };
+    using Ids = std::vector<MetaDataId>;
+    const auto isAny = [](const ChannelConfig &, const Ids &ids) { return !ids.empty(); };
+    const auto isOne = [](const ChannelConfig &, const Ids &ids) { return ids.size() == 1; };
+    const auto isNotFirst = [](const ChannelConfig &channel, const Ids &ids) {
+        return !ids.empty() && ids.front() != channel.destinations.front().metaDataId;
+    };
+    const auto isNotLast = [](const ChannelConfig &channel, const Ids &ids) {
+        return !ids.empty() && ids.back() != channel.destinations.back().metaDataId;
+    };
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
     return {{u"duplicateDestination"_s, DestinationsView::tr("Duplicate"),
              DestinationsView::tr("Duplicate destination"), u"copy"_s, key("Ctrl+D"), isAny},
-            {u"renameDestination"_s,
-             DestinationsView::tr("Rename"),
-             DestinationsView::tr("Rename destination"),
-             {},
-             key("F2"),
-             isAny},
+            {u"renameDestination"_s, DestinationsView::tr("Rename"),
+             DestinationsView::tr("Rename destination"), QString(), key("F2"), isOne},
+            {u"enableDestination"_s, DestinationsView::tr("Enable"),
+             DestinationsView::tr("Enable destination"), QString(), QKeySequence(),
+             isAnyInState<false>},
+            {u"disableDestination"_s, DestinationsView::tr("Disable"),
+             DestinationsView::tr("Disable destination"), QString(), QKeySequence(),
+             isAnyInState<true>},
             {u"deleteDestination"_s, DestinationsView::tr("Delete"),
              DestinationsView::tr("Delete destination"), u"trash"_s, key("Del"), isAny},
             {u"moveDestinationUp"_s, DestinationsView::tr("Move up"),
@@ -151,8 +200,9 @@ std::vector<DestinationCommand> destinationCommands()
 void DestinationsView::makeCommands()
 {
     void (DestinationsView::*const runs[])() = {
-        &DestinationsView::duplicate, &DestinationsView::rename, &DestinationsView::remove,
-        &DestinationsView::moveUp, &DestinationsView::moveDown};
+        &DestinationsView::duplicate, &DestinationsView::rename, &DestinationsView::enable,
+        &DestinationsView::disable,   &DestinationsView::remove, &DestinationsView::moveUp,
+        &DestinationsView::moveDown};
     for (const DestinationCommand &command : destinationCommands()) {
         auto *action = new QAction(command.text, this);
         if (!command.iconName.isEmpty())
@@ -161,58 +211,12 @@ void DestinationsView::makeCommands()
         action->setShortcut(command.key);
         // Delete and Alt+Down have other meanings in the form.
         action->setShortcutContext(Qt::WidgetShortcut);
-        action->setToolTip(withKey(command.text, command.key.toString(QKeySequence::NativeText)));
+        action->setShortcutVisibleInContextMenu(true);
         connect(action, &QAction::triggered, this, runs[m_commands.size()]);
         m_table->addAction(action);
         m_commands += action;
     }
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
-}
-
-QWidget *DestinationsView::makeToolRow()
-{
-    auto *row = new CompactRow(this);
-    auto *layout = new QHBoxLayout(row);
-    layout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(12, this), scaled(4, this));
-    layout->setSpacing(scaled(4, this));
-    auto *add = new QToolButton(row);
-    add->setObjectName(u"addDestination"_s);
-    add->setText(tr("Add destination"));
-    add->setAccessibleName(add->text());
-    add->setIcon(icon(u"plus"_s));
-    add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    add->setMenu(m_addMenu);
-    add->setPopupMode(QToolButton::InstantPopup);
-    layout->addWidget(add);
-    for (QAction *action : std::as_const(m_commands)) {
-        if (action->icon().isNull())
-            continue; // Renaming is done in the row.
-        auto *button = new QToolButton(row);
-        button->setObjectName(action->objectName() + u"Button"_s);
-        button->setDefaultAction(action);
-        button->setAccessibleName(action->text());
-        const bool isUp = action->objectName() == QLatin1String("moveDestinationUp");
-        const bool isArrow = isUp || action == m_commands.last();
-        button->setToolButtonStyle(isArrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
-        button->setFocusPolicy(Qt::TabFocus);
-        if (isUp) {
-            auto *line = new QFrame(row);
-            line->setFrameShape(QFrame::VLine);
-            line->setForegroundRole(QPalette::Mid);
-            line->setFixedHeight(scaled(20, this));
-            layout->addWidget(line);
-        }
-        layout->addWidget(button);
-        if (!isArrow)
-            row->addCompactable(button);
-    }
-    layout->addStretch();
-    auto *hint = new ElidedLabel(row);
-    hint->setText(tr("Chains run in parallel. Destinations within a chain run in order."));
-    hint->setForegroundRole(QPalette::PlaceholderText);
-    hint->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    layout->addWidget(hint, 100);
-    return row;
 }
 
 void DestinationsView::fillAddMenu()
@@ -243,45 +247,116 @@ void DestinationsView::add(const ConnectorTypeInfo &type)
 
 void DestinationsView::duplicate()
 {
-    const ConnectorConfig *original = m_document.channel().connector(current());
-    if (!original)
-        return;
-    MetaDataId id = -1;
-    const QString name = freeDestinationName(m_document.channel(), original->name);
+    QStringList taken;
+    for (const ConnectorConfig &destination : m_document.channel().destinations)
+        taken << destination.name;
+    std::vector<MetaDataId> copies;
     edit(tr("Duplicate destination"), [&](PropertyTree &document) {
-        id = cloneDestination(document, original->metaDataId, name);
+        for (const MetaDataId id : selected()) {
+            taken << nameOfCopy(m_document.channel().connector(id)->name, taken);
+            copies.push_back(cloneDestination(document, id, taken.last()));
+        }
     });
-    select(id);
+    if (!copies.empty())
+        selectAll(copies, copies.front());
 }
 
 void DestinationsView::remove()
 {
-    const MetaDataId id = current();
-    if (id >= 0)
-        edit(tr("Delete destination"),
-             [id](PropertyTree &document) { removeDestination(document, id); });
+    edit(tr("Delete destination"), [ids = selected()](PropertyTree &document) {
+        for (const MetaDataId id : ids)
+            removeDestination(document, id);
+    });
+}
+
+void DestinationsView::enable()
+{
+    m_model->setEnabled(selected(), true);
+}
+
+void DestinationsView::disable()
+{
+    m_model->setEnabled(selected(), false);
 }
 
 void DestinationsView::rename()
 {
-    const int row = m_table->currentIndex().row();
-    if (row >= 0)
-        m_table->edit(m_model->index(row, DestinationTableModel::Name));
+    const std::vector<MetaDataId> ids = selected();
+    if (!ids.empty())
+        m_table->edit(m_model->index(m_model->rowOf(ids.front()), DestinationTableModel::Name));
 }
 
+// Each selected row changes places with its neighbor, starting with the one that goes first.
 void DestinationsView::move(int step)
 {
-    const int row = m_table->currentIndex().row();
-    if (row >= 0 && row + step >= 0 && row + step < m_model->rowCount())
-        moveRow(row, row + step);
+    const std::vector<MetaDataId> ids = selected();
+    std::vector<MetaDataId> order = allIds();
+    if (step > 0)
+        std::ranges::reverse(order);
+    for (size_t row = 1; row < order.size(); ++row) {
+        if (isAmong(ids, order[row]) && !isAmong(ids, order[row - 1]))
+            std::swap(order[row], order[row - 1]);
+    }
+    if (step > 0)
+        std::ranges::reverse(order);
+    reorder(order);
 }
 
-void DestinationsView::moveRow(int from, int to)
+void DestinationsView::moveBefore(int row)
 {
-    const MetaDataId id = m_model->idAt(from);
-    edit(tr("Move destination"),
-         [id, to](PropertyTree &document) { moveDestination(document, id, to); });
-    select(id);
+    const auto isMoved = [ids = selected()](MetaDataId id) { return isAmong(ids, id); };
+    std::vector<MetaDataId> order = allIds();
+    std::stable_partition(order.begin(), order.begin() + row, std::not_fn(isMoved));
+    std::stable_partition(order.begin() + row, order.end(), isMoved);
+    reorder(order);
+}
+
+void DestinationsView::reorder(const std::vector<MetaDataId> &order)
+{
+    if (order == allIds())
+        return;
+    const std::vector<MetaDataId> ids = selected();
+    const MetaDataId before = current();
+    edit(tr("Move destination"), [&order](PropertyTree &document) {
+        for (size_t row = 0; row < order.size(); ++row)
+            moveDestination(document, order[row], int(row));
+    });
+    selectAll(ids, before);
+}
+
+std::vector<MetaDataId> DestinationsView::allIds() const
+{
+    std::vector<MetaDataId> ids;
+    for (const ConnectorConfig &destination : m_document.channel().destinations)
+        ids.push_back(destination.metaDataId);
+    return ids;
+}
+
+std::vector<MetaDataId> DestinationsView::selected() const
+{
+    std::vector<MetaDataId> ids = allIds();
+    const QItemSelectionModel *selection = m_table->selectionModel();
+    std::erase_if(ids, [&](MetaDataId id) {
+        return selection->hasSelection() ? !selection->isRowSelected(m_model->rowOf(id))
+                                         : id != current();
+    });
+    return ids;
+}
+
+void DestinationsView::selectAll(const std::vector<MetaDataId> &ids, MetaDataId current)
+{
+    QItemSelection rows;
+    for (const MetaDataId id : ids) {
+        const QModelIndex index = m_model->index(m_model->rowOf(id), 0);
+        rows.select(index, index);
+    }
+    QItemSelectionModel *selection = m_table->selectionModel();
+    if (current != this->current()) {
+        selection->setCurrentIndex(
+            m_model->index(m_model->rowOf(current), DestinationTableModel::Name),
+            QItemSelectionModel::NoUpdate);
+    }
+    selection->select(rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 MetaDataId DestinationsView::current() const
@@ -292,8 +367,8 @@ MetaDataId DestinationsView::current() const
 void DestinationsView::select(MetaDataId id)
 {
     const int row = m_model->rowOf(id);
-    if (row >= 0 && row != m_table->currentIndex().row())
-        m_table->setCurrentIndex(m_model->index(row, DestinationTableModel::Name));
+    if (row >= 0 && (id != current() || !m_table->selectionModel()->isRowSelected(row)))
+        selectAll({id}, id);
 }
 
 void DestinationsView::currentRowChanged()
@@ -305,10 +380,10 @@ void DestinationsView::currentRowChanged()
 
 void DestinationsView::update()
 {
-    const int row = m_table->currentIndex().row();
+    const std::vector<MetaDataId> ids = selected();
     const std::vector<DestinationCommand> commands = destinationCommands();
     for (size_t at = 0; at < commands.size(); ++at)
-        m_commands[qsizetype(at)]->setEnabled(commands[at].isPossible(row, m_model->rowCount()));
+        m_commands[qsizetype(at)]->setEnabled(commands[at].isPossible(m_document.channel(), ids));
     m_pane->setConnector(m_document.channel().connector(current()) ? current() : -1);
     if (m_sent)
         m_sent->setDestination(m_pane->connector());
@@ -317,7 +392,7 @@ void DestinationsView::update()
     if (m_rows->isHidden() != isEmpty) {
         m_rows->setVisible(!isEmpty);
         layout()->activate();
-        fitTable();
+        shareHeight();
     }
 }
 

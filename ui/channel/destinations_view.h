@@ -20,7 +20,7 @@ class DestinationTableModel;
 class Previews;
 class SentPreview;
 
-/// Describes a command on the current destination.
+/// Describes a command on the selected destinations.
 struct DestinationCommand
 {
     QString name; ///< An identifier such as "duplicateDestination".
@@ -28,7 +28,8 @@ struct DestinationCommand
     QString menuText; ///< For use away from the table.
     QString iconName;
     QKeySequence key;
-    bool (*isPossible)(int row, int rows); ///< `row` is -1 if no destination is current.
+    /// `selected` is in the order of the rows.
+    bool (*isPossible)(const ChannelConfig &channel, const std::vector<MetaDataId> &selected);
 };
 /// Returns the commands, so that menus can list them before the view exists.
 std::vector<DestinationCommand> destinationCommands();
@@ -46,6 +47,8 @@ public:
 
     /// Returns the current destination, or -1.
     MetaDataId current() const;
+    /// Returns the selected destinations in the order of their rows, or else the current one.
+    std::vector<MetaDataId> selected() const;
     /// Makes destination `id` current. Ignores an unknown ID.
     void select(MetaDataId id);
     ConnectorPane *pane() const { return m_pane; }
@@ -69,7 +72,6 @@ protected:
 
 private:
     void makeCommands();
-    QWidget *makeToolRow();
     void fillAddMenu();
     void add(const ConnectorTypeInfo &type);
     void duplicate();
@@ -77,12 +79,17 @@ private:
     void moveUp() { move(-1); }
     void moveDown() { move(1); }
     void rename();
+    void enable();
+    void disable();
     void move(int step);
-    void moveRow(int from, int to);
+    void moveBefore(int row);
+    void reorder(const std::vector<MetaDataId> &order);
+    void selectAll(const std::vector<MetaDataId> &ids, MetaDataId current);
+    std::vector<MetaDataId> allIds() const;
     void edit(const QString &text, const std::function<void(PropertyTree &)> &change);
     void update();
     void currentRowChanged();
-    void fitTable();
+    void shareHeight();
 
     ChannelDocument &m_document;
     std::vector<ConnectorTypeInfo> m_types;
@@ -90,6 +97,7 @@ private:
     DestinationTable *m_table;
     ConnectorPane *m_pane;
     SentPreview *m_sent = nullptr;
+    const ChannelList &m_channels;
     QSplitter *m_rows;
     QWidget *m_empty;
     QMenu *m_addMenu;

@@ -1,28 +1,129 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/sent_preview.h"
 
+#include "engine/authoring/sent_request.h"
 #include "engine/model/error_text.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/forms/property_check.h"
+#include "ui/messages/viewer/code_spans.h"
+#include "ui/messages/viewer/stage_content.h"
 #include "ui/preview/preview_bar.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
-#include "ui/preview/stage_view.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
-#include "ui/widgets/elided_label.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/pane_header.h"
+#include "ui/widgets/text.h"
 
 #include <QBoxLayout>
-#include <QPainter>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QScrollBar>
 #include <QSettings>
-#include <QToolButton>
+#include <QSyntaxHighlighter>
 
 namespace millrace::ui {
+
+// Colors the content as the Message Browser does, and the names in the lines above it.
+class RequestHighlighter : public QSyntaxHighlighter
+{
+public:
+    explicit RequestHighlighter(QPlainTextEdit &view)
+        : QSyntaxHighlighter(view.document()), m_view(view)
+    {}
+
+    void setRequest(int headLines, const PreparedText &content)
+    {
+        m_headLines = headLines;
+        m_kind = content.format.kind;
+        m_states = content.states;
+        m_delimiters = Hl7Delimiters::of(content.text.text);
+    }
+
+protected:
+    void highlightBlock(const QString &line) override
+    {
+        const Tokens &tokens = Tokens::of(m_view.palette());
+        const int number = currentBlock().blockNumber() - m_headLines;
+        if (number < 0)
+            return setFormat(0, int(line.indexOf(": "_L1)) + 1, tokens[Token::Text2]);
+        if (size_t(number) >= m_states.size())
+            return;
+        std::vector<SyntaxSpan> spans;
+        authoring::syntaxSpans(line, m_kind, m_states[size_t(number)], m_delimiters, &spans);
+        for (const SyntaxSpan &span : spans)
+            setFormat(span.start, span.length, tokens[spanColor(span)]);
+    }
+
+private:
+    QPlainTextEdit &m_view;
+    int m_headLines = 0;
+    TextKind m_kind = TextKind::Plain;
+    std::vector<LineState> m_states;
+    Hl7Delimiters m_delimiters;
+};
 
 namespace {
 
 const QString sentPreviewKey = u"destinations/showSent"_s;
-constexpr double sentHeight = 140;
-constexpr double unfoldedFromWindowHeight = 800;
+constexpr double minSentHeight = 104;
+constexpr qsizetype maxShownBytes = 64 << 10;
+constexpr qsizetype maxShownValue = 1000;
+
+struct PreparedRequest
+{
+    authoring::SentRequest request;
+    PreparedText content; ///< Masked if need be.
+    QString remark; ///< Says what of the content is not shown.
+};
+
+// `mask` is null if Mask is off.
+PreparedRequest prepareRequest(const ConnectorMessage &message, const PatientMask *mask)
+{
+    PreparedRequest prepared{authoring::sentRequest(message), {}, {}};
+    const qsizetype size = prepared.request.content.size();
+    QByteArray shown = startOfText(prepared.request.content, maxShownBytes).toByteArray();
+    if (!isReadableText(shown)) {
+        prepared.remark = SentPreview::tr("Binary content, %1.").arg(byteCount(size));
+        shown.clear();
+    } else if (size > maxShownBytes) {
+        prepared.remark =
+            SentPreview::tr("First %1 of %2 shown").arg(byteSize(maxShownBytes), byteSize(size));
+    }
+    prepared.content = preparedContent({shown, message.sent->dataType});
+    if (mask)
+        mask->hide(prepared.content.text, prepared.content.format.kind);
+    return prepared;
+}
+
+// Values and queries are masked completely, because they may be encoded or be parts of a field.
+QStringList headLines(const authoring::SentRequest &request, const ChannelList &channels,
+                      const PreviewMask &mask)
+{
+    QStringList lines;
+    QString address = request.address;
+    if (request.isAddressAChannel && !channels.name(address).isEmpty())
+        address = channels.name(address);
+    if (const qsizetype query = address.indexOf(u'?') + 1; query > 0)
+        address = address.first(query) + mask.value(address.sliced(query));
+    if (!address.isEmpty()) {
+        address = mask.sentence(address);
+        lines << (request.addressLabel.isEmpty()
+                      ? address
+                      : specText(request.addressLabel) + ": "_L1 + address);
+    }
+    for (const authoring::SentRequest::Field &field : request.fields) {
+        const QString name =
+            QString(specText(field.label) + u' ' + mask.name(field.name)).trimmed();
+        const QString value = mask.value(field.value.left(maxShownValue));
+        lines << name + ": "_L1 + value + (field.value.size() > maxShownValue ? u"…"_s : QString());
+    }
+    for (QString &line : lines)
+        line.replace(u'\r', u'␍').replace(u'\n', u'␊');
+    return lines;
+}
 
 // Returns why there is no result to show, or an empty string.
 QString whyNoResult(const PreviewSession &session)
@@ -43,35 +144,37 @@ QString whyNoResult(const PreviewSession &session)
 
 } // namespace
 
-SentPreview::SentPreview(Previews &previews, const ChannelId &channel, QWidget *parent)
-    : QWidget(parent), m_previews(previews), m_session(previews.session(channel)),
-      m_toggle(new QToolButton(this)), m_sample(new ElidedLabel(this)), m_bar(new PreviewBar(this)),
-      m_stage(new StageView(this))
+SentPreview::SentPreview(Previews &previews, const ChannelId &channel, const ChannelList &channels,
+                         QWidget *parent)
+    : QWidget(parent), m_channels(channels), m_session(previews.session(channel)),
+      m_header(new PaneHeader(tr("What would be sent"), this)), m_remark(m_header->addText()),
+      m_toggle(new LinkButton({}, m_header)), m_bar(new PreviewBar(this)),
+      m_text(new QPlainTextEdit(this)), m_highlighter(new RequestHighlighter(*m_text))
 {
     setObjectName(u"sentPreview"_s);
+    m_remark->setObjectName(u"sentRemark"_s);
     m_toggle->setObjectName(u"sentPreviewToggle"_s);
-    m_toggle->setText(tr("What would be sent"));
-    m_toggle->setAccessibleName(m_toggle->text());
-    m_toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_toggle->setCheckable(true);
-    m_toggle->setFocusPolicy(Qt::TabFocus);
-    m_sample->setForegroundRole(QPalette::PlaceholderText);
-    m_stage->setFixedHeight(scaled(sentHeight, this));
-    m_stage->hide();
-    auto *header = new QHBoxLayout;
-    header->setContentsMargins(scaled(4, this), 1, scaled(12, this), 0);
-    header->setSpacing(scaled(8, this));
-    header->addWidget(m_toggle);
-    header->addWidget(m_sample, 1);
+    m_header->addButton(m_toggle);
+    m_text->setObjectName(u"sentRequest"_s);
+    m_text->setAccessibleName(m_header->title()->text());
+    m_text->setReadOnly(true);
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_text->setTabChangesFocus(true);
+    m_text->setFrameShape(QFrame::NoFrame);
+    m_text->setFont(editorFont());
+    m_text->setWordWrapMode(QTextOption::WrapAnywhere);
+    m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_text->document()->setDocumentMargin(scaled(6, this));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(header);
+    layout->addWidget(m_header);
     layout->addWidget(m_bar);
-    layout->addWidget(m_stage);
-    connect(m_toggle, &QToolButton::clicked, this, [this](bool isOn) {
-        QSettings().setValue(sentPreviewKey, isOn);
-        updateViewing();
+    layout->addWidget(m_text, 1);
+    setFolded(!QSettings().value(sentPreviewKey, true).toBool());
+    connect(m_toggle, &LinkButton::clicked, this, [this] {
+        QSettings().setValue(sentPreviewKey, m_isFolded);
+        setFolded(!m_isFolded);
     });
     connect(&m_session, &PreviewSession::stateChanged, this, &SentPreview::showResult);
     connect(&previews, &Previews::optionsChanged, this, &SentPreview::showResult);
@@ -86,16 +189,27 @@ SentPreview::~SentPreview()
 
 void SentPreview::setDestination(MetaDataId id)
 {
-    if (std::exchange(m_destination, id) != id)
-        updateViewing();
+    if (std::exchange(m_destination, id) == id)
+        return;
+    showNotice({}); // Also scrolls back to the top.
+    updateViewing();
+}
+
+void SentPreview::setFolded(bool isFolded)
+{
+    m_isFolded = isFolded;
+    m_toggle->setText(isFolded ? tr("Show") : tr("Hide"));
+    m_toggle->setAccessibleName(m_toggle->text());
+    m_text->setVisible(!isFolded);
+    setMinimumHeight(isFolded ? m_header->height() : scaled(minSentHeight, this));
+    setMaximumHeight(isFolded ? m_header->height() : QWIDGETSIZE_MAX);
+    updateViewing();
+    Q_EMIT foldingChanged();
 }
 
 void SentPreview::updateViewing()
 {
-    const bool isOpen = m_toggle->isChecked();
-    m_toggle->setIcon(icon(isOpen ? u"chevron-down"_s : u"chevron-right"_s));
-    m_stage->setVisible(isOpen);
-    const bool isViewing = isOpen && isVisible() && m_destination >= 0;
+    const bool isViewing = !m_isFolded && isVisible() && m_destination >= 0;
     if (isViewing)
         m_session.setConnector(m_destination);
     if (std::exchange(m_isViewing, isViewing) != isViewing)
@@ -103,33 +217,71 @@ void SentPreview::updateViewing()
     showResult();
 }
 
+void SentPreview::showNotice(const QString &text)
+{
+    m_text->clear();
+    m_text->setPlaceholderText(text);
+}
+
+void SentPreview::showRemark(const QString &text, Token color)
+{
+    QPalette colors;
+    colors.setColor(QPalette::PlaceholderText, Tokens::of(palette())[color]);
+    m_remark->setPalette(colors);
+    m_remark->setText(text);
+}
+
 void SentPreview::showResult()
 {
-    const PreviewRun *run = m_session.lastRun().get();
-    const PreviewMask mask{isMaskOn(), run};
+    const int round = ++m_round;
+    const std::shared_ptr<const PreviewRun> run = m_session.lastRun();
+    const PreviewMask mask{isMaskOn(), run.get()};
     m_bar->refresh(m_isViewing ? &m_session : nullptr, mask);
-    m_sample->clear();
+    m_remark->clear();
     if (!m_isViewing)
-        return;
+        return showNotice({});
     if (const QString why = whyNoResult(m_session); !why.isEmpty())
-        return m_stage->setNotice(mask.sentence(why));
-    if (const auto input = previewInput(run->channel, m_session.sample(), m_destination))
-        m_sample->setText(tr("for %1").arg(input->name));
+        return showNotice(mask.sentence(why));
     const Message &message = run->messages().front();
-    const StageContent sent = stageContent(message, run->channel,
-                                           {m_destination, ContentType::Sent});
     const ConnectorMessage *own = findConnector(message, m_destination);
-    const ConnectorMessage *last = own ? own : findConnector(message, sourceMetaDataId);
-    if (!sent.content && last && !last->processingError.isEmpty())
-        return m_stage->setNotice(mask.sentence(errorSummary(last->processingError)).left(1000));
-    m_stage->setStage(sent, ContentType::Sent, std::nullopt, mask.known());
+    if (!own || !own->sent) {
+        const ConnectorMessage *last = own ? own : findConnector(message, sourceMetaDataId);
+        if (last && !last->processingError.isEmpty())
+            return showNotice(mask.sentence(errorSummary(last->processingError)).left(1000));
+        return showNotice(stageContent(message, run->channel, {m_destination, ContentType::Sent})
+                              .maskedReason(mask.known().get()));
+    }
+    const auto present = [this, round, run, own, mask](const PreparedRequest &prepared) {
+        if (round != m_round)
+            return;
+        if (!own->warnings.isEmpty())
+            showRemark(mask.name(own->warnings.join(u' ')), Token::Warning);
+        else if (!prepared.remark.isEmpty())
+            showRemark(prepared.remark, Token::Text2);
+        else
+            showRemark(run->messages().size() > 1 ? tr("for the first message of this sample")
+                                                  : tr("for this sample"),
+                       Token::Text2);
+        if (prepared.request.runsScript)
+            return showNotice(tr("The script of this destination decides what is sent."));
+        QStringList lines = headLines(prepared.request, m_channels, mask);
+        if (!lines.isEmpty())
+            lines << QString();
+        m_highlighter->setRequest(int(lines.size()), prepared.content);
+        lines << prepared.content.text.text;
+        const int position = m_text->verticalScrollBar()->value();
+        m_text->setPlaceholderText(tr("The content is empty."));
+        m_text->setPlainText(lines.join(u'\n'));
+        m_text->verticalScrollBar()->setValue(position);
+    };
+    runInlineOrAsync(
+        this, own->sent->data.size(),
+        [run, own, known = mask.known()] { return prepareRequest(*own, known.get()); }, present);
 }
 
 void SentPreview::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    const bool hasRoom = window()->height() >= scaled(unfoldedFromWindowHeight, this);
-    m_toggle->setChecked(QSettings().value(sentPreviewKey, hasRoom).toBool());
     updateViewing();
 }
 
@@ -139,12 +291,11 @@ void SentPreview::hideEvent(QHideEvent *event)
     updateViewing();
 }
 
-void SentPreview::paintEvent(QPaintEvent *)
+void SentPreview::changeEvent(QEvent *event)
 {
-    QPainter painter(this);
-    const Tokens &tokens = Tokens::of(palette());
-    painter.fillRect(rect(), tokens[Token::Window]);
-    painter.fillRect(QRect(0, 0, width(), 1), tokens[Token::Line]);
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange) // The children get the new colors later.
+        QMetaObject::invokeMethod(this, &SentPreview::showResult, Qt::QueuedConnection);
 }
 
 } // namespace millrace::ui

@@ -2,50 +2,67 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "ui/theme/tokens.h"
 
 #include <QWidget>
 
-class QToolButton;
+class QLabel;
+class QPlainTextEdit;
 
 namespace millrace::ui {
 
-class ElidedLabel;
+class ChannelList;
+class LinkButton;
+class PaneHeader;
 class PreviewBar;
 class PreviewSession;
 class Previews;
-class StageView;
+class RequestHighlighter;
 
-/// Shows what a destination would send for the channel's sample, or why it would send nothing. The
-/// user can fold it, and the preview runs only while it is unfolded. UI thread only.
+/// Shows the whole request that a destination would send for the channel's sample, or why it would
+/// send nothing. The user can fold it, and the preview runs only while it is unfolded. UI thread
+/// only.
 class SentPreview : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// `previews` must outlive this object.
-    SentPreview(Previews &previews, const ChannelId &channel, QWidget *parent = nullptr);
+    /// `previews` and `channels` must outlive this object.
+    SentPreview(Previews &previews, const ChannelId &channel, const ChannelList &channels,
+                QWidget *parent = nullptr);
     ~SentPreview() override;
 
     /// Sets the destination, or -1 for none.
     void setDestination(MetaDataId id);
 
+Q_SIGNALS:
+    /// The minimum and maximum heights have changed.
+    void foldingChanged();
+
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
+    void changeEvent(QEvent *event) override;
 
 private:
     void updateViewing();
     void showResult();
+    void showNotice(const QString &text);
+    void showRemark(const QString &text, Token color);
+    void setFolded(bool isFolded);
 
-    Previews &m_previews;
+    const ChannelList &m_channels;
     PreviewSession &m_session;
     MetaDataId m_destination = -1;
     bool m_isViewing = false; ///< Whether the session counts this widget as a view.
-    QToolButton *m_toggle;
-    ElidedLabel *m_sample;
+    bool m_isFolded = false;
+    int m_round = 0; ///< Identifies stale background results.
+    PaneHeader *m_header;
+    QLabel *m_remark;
+    LinkButton *m_toggle;
     PreviewBar *m_bar;
-    StageView *m_stage;
+    QPlainTextEdit *m_text;
+    RequestHighlighter *m_highlighter;
 };
 
 } // namespace millrace::ui

@@ -24,4 +24,5 @@ millrace_add_module(millrace_ui_forms AUTOMOC
         template_variables.cpp
         text_fields.cpp
         value_fields.cpp
+        variable_completer.cpp
 )

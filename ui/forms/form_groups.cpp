@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/form_groups.h"
 
+#include "ui/forms/property_check.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -14,22 +16,14 @@ struct FormGroupsTr
     Q_DECLARE_TR_FUNCTIONS(FormGroups)
 };
 
-FormGroup emptyGroupOf(const PropertySpec &spec)
+QByteArray parentElementOf(const PropertySpec &spec)
 {
-    if (spec.group == PropertyGroup::Authentication)
-        return {FormGroupsTr::tr("Authentication"), FormColumn::Left, {}};
-    if (spec.group == PropertyGroup::Tls)
-        return {FormGroupsTr::tr("TLS"), FormColumn::Left, {}};
-    if (spec.group == PropertyGroup::Response)
-        return {FormGroupsTr::tr("Response"), FormColumn::Right, {}};
-    const QByteArray head = spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/'))
-                                                   : QByteArray();
-    if (head == "destinationConnectorProperties")
-        return {FormGroupsTr::tr("Queue and response"), FormColumn::Right, {}};
-    if (head == "sourceConnectorProperties")
-        return {FormGroupsTr::tr("Processing and response"), FormColumn::Right, {}};
-    if (head == "pollConnectorProperties")
-        return {FormGroupsTr::tr("Schedule"), FormColumn::Right, {}};
+    return spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/')) : QByteArray();
+}
+
+FormGroup dataTypeGroupOf(const PropertySpec &spec)
+{
+    const QByteArray head = parentElementOf(spec);
     if (head == "serializationProperties")
         return {FormGroupsTr::tr("Serialization"), FormColumn::Left, {}};
     if (head == "deserializationProperties")
@@ -40,60 +34,131 @@ FormGroup emptyGroupOf(const PropertySpec &spec)
         return {FormGroupsTr::tr("Response generation"), FormColumn::Right, {}};
     if (head == "responseValidationProperties")
         return {FormGroupsTr::tr("Response validation"), FormColumn::Right, {}};
-    const bool isContent = isEditorKind(spec.kind) || spec.kind == PropertyKind::Encoding
-        || spec.group == PropertyGroup::Content;
-    if (isContent)
-        return {FormGroupsTr::tr("Content"), FormColumn::Right, {}};
-    return {FormGroupsTr::tr("Connection"), FormColumn::Left, {}};
+    return {FormGroupsTr::tr("Content"), FormColumn::Left, {}};
 }
 
-// Puts the address at the top of the left column, and the queue and the content on the right.
-void arrangeForDestination(std::vector<FormGroup> &groups)
+// The order of a connector's groups.
+enum class GroupOrder {
+    Connection,
+    Content,
+    Queue,
+    Own,
+    Authentication,
+    Tls,
+    Response,
+    Options,
+    Last
+};
+
+struct OrderedGroup
 {
-    const QStringList first{FormGroupsTr::tr("Connection"), FormGroupsTr::tr("Queue and response"),
-                            FormGroupsTr::tr("Content")};
-    const auto position = [&first](const FormGroup &group) {
-        return first.contains(group.title) ? first.indexOf(group.title) : first.size();
-    };
-    std::ranges::stable_sort(groups, {}, position);
-    for (FormGroup &group : groups) {
-        if (!first.contains(group.title))
-            group.column = FormColumn::Left;
+    GroupOrder order;
+    QString title;
+};
+
+bool isTableSetting(const PropertySpec &spec)
+{
+    return spec.kind == PropertyKind::NameValues || spec.kind == PropertyKind::StringMap
+        || spec.kind == PropertyKind::Records || spec.kind == PropertyKind::TextList;
+}
+
+// Returns the setting after which a folded group is named, if `spec` is in such a group. That is a
+// table, with the switch that replaces it by a variable; a rare switch that brings up an address,
+// such as a proxy's; or the switch between SQL and a script.
+const PropertySpec *leaderOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+{
+    if (isTableSetting(spec))
+        return &spec;
+    const QByteArray &flag = spec.kind == PropertyKind::Flag && spec.shownWhenKey.isEmpty()
+        ? spec.key
+        : spec.shownWhenKey;
+    const auto flagSpec = std::ranges::find(specs, flag, &PropertySpec::key);
+    if (flagSpec == specs.end() || flagSpec->kind != PropertyKind::Flag
+        || flagSpec->rank != PropertyRank::Rare)
+        return nullptr;
+    for (const PropertySpec &other : specs) {
+        if (other.shownWhenKey == flag && isTableSetting(other))
+            return &other;
+        if ((other.shownWhenKey == flag && other.kind == PropertyKind::HostName
+             && other.rank == PropertyRank::Rare)
+            || (other.scriptWhenKey == flag && flag == spec.key))
+            return &*flagSpec;
     }
+    return nullptr;
+}
+
+OrderedGroup connectorGroupOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+{
+    using enum GroupOrder;
+    if (spec.group == PropertyGroup::Authentication)
+        return {Authentication, FormGroupsTr::tr("Authentication")};
+    if (spec.group == PropertyGroup::Tls)
+        return {Tls, FormGroupsTr::tr("TLS")};
+    if (const PropertySpec *leader = leaderOf(spec, specs))
+        return {Own, specText(leader->label)};
+    if (spec.group == PropertyGroup::Response)
+        return {Response, FormGroupsTr::tr("Response")};
+    const QByteArray head = parentElementOf(spec);
+    const bool isRare = spec.rank == PropertyRank::Rare;
+    if (head == "destinationConnectorProperties") {
+        return isRare ? OrderedGroup{Last, FormGroupsTr::tr("Queue options")}
+                      : OrderedGroup{Queue, FormGroupsTr::tr("Queue")};
+    }
+    if (isRare)
+        return {Options, FormGroupsTr::tr("Options")};
+    if (head == "sourceConnectorProperties")
+        return {Queue, FormGroupsTr::tr("Processing and response")};
+    if (head == "pollConnectorProperties")
+        return {Queue, FormGroupsTr::tr("Schedule")};
+    if (isEditorKind(spec.kind) || spec.kind == PropertyKind::Encoding
+        || spec.group == PropertyGroup::Content)
+        return {Content, FormGroupsTr::tr("Content")};
+    return {Connection, connectionTitle()};
+}
+
+void addToGroup(std::vector<FormGroup> &groups, FormGroup group, const PropertySpec &spec)
+{
+    auto found = std::ranges::find(groups, group.title, &FormGroup::title);
+    if (found == groups.end())
+        found = groups.insert(found, std::move(group));
+    found->specs.push_back(spec);
 }
 
 } // namespace
 
-std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs)
+QString connectionTitle()
+{
+    return FormGroupsTr::tr("Connection");
+}
+
+std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)
 {
     std::vector<FormGroup> groups;
-    for (const PropertySpec &spec : specs) {
-        FormGroup group = emptyGroupOf(spec);
-        auto found = std::find_if(groups.begin(), groups.end(), [&](const FormGroup &other) {
-            return other.title == group.title;
-        });
-        if (found == groups.end()) {
-            groups.push_back(std::move(group));
-            found = groups.end() - 1;
-        }
-        found->specs.push_back(spec);
-    }
-    if (std::ranges::count(groups, FormGroupsTr::tr("Queue and response"), &FormGroup::title) > 0) {
-        arrangeForDestination(groups);
-        return groups;
-    }
-    const bool isLeftEmpty = std::none_of(groups.begin(), groups.end(), [](const FormGroup &group) {
-        return group.column == FormColumn::Left;
-    });
-    if (isLeftEmpty && !groups.empty())
-        // Connector-specific settings follow the shared ones.
+    for (const PropertySpec &spec : specs)
+        addToGroup(groups, dataTypeGroupOf(spec), spec);
+    if (!groups.empty() && std::ranges::count(groups, FormColumn::Left, &FormGroup::column) == 0)
         groups.back().column = FormColumn::Left;
-    // In a single column, the connection and the content come before the shared settings.
-    std::ranges::stable_sort(groups, {}, [](const FormGroup &group) {
-        if (group.column == FormColumn::Left)
-            return 0;
-        return std::ranges::any_of(group.specs, isEditorKind, &PropertySpec::kind) ? 1 : 2;
+    std::ranges::stable_sort(groups, {}, &FormGroup::column);
+    return groups;
+}
+
+std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs)
+{
+    std::vector<std::pair<OrderedGroup, const PropertySpec *>> placed;
+    for (const PropertySpec &spec : specs)
+        placed.emplace_back(connectorGroupOf(spec, specs), &spec);
+    // A template comes after the short settings of its group, because it takes the remaining
+    // height.
+    std::ranges::stable_sort(placed, {}, [](const auto &each) {
+        return std::pair(each.first.order,
+                         isEditorKind(each.second->kind) && !isCode(*each.second));
     });
+    std::vector<FormGroup> groups;
+    for (const auto &[group, spec] : placed) {
+        const FormColumn column = group.order < GroupOrder::Queue ? FormColumn::Left
+                                                                  : FormColumn::Right;
+        addToGroup(groups, {group.title, column, {}, group.order > GroupOrder::Queue}, *spec);
+    }
     return groups;
 }
 

@@ -14,17 +14,32 @@ struct FormGroup
     QString title;
     FormColumn column = FormColumn::Left;
     std::vector<PropertySpec> specs;
+    /// A folded group is one line under the heading "More", which states its values. It must be in
+    /// the right column.
+    bool isFolded = false;
 };
 
-/// Groups the properties of a connector or data type by their parent element, kind and
-/// PropertySpec::group, in order of first appearance. At least one group is in the left column.
-/// Cannot fail and can be called from any thread.
-std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs);
+/// Groups the properties of a data type by their parent element, in order of first appearance. At
+/// least one group is in the left column. Cannot fail and can be called from any thread.
+std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs);
+
+/// Groups the properties of a connector by their parent element, kind, rank and
+/// PropertySpec::group: Connection and Content at the left, and the queue or schedule and the
+/// folded groups at the right. Cannot fail and can be called from any thread.
+std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs);
+/// Returns the title of the group that has a connector's address.
+QString connectionTitle();
 
 /// Returns whether a setting of this kind has an editor with several lines.
 constexpr bool isEditorKind(PropertyKind kind)
 {
     return kind == PropertyKind::MultiLine || kind == PropertyKind::Script;
+}
+
+/// Returns whether `spec` holds a script, SQL or XML, which needs more room than other text.
+inline bool isCode(const PropertySpec &spec)
+{
+    return spec.kind == PropertyKind::Script || spec.syntax != PropertySyntax::Plain;
 }
 
 } // namespace millrace::ui

@@ -20,39 +20,71 @@ namespace millrace::ui {
 
 namespace {
 constexpr double controlHeight = 28;
-constexpr double labelGap = 16;
+constexpr double moreLineHeight = 22;
+constexpr double labelGap = 12;
 constexpr double maxLabelWidth = 176;
+constexpr double arrowWidth = 16;
+constexpr double minTemplateHeight = 64;
+constexpr double minCodeHeight = 120;
 } // namespace
 
-FormRow::FormRow(PropertyField *field, QWidget *parent)
-    : QWidget(parent), m_field(field), m_label(new ColorLabel(Token::Text2, this)),
-      m_error(new ErrorLine(this))
+ColorLabel *makeFormLabel(const QString &text, QWidget *buddy, QWidget *parent)
 {
-    m_label->setText(field->hasOwnLabel() ? QString() : specText(field->spec().label));
-    m_label->setWordWrap(true);
-    m_label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_label->setMinimumHeight(scaled(controlHeight, this));
-    m_label->setBuddy(field);
+    auto *label = new ColorLabel(text, Token::Text2, parent);
+    label->setWordWrap(true);
+    label->setMinimumHeight(scaled(controlHeight, parent));
+    label->setBuddy(buddy);
+    return label;
+}
+
+QLabel *makeFormHeading(const QString &text, QWidget *parent)
+{
+    auto *heading = new QLabel(text, parent);
+    heading->setFont(semibold(parent->font()));
+    heading->setContentsMargins(0, scaled(4, parent), 0, 0);
+    heading->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    return heading;
+}
+
+FormRow::FormRow(PropertyField *field, QWidget *parent)
+    : QWidget(parent), m_field(field),
+      m_label(makeFormLabel(field->hasOwnLabel() ? QString() : specText(field->spec().label), field,
+                            this)),
+      m_grid(new QGridLayout(this)), m_error(new ErrorLine(this))
+{
+    m_label->setToolTip(specText(spec().help));
+    if (field->hasOwnLabel())
+        field->setToolTip(specText(spec().help));
     field->setMinimumHeight(scaled(controlHeight, this));
     field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     m_error->setObjectName(u"problem."_s + QString::fromUtf8(field->spec().key));
     m_error->hide();
-    auto *layout = new QGridLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setHorizontalSpacing(scaled(labelGap, this));
-    layout->setVerticalSpacing(scaled(4, this));
-    layout->addWidget(m_label, 0, 0, Qt::AlignTop);
-    layout->addWidget(field, 0, 1);
-    layout->addWidget(m_error, 1, 1);
-    layout->setColumnStretch(1, 1);
+    m_grid->setContentsMargins(0, 0, 0, 0);
+    m_grid->setHorizontalSpacing(scaled(labelGap, this));
+    m_grid->setVerticalSpacing(scaled(2, this));
+    m_grid->setColumnStretch(1, 1);
+    if (isCode(spec())) {
+        m_label->setFont(semibold(font()));
+        m_label->setColorToken(Token::Text);
+        m_label->setWordWrap(false);
+        m_label->setMinimumHeight(scaled(moreLineHeight, this));
+        m_grid->addWidget(m_label, 0, 0);
+        m_grid->addWidget(field, 1, 0, 1, 2);
+        m_grid->addWidget(m_error, 2, 0, 1, 2);
+    } else {
+        m_grid->addWidget(m_label, 0, 0, Qt::AlignTop);
+        m_grid->addWidget(field, 0, 1);
+        m_grid->addWidget(m_error, 1, 1);
+    }
 }
 
 int FormRow::labelHint() const
 {
-    if (m_field->hasOwnLabel())
+    if (m_field->hasOwnLabel() || isCode(spec()))
         return 0;
-    return std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2,
-                    scaled(maxLabelWidth, this));
+    return std::max(m_linkWidth,
+                    std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2,
+                             scaled(maxLabelWidth, this)));
 }
 
 int FormRow::fieldHint() const
@@ -62,13 +94,37 @@ int FormRow::fieldHint() const
 
 void FormRow::setLabelWidth(int width)
 {
-    m_label->setFixedWidth(width);
+    if (!isCode(spec()))
+        m_label->setFixedWidth(width);
 }
 
 void FormRow::addBelow(QWidget *widget)
 {
-    auto *grid = static_cast<QGridLayout *>(layout());
-    grid->addWidget(widget, grid->rowCount(), 1);
+    const int column = isCode(spec()) ? 0 : 1;
+    m_grid->addWidget(widget, m_grid->rowCount(), column, 1, 2 - column);
+}
+
+void FormRow::addLink(QWidget *link)
+{
+    if (isCode(spec()))
+        return m_grid->addWidget(link, 0, 1, Qt::AlignRight);
+    m_linkWidth = link->sizeHint().width();
+    m_grid->removeWidget(m_label);
+    auto *cell = new QVBoxLayout;
+    cell->setSpacing(0);
+    cell->addWidget(m_label);
+    cell->addWidget(link);
+    cell->addStretch();
+    m_grid->addLayout(cell, 0, 0);
+}
+
+void FormRow::fillHeight()
+{
+    m_field->fillHeight();
+    // The editor's own size hint would make the form scroll.
+    m_field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_field->setMinimumHeight(scaled(isCode(spec()) ? minCodeHeight : minTemplateHeight, this));
+    m_grid->setRowStretch(isCode(spec()) ? 1 : 0, 1);
 }
 
 void FormRow::setProblem(const QString &sentence)
@@ -76,7 +132,9 @@ void FormRow::setProblem(const QString &sentence)
     if (m_sentence == sentence)
         return;
     m_sentence = sentence;
-    m_label->setColorToken(sentence.isEmpty() ? Token::Text2 : Token::Error);
+    m_label->setColorToken(hasProblem()         ? Token::Error
+                               : isCode(spec()) ? Token::Text
+                                                : Token::Text2);
     m_field->setProblem(sentence);
     showMessage();
 }
@@ -94,9 +152,9 @@ void FormRow::showMessage()
     m_error->setVisible(!m_error->text().isEmpty());
 }
 
-MoreLine::MoreLine(QWidget *parent) : QAbstractButton(parent)
+MoreLine::MoreLine(const QString &title, QWidget *parent) : QAbstractButton(parent)
 {
-    setText(tr("More"));
+    setText(title);
     setCheckable(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
@@ -110,49 +168,51 @@ void MoreLine::setLabelWidth(int width)
     update();
 }
 
-void MoreLine::setSummary(const QString &summary)
+void MoreLine::setSummary(const FoldedValues &summary)
 {
     m_summary = summary;
-    setAccessibleName(tr("More: %1").arg(summary));
-    setToolTip(summary);
+    setAccessibleName(u"%1: %2"_s.arg(text(), summary.text));
+    setToolTip(QString(summary.text).replace(u" · "_s, u"\n"_s));
     update();
+}
+
+int MoreLine::labelHint() const
+{
+    return scaled(arrowWidth, this) + fontMetrics().horizontalAdvance(text()) + 2;
 }
 
 QSize MoreLine::sizeHint() const
 {
-    return {scaled(200, this), scaled(controlHeight, this)};
+    return {scaled(200, this), scaled(moreLineHeight, this)};
 }
 
 void MoreLine::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const Tokens &tokens = Tokens::of(palette());
-    const int side = scaled(16, this);
-    const int textWidth = fontMetrics().horizontalAdvance(text());
-    const int left = std::max(0, m_labelWidth - textWidth - side - scaled(6, this));
-    paintIcon(&painter, QRect(left, (height() - side) / 2, side, side),
+    const int side = scaled(arrowWidth - 2, this);
+    paintIcon(&painter, QRect(0, (height() - side) / 2, side, side),
               isChecked() ? u"chevron-down"_s : u"chevron-right"_s, tokens[Token::Text2]);
-    painter.setPen(tokens[Token::Text]);
+    painter.setPen(tokens[isChecked() ? Token::Text : Token::Text2]);
     QFont lead = font();
     lead.setUnderline(underMouse());
     painter.setFont(lead);
-    const QRect textRect(left + side + scaled(6, this), 0, textWidth + 2, height());
+    const QRect textRect(QPoint(scaled(arrowWidth, this), 0),
+                         QPoint(labelHint() - 1, height() - 1));
     painter.drawText(textRect, Qt::AlignLeft | Qt::AlignVCenter, text());
     if (!isChecked()) {
         painter.setFont(font());
-        painter.setPen(tokens[Token::Text2]);
+        painter.setPen(tokens[m_summary.isChanged ? Token::Text : Token::Text2]);
         const int start = std::max(m_labelWidth, textRect.right()) + scaled(labelGap, this);
         const QRect rest(start, 0, width() - start, height());
         // Omit whole settings, because a label without its value reads as if it were on.
-        QString shown = fontMetrics().elidedText(m_summary, Qt::ElideRight, rest.width());
-        if (shown != m_summary && (shown.contains(u'·') || shown.section(u':', 1).size() < 5))
+        QString shown = fontMetrics().elidedText(m_summary.text, Qt::ElideRight, rest.width());
+        if (shown != m_summary.text && shown.contains(u'·'))
             shown = shown.first(shown.lastIndexOf(u'·') + 1) + u" …"_s;
         painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, shown);
     }
     if (hasFocus())
-        paintFocusRing(&painter,
-                       QRect(left - scaled(2, this), scaled(2, this),
-                             textRect.right() - left + scaled(6, this), height() - scaled(4, this)),
+        paintFocusRing(&painter, QRect(0, 0, textRect.right() + scaled(4, this), height()),
                        tokens[Token::Accent], 3);
 }
 
@@ -164,22 +224,38 @@ void MoreLine::keyPressEvent(QKeyEvent *event)
         QAbstractButton::keyPressEvent(event);
 }
 
-FormSection::FormSection(const QString &title, FormColumn column, QWidget *parent)
-    : QWidget(parent), m_column(column), m_layout(new QVBoxLayout(this)), m_more(new MoreLine(this))
+FormSection::FormSection(const FormGroup &group, QWidget *parent)
+    : QWidget(parent), m_column(group.column), m_isFolded(group.isFolded),
+      m_layout(new QVBoxLayout(this)), m_heading(makeFormHeading(group.title, this)),
+      m_more(new MoreLine(m_isFolded ? group.title : MoreLine::tr("More"), this))
 {
     m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(scaled(8, this));
-    auto *heading = new QLabel(title, this);
-    heading->setFont(semibold(font()));
-    heading->setVisible(!title.isEmpty());
-    m_layout->addWidget(heading);
+    m_layout->setSpacing(scaled(4, this));
+    if (group.title.isEmpty() || m_isFolded)
+        hideHeading();
+    m_layout->addWidget(m_heading);
     m_layout->addWidget(m_more);
-    m_more->setObjectName(u"more."_s + title);
+    m_more->setObjectName(u"more."_s + group.title);
     connect(m_more, &QAbstractButton::toggled, this, &FormSection::showRows);
+}
+
+void FormSection::hideHeading()
+{
+    m_heading->hide();
+}
+
+int FormSection::labelHint() const
+{
+    int width = std::min(m_more->labelHint(), scaled(maxLabelWidth, this));
+    for (const FormRow *row : m_rows)
+        width = std::max(width, row->labelHint());
+    return width;
 }
 
 void FormSection::addRow(FormRow *row)
 {
+    if (m_rows.empty() && isCode(row->spec()))
+        hideHeading(); // The row has its own.
     // Common rows precede the More line and rare ones follow it.
     const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(),
                                         [this](const FormRow *other) { return isRare(*other); });
@@ -224,13 +300,13 @@ QWidgetList FormSection::focusOrder() const
 
 void FormSection::refresh(const PropertyTree &properties)
 {
-    QStringList brief;
+    std::vector<PropertySpec> folded;
     for (const FormRow *row : m_rows) {
         if (isRare(*row) && row->isWanted())
-            brief += briefText(row->spec(), properties);
+            folded.push_back(row->spec());
     }
-    m_more->setSummary(brief.join(u" · "_s));
-    m_more->setVisible(!brief.isEmpty());
+    m_more->setSummary(foldedValues(m_more->text(), folded, properties));
+    m_more->setVisible(!folded.empty());
     showRows();
 }
 
@@ -243,6 +319,8 @@ void FormSection::showRows()
             row->setVisible(isShown);
         isAnyShown = isAnyShown || row->isWanted();
     }
+    // Folded lines are close together, and an open one needs room below its last field.
+    m_layout->setContentsMargins(0, 0, 0, m_isFolded && !m_more->isChecked() ? 0 : scaled(4, this));
     setVisible(isAnyShown);
 }
 

@@ -6,10 +6,12 @@
 /// thread only.
 
 #include "ui/forms/form_groups.h"
+#include "ui/forms/property_check.h"
 #include "ui/forms/property_field.h"
 
 #include <QAbstractButton>
 
+class QGridLayout;
 class QLabel;
 class QVBoxLayout;
 
@@ -18,7 +20,13 @@ namespace millrace::ui {
 class ErrorLine;
 class ColorLabel;
 
-/// A label, a field and the field's error message. Takes ownership of the field.
+/// Returns the label of a row, for `buddy`.
+ColorLabel *makeFormLabel(const QString &text, QWidget *buddy, QWidget *parent);
+/// Returns the heading of a section, with room above it.
+QLabel *makeFormHeading(const QString &text, QWidget *parent);
+
+/// A label, a field and the field's error message. Code takes the whole width, with its label as a
+/// heading above it. Takes ownership of the field.
 class FormRow : public QWidget
 {
     Q_OBJECT
@@ -35,6 +43,10 @@ public:
     void setLabelWidth(int width);
     /// Places `widget` under the field and takes ownership of it.
     void addBelow(QWidget *widget);
+    /// Places `link` beside the label of an editor, where it takes no height, and takes ownership.
+    void addLink(QWidget *link);
+    /// Makes an editor take the height that the form has left.
+    void fillHeight();
     /// Shows an error under the field. An empty string clears it.
     void setProblem(const QString &sentence);
     /// Shows a warning under the field while it has no error. An empty string clears it.
@@ -49,21 +61,25 @@ private:
 
     PropertyField *m_field;
     ColorLabel *m_label;
+    QGridLayout *m_grid;
+    int m_linkWidth = 0;
     ErrorLine *m_error;
     QString m_sentence;
     QString m_warning;
     bool m_isWanted = true;
 };
 
-/// The "More" button that expands rarely used settings and summarizes their values.
+/// The line that expands rarely used settings and summarizes their values.
 class MoreLine : public QAbstractButton
 {
     Q_OBJECT
 
 public:
-    explicit MoreLine(QWidget *parent);
+    MoreLine(const QString &title, QWidget *parent);
     void setLabelWidth(int width);
-    void setSummary(const QString &summary);
+    void setSummary(const FoldedValues &summary);
+    /// Returns the width of the arrow and the title.
+    int labelHint() const;
     QSize sizeHint() const override;
 
 protected:
@@ -72,18 +88,28 @@ protected:
 
 private:
     int m_labelWidth = 0;
-    QString m_summary;
+    FoldedValues m_summary;
 };
 
-/// A heading and its rows, with the rarely used ones collapsed under a MoreLine.
+/// A heading and its rows, with the rarely used ones collapsed under a MoreLine. A folded
+/// group has no heading, and all its rows are under that line.
 class FormSection : public QWidget
 {
     Q_OBJECT
 
 public:
-    FormSection(const QString &title, FormColumn column, QWidget *parent);
+    FormSection(const FormGroup &group, QWidget *parent);
 
     FormColumn column() const { return m_column; }
+    bool isFolded() const { return m_isFolded; }
+    /// Returns whether `row` is under the MoreLine.
+    bool isRare(const FormRow &row) const
+    {
+        return m_isFolded || row.spec().rank == PropertyRank::Rare;
+    }
+    /// Returns the width that the labels and the MoreLine want.
+    int labelHint() const;
+    void hideHeading();
     const std::vector<FormRow *> &rows() const { return m_rows; }
     /// Adds `row` and takes ownership of it.
     void addRow(FormRow *row);
@@ -96,11 +122,12 @@ public:
     void refresh(const PropertyTree &properties);
 
 private:
-    bool isRare(const FormRow &row) const { return row.spec().rank == PropertyRank::Rare; }
     void showRows();
 
     FormColumn m_column;
+    bool m_isFolded;
     QVBoxLayout *m_layout;
+    QLabel *m_heading;
     MoreLine *m_more;
     std::vector<FormRow *> m_rows; ///< Rare rows come last.
 };

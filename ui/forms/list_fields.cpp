@@ -212,7 +212,9 @@ QStringList blankRow(const PropertySpec &spec, int columnCount)
 class ColumnDelegate : public QStyledItemDelegate
 {
 public:
-    ColumnDelegate(const PropertyColumn &column, QObject *parent) : QStyledItemDelegate(parent)
+    ColumnDelegate(const PropertyColumn &column, std::function<void(QWidget *)> prepareLine,
+                   QObject *parent)
+        : QStyledItemDelegate(parent), m_prepareLine(std::move(prepareLine))
     {
         m_cell.kind = column.kind;
         m_cell.choices = column.choices;
@@ -237,6 +239,7 @@ public:
         line->setMaxLength(std::numeric_limits<int>::max()); // A cell may hold a whole document.
         if (m_cell.kind == PropertyKind::Password)
             line->setEchoMode(QLineEdit::PasswordEchoOnEdit);
+        m_prepareLine(line);
         return line;
     }
 
@@ -260,6 +263,7 @@ public:
 
 private:
     PropertySpec m_cell;
+    std::function<void(QWidget *)> m_prepareLine;
 };
 
 } // namespace
@@ -269,9 +273,12 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
       m_remove(new LinkButton(tr("Remove"), this))
 {
     const PropertyKind kind = spec().kind;
+    const auto prepareLine = [this](QWidget *line) { offerVariables(line); };
+    m_table->setItemDelegate(new ColumnDelegate({}, prepareLine, m_table));
     QStringList headers;
     for (const PropertyColumn &column : spec().columns) {
-        m_table->setItemDelegateForColumn(int(headers.size()), new ColumnDelegate(column, m_table));
+        m_table->setItemDelegateForColumn(int(headers.size()),
+                                          new ColumnDelegate(column, prepareLine, m_table));
         headers += specText(column.label);
     }
     if (headers.isEmpty() && (kind == PropertyKind::NameValues || kind == PropertyKind::StringMap))

@@ -23,7 +23,6 @@ public:
     std::vector<QByteArray> keys() const override;
     void read(const PropertyTree &properties) override;
     void write(PropertyTree &properties) const override;
-    bool isWide() const override { return true; }
     bool insertVariable(const QString &text) override;
 
 protected:

@@ -223,4 +223,49 @@ QString briefText(const PropertySpec &spec, const PropertyTree &properties)
     return u"%1: %2"_s.arg(label, valueText(spec, propertyValue(spec, properties)));
 }
 
+FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> &specs,
+                          const PropertyTree &properties)
+{
+    QStringList changed;
+    QStringList unchanged;
+    QString own; // The value of the setting that the title names.
+    for (const PropertySpec &spec : specs) {
+        const bool isList = isListKind(spec.kind);
+        const PropertyTree *element = properties.find(spec.key);
+        const QByteArray value = propertyValue(spec, properties).trimmed();
+        const bool isChanged = isList
+            ? spec.defaultValue.isEmpty() && element && !element->children.empty()
+            : value != spec.defaultValue;
+        const bool isNamed = specText(spec.label) == title;
+        if (isNamed && isList && isChanged && own.isEmpty()) {
+            QStringList names;
+            for (const PropertyTree &row : element->children)
+                names += QString::fromUtf8((row.children.empty() ? row : row.children[0]).text);
+            changed += own = names.join(u", "_s).simplified();
+        } else if (isNamed && isList) {
+            own = own.isEmpty() ? PropertyCheckTr::tr("none") : own;
+        } else if (isNamed || specs.size() == 1) {
+            own = valueText(spec, value);
+            const bool isPlain = isNamed || spec.kind == PropertyKind::ElementChoice
+                || (spec.kind == PropertyKind::Flag && spec.group != PropertyGroup::Automatic
+                    && spec.group != PropertyGroup::Response);
+            own = isPlain ? own : briefText(spec, properties);
+            changed += isChanged ? QStringList(own) : QStringList();
+        } else {
+            // "Use authentication: on" goes without saying before the username.
+            const bool isImplied = spec.kind == PropertyKind::Flag && value == "true"
+                && std::ranges::count(specs, spec.key, &PropertySpec::shownWhenKey) > 0
+                && spec.group == PropertyGroup::Authentication;
+            if (!isImplied)
+                (isChanged ? changed : unchanged) += briefText(spec, properties);
+        }
+    }
+    const bool isChanged = !changed.isEmpty();
+    if (!own.isEmpty() && !isChanged)
+        return {own.first(1).toUpper() + own.sliced(1), false};
+    if (!own.isEmpty())
+        return {changed.join(u" · "_s), true};
+    return {(changed + unchanged).join(u" · "_s), isChanged};
+}
+
 } // namespace millrace::ui

@@ -39,4 +39,14 @@ QString valueText(const PropertySpec &spec, const QByteArray &value);
 /// Returns the label followed by the current value.
 QString briefText(const PropertySpec &spec, const PropertyTree &properties);
 
+/// What a line says in place of the fields that are folded under it.
+struct FoldedValues
+{
+    QString text; ///< The settings, separated by " · ". Those that were changed come first.
+    bool isChanged = false; ///< Whether any of them differs from its default.
+};
+/// Describes the values of `specs` for a line with the given title, without repeating the title.
+FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> &specs,
+                          const PropertyTree &properties);
+
 } // namespace millrace::ui

@@ -7,6 +7,7 @@
 #include "ui/forms/script_field.h"
 #include "ui/forms/text_fields.h"
 #include "ui/forms/value_fields.h"
+#include "ui/forms/variable_completer.h"
 #include "ui/widgets/undo_keys.h"
 
 #include <QComboBox>
@@ -28,10 +29,17 @@ void PropertyField::adopt(QWidget *editor, const QString &part, const QString &a
     editor->setAccessibleName(accessibleName.isEmpty() ? specText(m_spec.label) : accessibleName);
     editor->installEventFilter(this);
     m_parts.push_back(editor);
+    offerVariables(editor);
     if (!m_editor) {
         m_editor = editor;
         setFocusProxy(editor);
     }
+}
+
+void PropertyField::offerVariables(QWidget *editor)
+{
+    if (m_spec.use == PropertyUse::Template)
+        completeVariablesIn(editor, [this] { return m_variables; });
 }
 
 void PropertyField::setProblem(const QString &sentence)

@@ -3,6 +3,7 @@
 
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
+#include "ui/forms/template_variables.h"
 
 #include <QWidget>
 
@@ -31,13 +32,16 @@ public:
     void setProblem(const QString &sentence);
     /// Returns whether the field includes its label, as a check box does.
     virtual bool hasOwnLabel() const { return false; }
-    /// Returns whether the field should fill the available width.
-    virtual bool isWide() const { return false; }
     /// Makes a script or multi-line field take all the height that it is given.
     void fillHeight();
     /// Inserts `text`, such as `${mrn}`, at the cursor. Returns false if the field does not accept
     /// variables.
     virtual bool insertVariable(const QString &text);
+    /// Sets the variables that a template offers when the user types `${`.
+    void setVariables(std::vector<TemplateVariable> variables)
+    {
+        m_variables = std::move(variables);
+    }
     /// Returns the widget that receives the focus.
     QWidget *editor() const { return m_editor; }
 
@@ -51,12 +55,15 @@ protected:
     /// Gives `editor` its object and accessible names and tracks its focus. Pass an empty `part`
     /// for the main editor.
     void adopt(QWidget *editor, const QString &part = {}, const QString &accessibleName = {});
+    /// Completes variables in `editor`, if it is a text editor and the setting is a template.
+    void offerVariables(QWidget *editor);
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     PropertySpec m_spec;
     QWidget *m_editor = nullptr;
     std::vector<QWidget *> m_parts;
+    std::vector<TemplateVariable> m_variables;
 };
 
 /// Creates the field for the kind of `spec`, owned by `parent`. `siblings` are all specs of the

@@ -5,6 +5,7 @@
 #include "ui/document/channel_document.h"
 #include "ui/forms/form_section.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/color_label.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
@@ -36,18 +37,35 @@ QScrollArea *scrollAreaOf(QWidget *widget)
 } // namespace
 
 PropertyForm::PropertyForm(ChannelDocument &document, const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_channels(channels)
+    : QWidget(parent), m_document(document), m_channels(channels),
+      m_moreHeading(makeFormHeading(MoreLine::tr("More"), this))
 {
     auto *layout = new QHBoxLayout(this);
     const int margin = scaled(edge, this);
-    layout->setContentsMargins(margin, margin, margin, margin);
+    layout->setContentsMargins(margin, scaled(6, this), margin, scaled(4, this));
+    m_moreHeading->hide();
     layout->setSpacing(scaled(columnGap, this));
     for (QVBoxLayout *&column : m_columns) {
         column = new QVBoxLayout;
-        column->setSpacing(scaled(20, this));
+        column->setSpacing(0);
         layout->addLayout(column, 1);
     }
     connect(&document, &ChannelDocument::changed, this, &PropertyForm::refresh);
+}
+
+void PropertyForm::setLead(const QString &title, const QString &label, QWidget *field)
+{
+    m_leadTitle = title;
+    m_lead = new QWidget(this);
+    m_leadLabel = makeFormLabel(label, field, m_lead);
+    auto *grid = new QGridLayout(m_lead);
+    grid->setContentsMargins(0, 0, 0, scaled(4, this));
+    grid->setHorizontalSpacing(scaled(12, this));
+    grid->setVerticalSpacing(scaled(4, this));
+    grid->addWidget(makeFormHeading(title, m_lead), 0, 0, 1, 2);
+    grid->addWidget(m_leadLabel, 1, 0);
+    grid->addWidget(field, 1, 1);
+    grid->setColumnStretch(1, 1);
 }
 
 void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, const QString &subject)
@@ -66,7 +84,9 @@ void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, con
     for (const FormGroup &group : groups)
         m_specs.insert(m_specs.end(), group.specs.begin(), group.specs.end());
     for (const FormGroup &group : groups) {
-        auto *section = new FormSection(group.title, group.column, this);
+        auto *section = new FormSection(group, this);
+        if (m_lead && group.title == m_leadTitle)
+            section->hideHeading();
         m_sections.push_back(section);
         addRows(*section, group);
     }
@@ -90,6 +110,11 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
         shown.insert(shown.end(), keys.begin(), keys.end());
         auto *row = new FormRow(field, &section);
         section.addRow(row);
+        if (m_fillsHeight && isEditorKind(spec.kind) && !section.isRare(*row)
+            && group.column == FormColumn::Left) {
+            row->fillHeight();
+            static_cast<QBoxLayout *>(section.layout())->setStretchFactor(row, 1);
+        }
         m_rows.push_back(row);
         connect(field, &PropertyField::edited, this, [this, row] { commitEdit(*row); });
         connect(field, &PropertyField::entered, this, [this, field] {
@@ -168,6 +193,9 @@ void PropertyForm::setWarnings(const std::map<QByteArray, QString> &sentences)
     for (FormRow *row : m_rows) {
         const auto found = sentences.find(row->spec().key);
         row->setWarning(found == sentences.end() ? QString() : found->second);
+        auto *section = static_cast<FormSection *>(row->parentWidget());
+        if (found != sentences.end() && row->isWanted() && section->isRare(*row))
+            section->unfold();
     }
 }
 
@@ -201,14 +229,52 @@ void PropertyForm::updateVisibility()
     }
     for (FormSection *section : m_sections) {
         section->refresh(*tree);
-        const bool hidesProblem = std::any_of(section->rows().begin(), section->rows().end(),
-                                              [](const FormRow *row) {
-                                                  return row->isWanted() && row->hasProblem()
-                                                      && row->spec().rank == PropertyRank::Rare;
-                                              });
+        const bool hidesProblem = std::ranges::any_of(
+            section->rows(), [section](const FormRow *row) {
+                return row->isWanted() && row->hasProblem() && section->isRare(*row);
+            });
         if (hidesProblem)
             section->unfold();
     }
+    m_moreHeading->setVisible(std::ranges::any_of(m_sections, [](const FormSection *section) {
+        return section->isFolded() && !section->isHidden();
+    }));
+    shareHeight();
+}
+
+// The spare height of the left column goes to its editors, or else below its last row.
+void PropertyForm::shareHeight()
+{
+    QVBoxLayout *left = m_columns[int(FormColumn::Left)];
+    bool isTaken = false;
+    for (FormSection *section : m_sections) {
+        const bool takes = m_fillsHeight && section->column() == FormColumn::Left
+            && std::ranges::any_of(section->rows(), [section](const FormRow *row) {
+                               return row->isWanted() && isEditorKind(row->spec().kind)
+                                   && !section->isRare(*row);
+                           });
+        isTaken = (left->setStretchFactor(section, takes ? 1 : 0) && takes) || isTaken;
+    }
+    if (left->count() > 0)
+        left->setStretch(left->count() - 1, isTaken ? 0 : 1);
+}
+
+// Waits for the layout, because a page that has just been opened or unfolded has no final size yet.
+void PropertyForm::scrollTo(FormRow *row)
+{
+    const auto scroll = [row] {
+        QScrollArea *area = scrollAreaOf(row);
+        if (!area)
+            return;
+        for (QWidget *outer = row; outer != area; outer = outer->parentWidget()) {
+            if (outer->layout())
+                outer->layout()->activate();
+        }
+        QEvent request(QEvent::LayoutRequest);
+        QApplication::sendEvent(area, &request);
+        area->ensureWidgetVisible(row, 0, scaled(8, row));
+    };
+    QMetaObject::invokeMethod(row, scroll, Qt::QueuedConnection);
 }
 
 bool PropertyForm::goTo(const QByteArray &key)
@@ -220,14 +286,13 @@ bool PropertyForm::goTo(const QByteArray &key)
                 continue;
             if (!row->isWanted())
                 return false;
-            if (row->spec().rank == PropertyRank::Rare)
+            if (section->isRare(*row))
                 section->unfold();
             if (!row->field()->isAncestorOf(QApplication::focusWidget()))
                 row->field()->editor()->setFocus(Qt::OtherFocusReason);
             if (auto *line = qobject_cast<QLineEdit *>(row->field()->editor()))
                 line->selectAll(); // As Tab does.
-            if (QScrollArea *area = scrollAreaOf(this))
-                area->ensureWidgetVisible(row);
+            scrollTo(row);
             return true;
         }
     }
@@ -261,6 +326,20 @@ void PropertyForm::addBelow(const QByteArray &key, QWidget *widget)
     Q_ASSERT(row);
     row->addBelow(widget);
     chain();
+}
+
+void PropertyForm::addLink(const QByteArray &key, QWidget *link)
+{
+    FormRow *row = rowOf(key);
+    Q_ASSERT(row);
+    row->addLink(link);
+    arrange();
+}
+
+bool PropertyForm::isUnfolded(const QByteArray &key) const
+{
+    const FormRow *row = rowOf(key);
+    return row && !static_cast<const FormSection *>(row->parentWidget())->isRare(*row);
 }
 
 bool PropertyForm::insertVariable(const QString &text)
@@ -306,8 +385,8 @@ bool PropertyForm::fitsTwoColumns() const
         for (const FormSection *section : m_sections) {
             if (section->column() != column)
                 continue;
+            label = std::max(label, section->labelHint());
             for (const FormRow *row : section->rows()) {
-                label = std::max(label, row->labelHint());
                 field = std::max(field, row->fieldHint());
                 hasEditor = hasEditor || (row->isWanted() && isEditorKind(row->spec().kind));
             }
@@ -330,7 +409,7 @@ void PropertyForm::chain()
         std::stable_partition(sections.begin(), sections.end(), [](const FormSection *section) {
             return section->column() == FormColumn::Left;
         });
-    QWidget *before = m_before;
+    QWidget *before = m_leadLabel ? m_leadLabel->buddy() : nullptr;
     for (const FormSection *section : sections) {
         for (QWidget *widget : section->focusOrder()) {
             if (before)
@@ -346,8 +425,7 @@ int PropertyForm::labelWidth(FormColumn column) const
     for (const FormSection *section : m_sections) {
         if (m_hasTwoColumns && section->column() != column)
             continue;
-        for (const FormRow *row : section->rows())
-            width = std::max(width, row->labelHint());
+        width = std::max(width, section->labelHint());
     }
     return width;
 }
@@ -359,13 +437,21 @@ void PropertyForm::arrange()
         while (QLayoutItem *item = column->takeAt(0))
             delete item; // the sections stay
     }
+    if (m_lead) {
+        m_columns[int(FormColumn::Left)]->addWidget(m_lead);
+        m_leadLabel->setFixedWidth(labelWidth(FormColumn::Left));
+    }
+    const auto firstFolded = std::ranges::find_if(m_sections, &FormSection::isFolded);
     for (FormSection *section : m_sections) {
         const FormColumn column = m_hasTwoColumns ? section->column() : FormColumn::Left;
+        if (firstFolded != m_sections.end() && section == *firstFolded)
+            m_columns[int(column)]->addWidget(m_moreHeading);
         m_columns[int(column)]->addWidget(section);
         section->setLabelWidth(labelWidth(section->column()));
     }
     for (QVBoxLayout *column : m_columns)
         column->addStretch(1);
+    shareHeight();
     static_cast<QHBoxLayout *>(layout())->setStretch(1, m_hasTwoColumns ? 1 : 0);
     static_cast<QHBoxLayout *>(layout())->setSpacing(m_hasTwoColumns ? scaled(columnGap, this) : 0);
     chain();

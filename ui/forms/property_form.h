@@ -4,12 +4,12 @@
 #include "ui/forms/form_groups.h"
 #include "ui/forms/property_check.h"
 
-#include <QPointer>
 #include <QWidget>
 
 #include <functional>
 #include <map>
 
+class QLabel;
 class QVBoxLayout;
 
 namespace millrace::ui {
@@ -47,6 +47,10 @@ public:
     PropertyField *field(const QByteArray &key) const;
     /// Places `widget` under the field for `key`, which must exist. The next show() deletes it.
     void addBelow(const QByteArray &key, QWidget *widget);
+    /// Places `link` at the label of the editor for `key`, which must exist, like addBelow().
+    void addLink(const QByteArray &key, QWidget *link);
+    /// Returns whether `key` has a field that is not under a More line.
+    bool isUnfolded(const QByteArray &key) const;
     /// Returns the field that last had the focus, or null.
     PropertyField *currentField() const { return m_current; }
     /// Inserts `text` into the current field. Returns false if that is not a template.
@@ -65,8 +69,11 @@ public:
     void setExternalProblems(std::map<QByteArray, QString> sentences);
     /// Shows warnings by property key, until their field is edited or show() is called.
     void setWarnings(const std::map<QByteArray, QString> &sentences);
-    /// Puts the fields after `before`, which must be focusable, in the tab order.
-    void setTabPredecessor(QWidget *before) { m_before = before; }
+    /// Starts the form with a heading and a row for `field`, which show() keeps. A group with the
+    /// same title continues below them. Takes ownership of `field`. Call it once, before show().
+    void setLead(const QString &title, const QString &label, QWidget *field);
+    /// Lets the editors in the left column share the spare height, from the next show() on.
+    void fillHeight() { m_fillsHeight = true; }
     /// Forces a single column at any width.
     void setSingleColumn(bool isSingle);
     /// Returns the size for a single column, so that a scroll area can make the form narrower.
@@ -86,6 +93,8 @@ private:
     void refresh(); ///< Reloads the fields from the document.
     void updateVisibility();
     void arrange();
+    void shareHeight();
+    void scrollTo(FormRow *row);
     void chain();
     bool fitsTwoColumns() const;
     int labelWidth(FormColumn column) const;
@@ -103,7 +112,11 @@ private:
     PropertyField *m_current = nullptr;
     FormRow *m_edited = nullptr; ///< The row whose edit is being applied.
     FormRow *m_refused = nullptr; ///< The row whose edit the document rejected.
-    QPointer<QWidget> m_before;
+    QWidget *m_lead = nullptr;
+    QString m_leadTitle;
+    QLabel *m_leadLabel = nullptr;
+    QLabel *m_moreHeading; ///< Above the folded groups.
+    bool m_fillsHeight = false;
     QVBoxLayout *m_columns[2];
     bool m_isSingle = false;
     bool m_hasTwoColumns = false;

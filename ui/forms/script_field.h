@@ -18,7 +18,6 @@ public:
     ~ScriptField() override;
     void read(const PropertyTree &properties) override;
     void write(PropertyTree &properties) const override;
-    bool isWide() const override { return true; }
 
 private:
     ScriptEditor *m_script;

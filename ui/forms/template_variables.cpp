@@ -18,14 +18,24 @@ struct TemplateVariablesTr
     Q_DECLARE_TR_FUNCTIONS(TemplateVariables)
 };
 
+void collectFromStep(const PropertyTree &step, VariableSources &found)
+{
+    if (step.name.endsWith(".MapperStep"))
+        found.variables << step.value("variable");
+    else if (step.name.endsWith(".XsltStep"))
+        found.variables << step.value("resultVariable");
+    if (QByteArray script = step.value("script"); !script.isEmpty())
+        found.scripts << std::move(script);
+    if (const PropertyTree *children = step.find("properties/children")) { // Of an Iterator.
+        for (const PropertyTree &child : children->children)
+            collectFromStep(child, found);
+    }
+}
+
 void collectFromElements(const std::vector<ScriptElement> &elements, VariableSources &found)
 {
-    for (const ScriptElement &element : elements) {
-        if (element.className.endsWith(".MapperStep"))
-            found.variables << element.properties.value("variable");
-        if (QByteArray script = element.properties.value("script"); !script.isEmpty())
-            found.scripts << std::move(script);
-    }
+    for (const ScriptElement &element : elements)
+        collectFromStep(element.properties, found);
 }
 
 } // namespace
@@ -65,6 +75,11 @@ std::vector<TemplateVariable> templateVariables(const VariableSources &texts)
     std::vector<TemplateVariable> variables;
     for (const QString &name : names)
         variables.push_back({u"${%1}"_s.arg(name), TemplateVariablesTr::tr("Set by this channel")});
+    for (const QString &key : texts.configurationKeys) {
+        if (!names.contains(key))
+            variables.push_back(
+                {u"${%1}"_s.arg(key), TemplateVariablesTr::tr("Configuration map")});
+    }
     const TemplateVariable always[] = {
         {u"${message.encodedData}"_s, TemplateVariablesTr::tr("Encoded data")},
         {u"${message.transformedData}"_s, TemplateVariablesTr::tr("Transformed data")},

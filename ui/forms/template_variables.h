@@ -8,6 +8,7 @@
 #include "engine/model/channel_config.h"
 
 #include <QByteArrayList>
+#include <QStringList>
 
 namespace millrace::ui {
 
@@ -23,7 +24,8 @@ struct TemplateVariable
 struct VariableSources
 {
     QByteArrayList scripts;
-    QByteArrayList variables; ///< The variables of Mapper steps.
+    QByteArrayList variables; ///< The variables of Mapper and XSLT steps.
+    QStringList configurationKeys;
 
     qsizetype bytes() const;
     bool operator==(const VariableSources &) const = default;
@@ -31,7 +33,8 @@ struct VariableSources
 /// Collects the scripts and Mapper variables of `channel`.
 VariableSources variableSources(const ChannelConfig &channel);
 
-/// Returns the channel's map variables sorted by name, followed by the built-in variables.
+/// Returns the channel's map variables sorted by name, followed by the keys of the configuration
+/// map and the built-in variables.
 std::vector<TemplateVariable> templateVariables(const VariableSources &texts);
 
 } // namespace millrace::ui

@@ -24,7 +24,6 @@ namespace millrace::ui {
 namespace {
 
 constexpr double numberWidth = 96;
-constexpr double textWidth = 264;
 constexpr int minVisibleLines = 3;
 constexpr int maxVisibleLines = 14;
 
@@ -44,7 +43,6 @@ public:
         setFrameStyle(int(QFrame::Box) | int(QFrame::Plain));
         setLineWidth(2);
         setTabChangesFocus(true);
-        setLineWrapMode(QPlainTextEdit::NoWrap);
         setFont(editorFont());
     }
 
@@ -90,11 +88,8 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
     const PropertyKind kind = spec().kind;
     if (kind == PropertyKind::Password)
         m_line->setEchoMode(QLineEdit::PasswordEchoOnEdit);
-    if (isNumeric(kind)) {
+    if (isNumeric(kind))
         m_line->setFixedWidth(scaled(numberWidth, this));
-    } else if (!isWide()) {
-        m_line->setMaximumWidth(scaled(textWidth, this));
-    }
     adopt(m_line);
     if (kind == PropertyKind::Duration) {
         auto *unit = new QLabel(tr("ms"), this);
@@ -110,15 +105,9 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
         connect(choose, &QToolButton::clicked, this, [this, title] { choosePath(title); });
         layout->addWidget(choose);
     }
-    if (!isWide())
+    if (isNumeric(kind))
         layout->addStretch();
     connect(m_line, &QLineEdit::textEdited, this, &PropertyField::edited);
-}
-
-bool LineField::isWide() const
-{
-    return spec().kind == PropertyKind::Text || spec().kind == PropertyKind::Folder
-        || spec().kind == PropertyKind::File;
 }
 
 void LineField::read(const PropertyTree &properties)
@@ -171,8 +160,7 @@ MultiLineField::MultiLineField(PropertySpec fieldSpec, QWidget *parent)
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     if (spec().syntax != PropertySyntax::Plain) {
         new TemplateHighlighter(*m_text, spec().syntax);
-    } else if (spec().use == PropertyUse::Literal) { // Prose can be wrapped.
-        m_text->setLineWrapMode(QPlainTextEdit::WidgetWidth);
+    } else if (spec().use == PropertyUse::Literal) { // Prose.
         m_text->setFont(font());
     }
     adopt(m_text);

@@ -21,7 +21,6 @@ public:
     LineField(PropertySpec spec, QWidget *parent);
     void read(const PropertyTree &properties) override;
     void write(PropertyTree &properties) const override;
-    bool isWide() const override;
     bool insertVariable(const QString &text) override;
 
 private:
@@ -39,7 +38,6 @@ public:
     MultiLineField(PropertySpec spec, QWidget *parent);
     void read(const PropertyTree &properties) override;
     void write(PropertyTree &properties) const override;
-    bool isWide() const override { return true; }
     bool insertVariable(const QString &text) override;
 
 private:

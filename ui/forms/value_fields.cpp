@@ -28,14 +28,13 @@ QHBoxLayout *rowLayout(QWidget *field)
     return layout;
 }
 
-// Sizes the box to its longest item, up to the maximum field width.
+// The box fills its row, and needs the width of its longest item only up to `boxWidth`.
 void addBox(QHBoxLayout *layout, QComboBox *box)
 {
     box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     box->setMinimumContentsLength(8);
-    box->setMaximumWidth(scaled(1.4 * boxWidth, box));
-    layout->addWidget(box);
-    layout->addStretch();
+    box->setMinimumWidth(std::min(box->sizeHint().width(), scaled(boxWidth, box)));
+    layout->addWidget(box, 1);
 }
 
 } // namespace
@@ -140,7 +139,6 @@ EditableChoiceField::EditableChoiceField(PropertySpec fieldSpec, QWidget *parent
     for (const PropertyChoice &choice : spec().choices)
         addChoice(specText(choice.label), choice.value);
     addBox(rowLayout(this), m_box);
-    m_box->setMinimumContentsLength(18);
     adopt(m_box);
     adopt(m_box->lineEdit(), u"text"_s);
     connect(m_box, &QComboBox::activated, this, &PropertyField::edited);

@@ -621,7 +621,7 @@ private Q_SLOTS:
         const qsizetype count = names().size();
         QTest::keyClick(table(), Qt::Key_D, Qt::ControlModifier);
         QCOMPARE(names().size(), count + 1);
-        QCOMPARE(channel().connector(destinations()->current())->name, u"Renamed 1"_s);
+        QCOMPARE(channel().connector(destinations()->current())->name, u"Renamed 2"_s);
         const int row = table()->currentIndex().row();
         QTest::keyClick(table(), Qt::Key_Delete);
         QCOMPARE(names().size(), count);

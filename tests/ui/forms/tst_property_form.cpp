@@ -34,7 +34,6 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QTableWidget>
 #include <QTcpServer>
@@ -155,7 +154,8 @@ private Q_SLOTS:
             ConnectorRegistry({millrace::test::PigeonSender::descriptor()}).typeInfos();
         add(types.front());
         QCOMPARE(properties().child("loft")->attribute("class"), QByteArray("test.Loft"));
-        QCOMPARE(formGroups(types.front().properties).back().specs.back().key, QByteArray("note"));
+        QCOMPARE(connectorGroups(types.front().properties).at(1).specs.back().key,
+                 QByteArray("note"));
 
         ConnectorPane pane(*m_document, types, *m_channels);
         pane.setConnector(m_id);
@@ -426,7 +426,7 @@ private Q_SLOTS:
         };
         ConnectorActionButton action(*m_document, m_id, type, {"plan", u"Plan"_s, {}, "note"}, run,
                                      m_area.get());
-        auto *button = action.findChild<QPushButton *>();
+        auto *button = action.findChild<QAbstractButton *>();
         button->click();
         QVERIFY(waitForIdle());
         auto *dialog = action.findChild<QDialog *>();
@@ -452,7 +452,7 @@ private Q_SLOTS:
         setSetting("socketTimeout", "0");
         ConnectorPane pane(*m_document, types, *m_channels);
         pane.setConnector(m_id);
-        auto *button = pane.findChild<QPushButton *>(u"action.get-operations"_s);
+        auto *button = pane.findChild<QAbstractButton *>(u"action.get-operations"_s);
         QVERIFY(button && button->isVisibleTo(&pane));
         button->click();
         QVERIFY(peer.waitForNewConnection(pollTimeoutMs));
@@ -692,7 +692,7 @@ private Q_SLOTS:
         for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             m_area->resize(1500, 600);
             m_form->show(
-                formGroups(type.properties),
+                connectorGroups(type.properties),
                 [id = m_id](PropertyTree &document) {
                     return connectorElement(document, id)->child("properties");
                 },
@@ -714,7 +714,7 @@ private Q_SLOTS:
     {
         for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             m_form->show(
-                formGroups(type.properties),
+                connectorGroups(type.properties),
                 [id = m_id](PropertyTree &document) {
                     return connectorElement(document, id)->child("properties");
                 },

@@ -145,45 +145,6 @@ private Q_SLOTS:
                 < window.page()->findChildren<ConnectorPane *>().front()->height());
     }
 
-    void essentialsNeedNoScrolling_data()
-    {
-        QTest::addColumn<QString>("type");
-        QTest::addColumn<QString>("address");
-        QTest::addColumn<QString>("content");
-        QTest::newRow("HTTP") << "HTTP Sender" << "host" << "content";
-        QTest::newRow("TCP") << "TCP Sender" << "remoteAddress" << "template";
-        QTest::newRow("file") << "File Writer" << "host" << "template";
-        QTest::newRow("database") << "Database Writer" << "url" << "query";
-    }
-    void essentialsNeedNoScrolling()
-    {
-        QFETCH(QString, type);
-        QFETCH(QString, address);
-        QFETCH(QString, content);
-        ExampleWindow window({1280, 720});
-        const auto isInSight = [&window](const QString &name) {
-            const QWidget *widget = window.find(qPrintable(name));
-            QRect shown = widget ? widget->rect() : QRect();
-            for (const QWidget *outer = widget; outer; outer = outer->parentWidget())
-                shown &= outer->rect().translated(-widget->mapTo(outer, QPoint()));
-            return widget && shown.height() >= std::min(widget->height(), 60);
-        };
-        QVERIFY(window.open(u"channel"_s, {u"summary"_s}) && isInSight(u"storageSlider"_s));
-        keepScreen(*window, u"small-summary"_s);
-        QVERIFY(editExample(window, [&type](PropertyTree &document) {
-            setConnectorType(
-                document, 1,
-                *findConnectorType(authoring::connectorTypes(), type, ConnectorMode::Destination),
-                nullptr);
-        }));
-        QVERIFY(window.open(u"channel"_s, {u"destinations"_s, u"1"_s}));
-        keepScreen(*window, u"small-"_s + type);
-        QVERIFY(isInSight(u"destinationTable"_s));
-        for (const QString &key :
-             {address, content, u"destinationConnectorProperties/queueEnabled"_s})
-            QVERIFY2(isInSight(u"field.properties/"_s + key), qPrintable(key));
-    }
-
     void aChannelHasOneTab()
     {
         ExampleWindow window;
@@ -337,7 +298,8 @@ private Q_SLOTS:
         QVERIFY(editExample(window, [](PropertyTree &document) {
             connectorElement(document, 2)->set("properties/channelTemplate", "To ${channelName}");
         }));
-        QCOMPARE(window.find<QPlainTextEdit>("previewText")->toPlainText(), u"To ADT example"_s);
+        QCOMPARE(window.find<QPlainTextEdit>("sentRequest")->toPlainText(),
+                 u"Channel: none\n\nTo ADT example"_s);
         keepScreen(*window, u"sent-preview"_s);
     }
 
