@@ -123,24 +123,46 @@ QString StorageTableModel::modeTitle(StorageMode mode)
     return {};
 }
 
-QString StorageTableModel::sentence(StorageMode mode)
+QString StorageTableModel::sentence(const ChannelConfig &channel)
 {
-    QStringList kept;
-    for (int row = 0; row < int(StorageRow::Attachments); ++row) {
-        if (keeps(StorageRow(row), mode))
-            kept += rowTitle(StorageRow(row));
+    const bool removesAll = channel.removeContentOnCompletion
+        && !channel.removeOnlyFilteredOnCompletion;
+    QString kept;
+    QString allowed = removesAll
+        ? tr("you can queue, recover after a crash and reprocess failed messages")
+        : tr("you can queue, recover after a crash and reprocess");
+    switch (channel.storageMode) {
+    case StorageMode::Development:
+        kept = tr("every stage of each message");
+        if (!removesAll)
+            allowed = tr("you can queue, recover after a crash, reprocess and see what each "
+                         "transformer did");
+        break;
+    case StorageMode::Production:
+        kept = tr("each message as it was received, sent and answered");
+        break;
+    case StorageMode::Raw:
+        kept = tr("each message only as it was received");
+        allowed = removesAll
+            ? tr("you can reprocess failed messages and queue at the source, but not queue at a "
+                 "destination or recover after a crash")
+            : tr("you can reprocess and queue at the source, but not queue at a destination or "
+                 "recover after a crash");
+        break;
+    case StorageMode::Metadata:
+        return tr("Keeps the status, errors and metadata of each message but not its content, so "
+                  "you can look it up, but not queue, recover or reprocess it.");
+    case StorageMode::Disabled:
+        return tr("Keeps only statistics, so you can count messages, but not look them up, queue, "
+                  "recover or reprocess them.");
     }
-    QStringList lost;
-    for (const StorageRow row :
-         {StorageRow::SurvivesCrash, StorageRow::Recovery, StorageRow::SourceQueue,
-          StorageRow::DestinationQueue, StorageRow::Reprocess}) {
-        if (!keeps(row, mode))
-            lost += rowTitle(row);
-    }
-    QString text = tr("%1. Keeps %2.").arg(modeTitle(mode), kept.join(u"; "_s));
-    if (!lost.isEmpty())
-        text += QLatin1Char(' ') + tr("Not stored: %1.").arg(lost.join(u"; "_s));
-    return text;
+    if (channel.document.flag("properties/encryptData", false))
+        kept = tr("%1 (encrypted)").arg(kept);
+    if (removesAll)
+        return tr("Keeps %1 until it is completed, so %2.").arg(kept, allowed);
+    return channel.removeContentOnCompletion
+        ? tr("Keeps %1 unless it is filtered, so %2.").arg(kept, allowed)
+        : tr("Keeps %1, so %2.").arg(kept, allowed);
 }
 
 int StorageTableModel::conflictCount(const ChannelConfig &channel)

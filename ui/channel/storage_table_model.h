@@ -73,8 +73,8 @@ public:
     /// Returns how many features the channel needs that its storage mode lacks.
     static int conflictCount(const ChannelConfig &channel);
     static QString modeTitle(StorageMode mode);
-    /// Describes `mode` for the status bar and screen readers.
-    static QString sentence(StorageMode mode);
+    /// Says in one sentence what `channel` keeps, given its mode and options, and what that allows.
+    static QString sentence(const ChannelConfig &channel);
     /// Returns the bytes stored per message in the current mode.
     double totalBytes() const;
     /// Returns the bytes per message that remain after removal on completion.

@@ -31,7 +31,6 @@ namespace {
 constexpr double storageRowHeight = 22;
 constexpr double minModeWidth = 68;
 constexpr double minLabelWidth = 140;
-constexpr double rowLabelWidth = 208;
 constexpr double costWidth = 76;
 constexpr double afterWidth = 84;
 
@@ -167,6 +166,16 @@ int modesWidth(const QWidget *view)
     return width;
 }
 
+int rowLabelWidth(const StorageTableModel &model, const QWidget *view)
+{
+    int width = 0;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        width = std::max(
+            width, view->fontMetrics().horizontalAdvance(model.index(row, 0).data().toString()));
+    }
+    return width + scaled(18, view);
+}
+
 QLabel *quietLabel(const QString &text, QWidget *parent)
 {
     auto *label = new QLabel(text, parent);
@@ -199,6 +208,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     m_fold->setFocusPolicy(Qt::TabFocus);
     m_fold->setCheckable(true);
     m_fold->setChecked(true);
+    m_sentence->setObjectName(u"storageSentence"_s);
     m_sentence->setWordWrap(true);
     m_measured->setForegroundRole(QPalette::PlaceholderText);
     makeTable();
@@ -210,11 +220,12 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     m_total->setFont(semibold(font()));
     auto *layout = new QVBoxLayout(this);
     const int edge = scaled(16, this);
-    layout->setContentsMargins(edge, edge, edge, edge);
+    layout->setContentsMargins(edge, scaled(8, this), edge, scaled(8, this));
     layout->setSpacing(scaled(4, this));
     layout->addLayout(heading);
     layout->addWidget(m_slider);
     layout->addWidget(m_table);
+    layout->addSpacing(scaled(4, this));
     layout->addWidget(m_sentence);
     layout->addSpacing(scaled(4, this));
     layout->addWidget(m_bar);
@@ -241,7 +252,6 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     });
     connect(m_fold, &QToolButton::toggled, this, &StorageView::applyFolding);
     connect(m_fold, &QToolButton::clicked, this, [this] { m_isFoldingChosen = true; });
-    connect(this, &StorageView::sentenceChanged, this, &StorageView::applyFolding);
     connect(m_meter, &StorageMeter::measured, this, &StorageView::showCost);
     connect(&document, &ChannelDocument::changed, this, &StorageView::syncWithDocument);
     syncWithDocument();
@@ -254,7 +264,7 @@ void StorageView::suggestFolded(bool isFolded)
         m_fold->setChecked(!isFolded);
 }
 
-// The header stays, because it labels the stops of the slider.
+// The headers of the modes stay, because they label the stops of the slider.
 void StorageView::applyFolding()
 {
     const bool isOpen = m_fold->isChecked();
@@ -262,8 +272,7 @@ void StorageView::applyFolding()
     m_table->setFixedHeight((isOpen ? scaled(storageRowHeight, this) * storageRowCount : 0)
                             + m_table->horizontalHeader()->sizeHint().height()
                             + 2 * m_table->frameWidth());
-    m_sentence->setText(sentence());
-    m_sentence->setVisible(!isOpen);
+    layOutColumns();
 }
 
 void StorageView::makeTable()
@@ -380,17 +389,13 @@ void StorageView::syncWithDocument()
     for (int at = 0; at < 3; ++at)
         m_removals[at]->setChecked(flags[at]);
     m_removals[2]->setEnabled(channel.removeContentOnCompletion);
-    m_slider->setAccessibleDescription(sentence());
+    m_sentence->setText(StorageTableModel::sentence(channel));
+    m_slider->setAccessibleDescription(
+        u"%1. %2"_s.arg(StorageTableModel::modeTitle(channel.storageMode), m_sentence->text()));
     QAccessibleEvent change(m_slider, QAccessible::DescriptionChanged);
     QAccessible::updateAccessibility(&change);
     showConflicts();
     showCost();
-    Q_EMIT sentenceChanged();
-}
-
-QString StorageView::sentence() const
-{
-    return StorageTableModel::sentence(m_model->mode());
 }
 
 void StorageView::showConflicts()
@@ -479,7 +484,7 @@ void StorageView::showCost()
 int StorageView::preferredWidth() const
 {
     return std::max(minimumSizeHint().width(),
-                    scaled(rowLabelWidth + 2 * 16, this) + modesWidth(this));
+                    rowLabelWidth(*m_model, this) + scaled(2 * 16 + 2, this) + modesWidth(this));
 }
 
 void StorageView::focusSlider()
@@ -509,15 +514,20 @@ void StorageView::layOutColumns()
 {
     // When space is short, hide the cost columns but never the modes.
     const int width = this->width() - 2 * scaled(16, this) - 2 * m_table->frameWidth();
+    const bool isOpen = m_fold->isChecked();
     const int modes = modesWidth(this);
-    const int rest = width - modes - scaled(rowLabelWidth, this);
-    const bool hasCost = rest >= scaled(costWidth, this);
-    const bool hasAfter = rest >= scaled(costWidth + afterWidth, this);
+    const int rest = width - modes - rowLabelWidth(*m_model, this);
+    const bool hasCost = isOpen && rest >= scaled(costWidth, this);
+    const bool hasAfter = isOpen && rest >= scaled(costWidth + afterWidth, this);
+    m_table->setColumnHidden(0, !isOpen);
     m_table->setColumnHidden(StorageTableModel::costColumn, !hasCost);
     m_table->setColumnHidden(StorageTableModel::afterColumn, !hasAfter);
-    for (int at = 0; at < int(allStorageModes.size()); ++at)
+    const int count = int(allStorageModes.size());
+    for (int at = 0; at < count; ++at) {
+        const int spare = isOpen ? 0 : (std::max(0, width - modes) + at) / count;
         m_table->setColumnWidth(StorageTableModel::firstMode + at,
-                                modeWidth(allStorageModes[size_t(at)], this));
+                                modeWidth(allStorageModes[size_t(at)], this) + spare);
+    }
     m_table->setColumnWidth(StorageTableModel::costColumn, scaled(costWidth, this));
     m_table->setColumnWidth(StorageTableModel::afterColumn, scaled(afterWidth, this));
     m_table->setColumnWidth(0,
@@ -536,7 +546,9 @@ void StorageView::layOutColumns()
     const int y = m_slider->y() + (m_slider->height() - m_more->height()) / 2;
     m_more->move(m_slider->x() + stops.front() - scaled(24, this) - m_more->width(), y);
     m_less->move(m_slider->x() + stops.back() + scaled(24, this), y);
-    m_less->setVisible(hasCost);
+    const bool fitsMore = m_more->x() >= m_slider->x();
+    m_more->setVisible(fitsMore);
+    m_less->setVisible(fitsMore && m_less->geometry().right() < this->width());
 }
 
 } // namespace millrace::ui

@@ -32,8 +32,6 @@ public:
     StorageView(ChannelDocument &document, MessageService &messageService,
                 QWidget *parent = nullptr);
 
-    /// Describes the selected mode for the status bar.
-    QString sentence() const;
     void focusSlider();
     /// Folds or unfolds the table, unless the user has done so.
     void suggestFolded(bool isFolded);
@@ -44,7 +42,6 @@ public:
     StorageTableModel *model() const { return m_model; }
 
 Q_SIGNALS:
-    void sentenceChanged();
     void settingRequested(const millrace::ui::ConnectorPlace &place); ///< Asks to go there.
 
 protected:
@@ -72,7 +69,7 @@ private:
     QTableView *m_table;
     QToolButton *m_fold;
     bool m_isFoldingChosen = false;
-    QLabel *m_sentence; ///< Stands in for the folded table.
+    QLabel *m_sentence;
     MessageBar *m_bar;
     QCheckBox *m_removals[3]; ///< Content, attachments, filtered only.
     QLabel *m_rate;

@@ -186,10 +186,9 @@ QWidget *SummaryView::makeRow(const QString &label, QWidget *field)
     auto *row = new QWidget(this);
     auto *layout = new QHBoxLayout(row);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(scaled(16, this));
+    layout->setSpacing(scaled(12, this));
     auto *name = new QLabel(label, row);
     name->setForegroundRole(QPalette::PlaceholderText);
-    name->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     name->setFixedWidth(scaled(labelWidth, this));
     name->setMinimumHeight(scaled(28, this));
     name->setBuddy(field);
@@ -203,8 +202,8 @@ QWidget *SummaryView::makeLeft()
     auto *left = new QWidget(this);
     auto *layout = new QVBoxLayout(left);
     const int edge = scaled(16, this);
-    layout->setContentsMargins(edge, edge, edge, edge);
-    layout->setSpacing(scaled(8, this));
+    layout->setContentsMargins(edge, scaled(8, this), edge, edge);
+    layout->setSpacing(scaled(4, this));
     const auto addForm = [&](const std::vector<FormGroup> &groups) {
         auto *form = new PropertyForm(m_document, m_channels, left);
         form->layout()->setContentsMargins(0, 0, 0, 0);
@@ -547,8 +546,8 @@ void SummaryView::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     // Put the storage slider above the fields if both do not fit side by side.
-    const int left = std::max(scaled(leftWidth, this), m_left->minimumSizeHint().width());
     const int available = width() - m_scroll->verticalScrollBar()->sizeHint().width();
+    const int left = std::max(scaled(leftWidth, this), m_left->minimumSizeHint().width());
     const bool isSideBySide = available >= left + m_storage->preferredWidth();
     m_halves->setDirection(isSideBySide ? QBoxLayout::RightToLeft : QBoxLayout::TopToBottom);
     m_storage->suggestFolded(!isSideBySide);

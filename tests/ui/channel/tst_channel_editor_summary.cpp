@@ -207,7 +207,7 @@ private Q_SLOTS:
         slider->setFocus();
         QTest::keyClick(slider, Qt::Key_Right);
         QCOMPARE(channel().storageMode, StorageMode::Production);
-        QVERIFY(slider->accessibleDescription().startsWith(u"Production. Keeps Raw message;"_s));
+        QVERIFY(slider->accessibleDescription().startsWith(u"Production. Keeps each message"_s));
         QTest::keyClick(slider, Qt::Key_Right);
         QCOMPARE(channel().storageMode, StorageMode::Raw);
         QTest::keyClick(slider, Qt::Key_Left);
