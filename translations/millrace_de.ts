@@ -5008,14 +5008,6 @@
         <translation>%1 existiert nicht</translation>
     </message>
     <message>
-        <source>%1 equals %2</source>
-        <translation>%1 ist gleich %2</translation>
-    </message>
-    <message>
-        <source>%1 does not equal %2</source>
-        <translation>%1 ist ungleich %2</translation>
-    </message>
-    <message>
         <source>%1 contains %2</source>
         <translation>%1 enthält %2</translation>
     </message>
@@ -5026,26 +5018,6 @@
     <message>
         <source>no destination</source>
         <translation>kein Ziel</translation>
-    </message>
-    <message>
-        <source>removes all if %1</source>
-        <translation>entfernt alle, wenn %1</translation>
-    </message>
-    <message>
-        <source>removes %1 if %2</source>
-        <translation>entfernt %1, wenn %2</translation>
-    </message>
-    <message>
-        <source>keeps only %1 if %2</source>
-        <translation>lässt nur %1, wenn %2</translation>
-    </message>
-    <message>
-        <source>no mapping yet</source>
-        <translation>noch keine Zuordnung</translation>
-    </message>
-    <message>
-        <source>from %1</source>
-        <translation>aus %1</translation>
     </message>
     <message>
         <source>%1, connector map</source>
@@ -5062,18 +5034,6 @@
     <message>
         <source>%1, response map</source>
         <translation>%1, Response Map</translation>
-    </message>
-    <message>
-        <source>no message segment yet</source>
-        <translation>noch kein Nachrichtensegment</translation>
-    </message>
-    <message>
-        <source>clears %1</source>
-        <translation>leert %1</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>%1 aus %2</translation>
     </message>
     <message>
         <source>JavaScript, empty</source>
@@ -5099,8 +5059,40 @@
         <translation>Iterator</translation>
     </message>
     <message>
-        <source>Iterator over %1</source>
-        <translation>Iterator über %1</translation>
+        <source>the variable %1</source>
+        <translation>die Variable %1</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 ist %2</translation>
+    </message>
+    <message>
+        <source>%1 is not %2</source>
+        <translation>%1 ist nicht %2</translation>
+    </message>
+    <message>
+        <source>Remove all if %1</source>
+        <translation>Alle entfernen, wenn %1</translation>
+    </message>
+    <message>
+        <source>Remove %1 if %2</source>
+        <translation>%1 entfernen, wenn %2</translation>
+    </message>
+    <message>
+        <source>Keep only %1 if %2</source>
+        <translation>Nur %1 behalten, wenn %2</translation>
+    </message>
+    <message>
+        <source>Clear %1</source>
+        <translation>%1 leeren</translation>
+    </message>
+    <message>
+        <source>Run %1</source>
+        <translation>%1 ausführen</translation>
+    </message>
+    <message>
+        <source>For each %1</source>
+        <translation>Für jedes %1</translation>
     </message>
 </context>
 <context>
@@ -14207,32 +14199,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Auszuführender Kanal</translation>
     </message>
     <message>
-        <source>Sample</source>
-        <translation>Beispiel</translation>
-    </message>
-    <message>
         <source>Simulated reply</source>
         <translation>Simulierte Antwort</translation>
     </message>
     <message>
         <source>Message of the batch</source>
         <translation>Nachricht im Batch</translation>
-    </message>
-    <message>
-        <source>The inbound template of the source</source>
-        <translation>Die eingehende Vorlage der Quelle</translation>
-    </message>
-    <message>
-        <source>The inbound template of the destination, skipping the source</source>
-        <translation>Die eingehende Vorlage des Ziels, ohne die Quelle</translation>
-    </message>
-    <message>
-        <source>Typed text…</source>
-        <translation>Eingegebener Text…</translation>
-    </message>
-    <message>
-        <source>Choose a sample</source>
-        <translation>Beispiel wählen</translation>
     </message>
     <message>
         <source>Reply: ACK</source>
@@ -14257,14 +14229,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Reply: typed text</source>
         <translation>Antwort: eingegebener Text</translation>
-    </message>
-    <message>
-        <source>Typed text</source>
-        <translation>Eingegebener Text</translation>
-    </message>
-    <message>
-        <source>Content (%1). It is not saved.</source>
-        <translation>Inhalt (%1). Er wird nicht gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -14321,10 +14285,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Änderungen</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>Log</translation>
-    </message>
-    <message>
         <source>Preview</source>
         <translation>Vorschau</translation>
     </message>
@@ -14337,20 +14297,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ausgabe</translation>
     </message>
     <message>
-        <source>Maps</source>
-        <translation>Maps</translation>
-    </message>
-    <message>
         <source>Debugger</source>
         <translation>Debugger</translation>
     </message>
     <message>
         <source>Preview options</source>
         <translation>Optionen der Vorschau</translation>
-    </message>
-    <message>
-        <source>Show or hide the preview</source>
-        <translation>Vorschau ein- oder ausblenden</translation>
     </message>
     <message>
         <source>Allow side effects</source>
@@ -14385,24 +14337,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Das Ergebnis erscheint, wenn der Debugger fertig ist.</translation>
     </message>
     <message>
-        <source>There is no sample. Choose one below, or give the source an inbound template.</source>
-        <translation>Es gibt kein Beispiel. Unten eines wählen oder der Quelle eine eingehende Vorlage geben.</translation>
-    </message>
-    <message>
-        <source>The channel can&apos;t run: %1</source>
-        <translation>Der Kanal lässt sich nicht ausführen: %1</translation>
-    </message>
-    <message>
         <source>The preview has not run yet.</source>
         <translation>Die Vorschau wurde noch nicht ausgeführt.</translation>
     </message>
     <message>
         <source>The sample gave no message.</source>
         <translation>Das Beispiel ergab keine Nachricht.</translation>
-    </message>
-    <message>
-        <source>Log %1</source>
-        <translation>Log %1</translation>
     </message>
     <message numerus="yes">
         <source>%1 (%n more in the log)</source>
@@ -14418,6 +14358,42 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>skipped</source>
         <translation>übersprungen</translation>
+    </message>
+    <message>
+        <source>Script log</source>
+        <translation>Skriptprotokoll</translation>
+    </message>
+    <message>
+        <source>Restore the page</source>
+        <translation>Seite wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>Variablen</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Ausführen</translation>
+    </message>
+    <message>
+        <source>Debug</source>
+        <translation>Debuggen</translation>
+    </message>
+    <message>
+        <source>Not run, because of the syntax error.</source>
+        <translation>Wegen des Syntaxfehlers nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>There is no sample. Choose one, or give the source an inbound template.</source>
+        <translation>Es gibt kein Beispiel. Wählen Sie eines, oder geben Sie der Quelle eine Eingangsvorlage.</translation>
+    </message>
+    <message>
+        <source>There is no result, because of the error below.</source>
+        <translation>Wegen des Fehlers unten gibt es kein Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Script log %1</source>
+        <translation>Skriptprotokoll %1</translation>
     </message>
 </context>
 <context>
@@ -15321,6 +15297,49 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SampleChooser</name>
+    <message>
+        <source>Sample</source>
+        <translation>Beispiel</translation>
+    </message>
+    <message>
+        <source>Previous sample</source>
+        <translation>Vorheriges Beispiel</translation>
+    </message>
+    <message>
+        <source>Next sample</source>
+        <translation>Nächstes Beispiel</translation>
+    </message>
+    <message>
+        <source>The inbound template of the source</source>
+        <translation>Die eingehende Vorlage der Quelle</translation>
+    </message>
+    <message>
+        <source>The inbound template of the destination, skipping the source</source>
+        <translation>Die eingehende Vorlage des Ziels, ohne die Quelle</translation>
+    </message>
+    <message>
+        <source>Typed text…</source>
+        <translation>Eingegebener Text…</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be read: %2</source>
+        <translation>%1 lässt sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>Choose a sample</source>
+        <translation>Beispiel wählen</translation>
+    </message>
+    <message>
+        <source>Typed text</source>
+        <translation>Eingegebener Text</translation>
+    </message>
+    <message>
+        <source>Content (%1). It is not saved.</source>
+        <translation>Inhalt (%1). Er wird nicht gespeichert.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SampleMenu</name>
     <message>
         <source>A stored message of this channel</source>
@@ -15355,12 +15374,80 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eine synthetische Nachricht</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read: %2</source>
-        <translation>%1 lässt sich nicht lesen: %2</translation>
-    </message>
-    <message>
         <source>The channel has no tests</source>
         <translation>Der Kanal hat keine Tests</translation>
+    </message>
+    <message>
+        <source>A01, admission</source>
+        <translation>A01, Aufnahme</translation>
+    </message>
+    <message>
+        <source>A08, update</source>
+        <translation>A08, Änderung</translation>
+    </message>
+    <message>
+        <source>A03, discharge</source>
+        <translation>A03, Entlassung</translation>
+    </message>
+    <message>
+        <source>A04, registration</source>
+        <translation>A04, Anmeldung</translation>
+    </message>
+    <message>
+        <source>A02, transfer</source>
+        <translation>A02, Verlegung</translation>
+    </message>
+    <message>
+        <source>A01, two identifiers</source>
+        <translation>A01, zwei Kennungen</translation>
+    </message>
+    <message>
+        <source>DFT, charge</source>
+        <translation>DFT, Leistung</translation>
+    </message>
+    <message>
+        <source>MDM, document</source>
+        <translation>MDM, Dokument</translation>
+    </message>
+    <message>
+        <source>ORM, order</source>
+        <translation>ORM, Auftrag</translation>
+    </message>
+    <message>
+        <source>ORU, lab results</source>
+        <translation>ORU, Laborbefund</translation>
+    </message>
+    <message>
+        <source>SIU, appointment</source>
+        <translation>SIU, Termin</translation>
+    </message>
+    <message>
+        <source>VXU, vaccination</source>
+        <translation>VXU, Impfung</translation>
+    </message>
+    <message>
+        <source>270, eligibility inquiry</source>
+        <translation>270, Anspruchsprüfung</translation>
+    </message>
+    <message>
+        <source>B1, billing</source>
+        <translation>B1, Abrechnung</translation>
+    </message>
+    <message>
+        <source>FHIR Patient</source>
+        <translation>FHIR-Patient</translation>
+    </message>
+    <message>
+        <source>One patient</source>
+        <translation>Ein Patient</translation>
+    </message>
+    <message>
+        <source>List of patients</source>
+        <translation>Patientenliste</translation>
+    </message>
+    <message>
+        <source>Plain text</source>
+        <translation>Einfacher Text</translation>
     </message>
 </context>
 <context>
@@ -15457,14 +15544,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ausgehender Datentyp</translation>
     </message>
     <message>
-        <source>Choose the sample</source>
-        <translation>Beispiel wählen</translation>
-    </message>
-    <message>
-        <source>Choose the outbound template</source>
-        <translation>Ausgehende Vorlage wählen</translation>
-    </message>
-    <message>
         <source>Change data type</source>
         <translation>Datentyp ändern</translation>
     </message>
@@ -15503,10 +15582,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Outbound fields</source>
         <translation>Ausgehende Felder</translation>
-    </message>
-    <message>
-        <source>Choose a template</source>
-        <translation>Vorlage wählen</translation>
     </message>
     <message>
         <source>Inbound message template</source>
@@ -15555,6 +15630,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Change the data type to %1</source>
         <translation>Datentyp in %1 ändern</translation>
+    </message>
+    <message>
+        <source>+ Add a template</source>
+        <translation>+ Vorlage hinzufügen</translation>
+    </message>
+    <message>
+        <source>Collapse the tree</source>
+        <translation>Baum einklappen</translation>
+    </message>
+    <message>
+        <source>Expand the tree</source>
+        <translation>Baum ausklappen</translation>
+    </message>
+    <message>
+        <source>Template</source>
+        <translation>Vorlage</translation>
     </message>
 </context>
 <context>
@@ -15805,12 +15896,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1-Skript</translation>
     </message>
     <message>
-        <source>Line %1: %2</source>
-        <translation>Zeile %1: %2</translation>
-    </message>
-    <message>
         <source>Line %1, column %2</source>
         <translation>Zeile %1, Spalte %2</translation>
+    </message>
+    <message>
+        <source>Problem in line %1</source>
+        <translation>Problem in Zeile %1</translation>
     </message>
 </context>
 <context>
@@ -15916,6 +16007,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Pause at line %1 if this JavaScript expression is true:</source>
         <translation>In Zeile %1 anhalten, wenn dieser JavaScript-Ausdruck wahr ist:</translation>
+    </message>
+    <message>
+        <source>Show the input as text</source>
+        <translation>Eingabe als Text anzeigen</translation>
+    </message>
+    <message>
+        <source>Show what would be sent</source>
+        <translation>Anzeigen, was gesendet würde</translation>
+    </message>
+    <message>
+        <source>Maximize the script</source>
+        <translation>Skript maximieren</translation>
+    </message>
+    <message>
+        <source>Give the script the whole page, or give it back</source>
+        <translation>Dem Skript die ganze Seite geben oder sie zurückgeben</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
     </message>
 </context>
 <context>
@@ -17128,12 +17243,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>und</translation>
     </message>
     <message>
-        <source>disabled · %1</source>
-        <translation>deaktiviert · %1</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Disabled</translation>
+    </message>
+    <message>
+        <source>Invalid</source>
+        <translation>Ungültig</translation>
     </message>
 </context>
 <context>
@@ -17253,10 +17372,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Hinzufügen</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>Mehr</translation>
-    </message>
-    <message>
         <source>Rules</source>
         <translation>Regeln</translation>
     </message>
@@ -17271,14 +17386,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>No steps: the message passes through unchanged.</source>
         <translation>Keine Schritte: Die Nachricht geht weiter, wie sie ist.</translation>
-    </message>
-    <message>
-        <source>Add a rule</source>
-        <translation>Regel hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add a step</source>
-        <translation>Schritt hinzufügen</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
@@ -17369,44 +17476,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>No steps, but the data type&apos;s properties may change the message.</source>
         <translation>Keine Schritte, aber die Eigenschaften des Datentyps können die Nachricht ändern.</translation>
     </message>
+    <message>
+        <source>+ Add</source>
+        <translation>+ Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Click Add, or drag a field here.</source>
+        <translation>Klicken Sie auf „Hinzufügen“, oder ziehen Sie ein Feld hierher.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepPane</name>
     <message>
         <source>Generated script</source>
         <translation>Erzeugtes Skript</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Art</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>Schritt</translation>
-    </message>
-    <message>
-        <source>The generated JavaScript</source>
-        <translation>Das JavaScript, das dafür läuft</translation>
-    </message>
-    <message>
-        <source>Rule</source>
-        <translation>Regel</translation>
-    </message>
-    <message>
-        <source>Rules decide which messages are accepted. Select a rule to edit it.</source>
-        <translation>Regeln entscheiden, welche Nachrichten weitergehen. Die ausgewählte wird hier angezeigt.</translation>
-    </message>
-    <message>
-        <source>Steps read and change the message in order. Select a step to edit it.</source>
-        <translation>Schritte lesen und ändern die Nachricht, einer nach dem anderen. Der ausgewählte wird hier angezeigt.</translation>
-    </message>
-    <message>
-        <source>Rename step</source>
-        <translation>Schritt umbenennen</translation>
     </message>
     <message>
         <source>Change to %1</source>
@@ -17419,6 +17502,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Showing the script of the enclosing Iterator.</source>
         <translation>Läuft als Teil des umgebenden Iterators: Dies ist das Skript des ganzen.</translation>
+    </message>
+    <message>
+        <source>Change the type…</source>
+        <translation>Typ ändern…</translation>
+    </message>
+    <message>
+        <source>Show the generated script</source>
+        <translation>Erzeugtes Skript anzeigen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Schreibgeschützt</translation>
     </message>
 </context>
 <context>

@@ -41,6 +41,11 @@ public:
         const LineNotes notes = editor() ? editor()->overlay()->notes() : LineNotes();
         return notes.contains(line) ? notes.at(line).text : QString();
     }
+    /// Returns the tooltip of the note beside `line`.
+    QString noteDetails(int line) const
+    {
+        return note(line).isEmpty() ? QString() : editor()->overlay()->notes().at(line).details;
+    }
     QString label(const char *name) const
     {
         millrace::test::waitForIdle();

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/ui/drop.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/segmented_switch.h"
@@ -210,8 +211,16 @@ bool SimulatedUser::choose(const char *comboBox, const QString &text)
 bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
 {
     QWidget *opener = see(button);
-    if (!opener)
-        return false;
+    return opener && chooseFromPopup([&] { click(opener); }, path);
+}
+
+bool SimulatedUser::chooseFromCommand(const char *id, const QStringList &path)
+{
+    return chooseFromPopup([&] { m_window->registry()->run(QLatin1String(id)); }, path);
+}
+
+bool SimulatedUser::chooseFromPopup(const std::function<void()> &open, const QStringList &path)
+{
     QStringList left = path;
     int attemptsLeft = millrace::test::pollTimeoutMs / menuIntervalMs;
     QTimer menuTimer; // some menus have an event loop of their own
@@ -236,7 +245,7 @@ bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
         }
     });
     menuTimer.start(menuIntervalMs);
-    click(opener);
+    open();
     const bool isDone = QTest::qWaitFor(
                             [&] { return left.isEmpty() && !QApplication::activePopupWidget(); },
                             millrace::test::pollTimeoutMs)

@@ -77,6 +77,8 @@ public:
     bool choose(const char *comboBox, const QString &text);
     /// Opens a button's menu and clicks the entries in `path`.
     bool chooseFromMenu(const char *button, const QStringList &path);
+    /// Like chooseFromMenu(), for the menu that a command opens.
+    bool chooseFromCommand(const char *id, const QStringList &path);
     /// Clicks a field and replaces its text by typing.
     bool write(const char *field, const QString &text);
     /// Types into the focus widget.
@@ -89,6 +91,7 @@ public:
 
 private:
     QWidget *focus() const;
+    bool chooseFromPopup(const std::function<void()> &open, const QStringList &path);
     /// Reactivates the window after a popup, which the offscreen platform does not do.
     void comeBack();
 

@@ -80,7 +80,7 @@ bool tst_BuildAChannel::dragField(const QString &name)
     }; // its description follows
     const int before = list->model()->rowCount();
     return SimulatedUser::expect(name, [&] { return row().isValid(); })
-        && m_person->drag(tree, row(), list->viewport(), QPoint(40, 200))
+        && m_person->drag(tree, row(), list->viewport(), QPoint(40, list->viewport()->height() - 2))
         && SimulatedUser::expect(u"a step of %1"_s.arg(name),
                                  [&] { return list->model()->rowCount() == before + 1; });
 }
@@ -106,7 +106,7 @@ void tst_BuildAChannel::filterAdmissions()
     QVERIFY(m_person->see("stepsPage"));
     m_person->keepScreen("build-4-filter-empty");
     QVERIFY(
-        m_person->chooseFromMenu("sampleTake", {u"A synthetic message"_s, u"01-a01-admit.hl7"_s}));
+        m_person->chooseFromMenu("previewSample", {u"A synthetic message"_s, u"A01, admission"_s}));
     QVERIFY(m_person->see("sampleTree"));
     QVERIFY(dragField(u"MSH.9.2"_s));
     QVERIFY(m_person->choose("step.condition", u"Equals"_s));

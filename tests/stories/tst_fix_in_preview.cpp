@@ -4,6 +4,7 @@
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
+#include "ui/core/command_registry.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
@@ -73,9 +74,8 @@ void tst_FixInPreview::seeErrorInPreview()
     QCOMPARE(m_person->editor()->line(), 2);
     QCOMPARE(m_person->see<QAbstractButton>("previewSample")->text(), u"Message 1"_s);
     VERIFY_CONTAINS(m_person->note(1), u"born = "_s);
-    VERIFY_CONTAINS(m_person->note(2), u"TypeError"_s);
-    VERIFY_CONTAINS(m_person->see("problemStrip")->accessibleName(), u"Line 2: TypeError"_s);
-    VERIFY_CONTAINS(m_person->status(), u"step 2 'Age', line 2"_s);
+    VERIFY_CONTAINS(m_person->noteDetails(2), u"TypeError"_s);
+    VERIFY_CONTAINS(m_person->status(), u"step 2 'Age', line 2: TypeError"_s);
     m_person->keepScreen("preview-1-error");
 }
 
@@ -157,11 +157,12 @@ void tst_FixInPreview::savesTemplateAndReplyAsTest()
     m_person->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"2"_s, u"transformer"_s}));
     session.setSample({.connector = 2});
     QVERIFY(waitForIdle() && session.isFresh());
-    QVERIFY(!m_person->find("preview.saveAsTest.tool")->isEnabled());
+    QVERIFY(!m_person->window()->registry()->find(u"preview.saveAsTest"_s)->isEnabled());
 
     session.setSample({});
     session.setReply(2, {ReplyChoice::Kind::Timeout});
-    QVERIFY(m_person->click("preview.saveAsTest.tool"));
+    QVERIFY(waitForIdle());
+    m_person->press(Qt::Key_T, Qt::ControlModifier);
     saveTestDialog();
     const ChannelTest test = await(engine().services().tests.tests(m_channel))->at(0);
     QCOMPARE(test.input, admission("Sampleson"));

@@ -149,11 +149,11 @@ void tst_FortyEdits::editTheSteps()
 {
     QVERIFY(m_person->openSection({u"Source"_s}));
     QVERIFY(m_person->openSection({u"Source"_s, u"Transformer"_s}));
-    QVERIFY(m_person->chooseFromMenu("sampleTake",
-                                     {u"A synthetic message"_s, u"05-a02-transfer.hl7"_s}));
+    QVERIFY(
+        m_person->chooseFromMenu("previewSample", {u"A synthetic message"_s, u"A02, transfer"_s}));
     QVERIFY(waitForIdle());
     QVERIFY(isStep(
-        m_person->chooseFromMenu("sampleTake", {u"Save the sample as the inbound template"_s})));
+        m_person->chooseFromMenu("sampleType", {u"Save the sample as the inbound template"_s})));
     const int before = steps()->model()->rowCount();
     QVERIFY(m_person->write("sampleFilter", u"PID.5.1"_s));
     auto *sample = m_person->see<QTreeView>("sampleTree");
@@ -168,7 +168,8 @@ void tst_FortyEdits::editTheSteps()
     QVERIFY(isStep(
         m_person->write("step.mapping", u"msg['PID']['PID.5']['PID.5.1'].toString().trim()"_s)));
     QVERIFY(isStep(m_person->choose("step.scope", u"Global map"_s)));
-    QVERIFY(isStep(m_person->write("stepName", u"Family name"_s)));
+    QVERIFY(select(before) && press(Qt::Key_F2));
+    QVERIFY(isStep(m_person->write("stepNameEditor", u"Family name\n"_s)));
     QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"JavaScript"_s})));
     auto *editor = m_person->see<ScriptEditor>("stepScript");
     QVERIFY(editor && m_person->click(editor->focusProxy()));
@@ -186,7 +187,7 @@ void tst_FortyEdits::editTheSteps()
                                   steps()->viewport(), QPoint(top.center().x(), top.top() + 1))));
     QVERIFY(press(Qt::Key_C, Qt::ControlModifier));
     QVERIFY(isStep(press(Qt::Key_V, Qt::ControlModifier)));
-    QVERIFY(isStep(m_person->choose("stepKind", u"XSLT"_s)));
+    QVERIFY(isStep(m_person->chooseFromCommand("steps.changeKind", {u"XSLT"_s})));
     QVERIFY(select(1));
     QVERIFY(isStep(press(Qt::Key_Delete)));
     m_person->keepScreen("forty-2-steps");
@@ -197,7 +198,7 @@ void tst_FortyEdits::editFilterAndScripts()
     QVERIFY(m_person->openSection({u"Source"_s, u"Filter"_s}));
     QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"Rule Builder"_s})));
     QVERIFY(isStep(m_person->write("step.field", u"msg['MSH']['MSH.9']['MSH.9.2'].toString()"_s)));
-    QVERIFY(m_person->chooseFromMenu("sampleTake", {u"Edit the template as text"_s}));
+    QVERIFY(m_person->chooseFromMenu("sampleType", {u"Edit the template as text"_s}));
     QVERIFY(m_person->click("sampleText"));
     m_person->press(Qt::Key_End, Qt::ControlModifier);
     m_person->type(u"ZZZ|1"_s);

@@ -101,10 +101,10 @@ private Q_SLOTS:
         QVERIFY(m_person->clickItem(changes, changes->model()->index(0, 0)));
         m_person->press(Qt::Key_Delete); // Must not delete the step.
         QVERIFY(!m_person->page()->isModified());
-        QVERIFY(m_person->clickTab("previewTabs", u"Maps"_s));
+        QVERIFY(m_person->clickTab("previewTabs", u"Variables"_s));
         VERIFY_CONTAINS(m_person->rows("maps"),
                         QRegularExpression(u"Global channel map.*\ncontacts.*2"_s));
-        QVERIFY(m_person->clickTab("previewTabs", u"Log 1"_s));
+        QVERIFY(m_person->clickTab("previewTabs", u"Script log 1"_s));
         VERIFY_CONTAINS(m_person->rows("previewLog"),
                         u"Admitted Sampleson|Source, step 1 'Capitals', line 3"_s);
 
@@ -126,7 +126,7 @@ private Q_SLOTS:
             shown += m_person->note(line);
         QVERIFY(m_person->clickTab("previewTabs", u"Changes"_s));
         shown += m_person->rows("previewChanges");
-        QVERIFY(m_person->clickTab("previewTabs", u"Log 1"_s));
+        QVERIFY(m_person->clickTab("previewTabs", u"Script log 1"_s));
         shown += m_person->rows("previewLog");
         m_person->editor()->goTo(3);
         m_person->press(Qt::Key_F8);
@@ -155,7 +155,7 @@ private Q_SLOTS:
             {scriptStep("Write", "FileUtil.write('" + file.toUtf8() + "', true, 'x');")}));
         go(u"steps"_s, u"0/transformer/0/1"_s);
         VERIFY_CONTAINS(barText(), u"Blocked file access"_s);
-        VERIFY_CONTAINS(m_person->note(1), u"Blocked file access"_s);
+        VERIFY_CONTAINS(m_person->noteDetails(1), u"Blocked file access"_s);
         m_person->keepScreen("preview-blocked");
         QCOMPARE(QFileInfo(file).size(), 0);
         QVERIFY(m_person->clickLink(u"Allow and run"_s));
@@ -193,7 +193,7 @@ private Q_SLOTS:
         start(document);
         go(u"steps"_s, u"2/filter"_s);
         QCOMPARE(outcome(1), u"Accepted"_s);
-        QVERIFY(m_person->clickTab("previewTabs", u"Sent"_s));
+        QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show what would be sent"_s}));
         VERIFY_CONTAINS(m_person->content(), u"|SAMPLESON^"_s);
         QVERIFY(m_person->chooseFromMenu(
             "previewSample", {u"The inbound template of the destination, skipping the source"_s}));
@@ -303,7 +303,9 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(m_person->clickInErrors(u"step 1 'Use', line 2"_s));
         QCOMPARE(m_person->page()->location().page, PageId::Steps);
-        VERIFY_CONTAINS(m_person->note(2), u"Message 1 failed here: TypeError"_s);
+        VERIFY_CONTAINS(m_person->noteDetails(2), u"Message 1 failed here: TypeError"_s);
+        VERIFY_CONTAINS(m_person->see("problemStrip")->accessibleName(),
+                        u"Message 1 failed here"_s);
         QCOMPARE(m_person->editor()->problems().size(), 1u);
     }
 
@@ -316,11 +318,11 @@ private Q_SLOTS:
         m_person->window()->navigateTo(targetForMessage(m_channel, 1));
         QVERIFY(waitForIdle());
         run("messages.preview");
-        VERIFY_CONTAINS(m_person->note(1), u"First"_s);
+        VERIFY_CONTAINS(m_person->noteDetails(1), u"First"_s);
         m_person->press(Qt::Key_PageDown, Qt::AltModifier);
-        VERIFY_CONTAINS(m_person->note(1), u"Second"_s);
+        VERIFY_CONTAINS(m_person->noteDetails(1), u"Second"_s);
         m_person->press(Qt::Key_PageUp, Qt::AltModifier);
-        VERIFY_CONTAINS(m_person->note(1), u"First"_s);
+        VERIFY_CONTAINS(m_person->noteDetails(1), u"First"_s);
     }
 
     void completesFieldsAndWarnsOfUndeclaredNames()
@@ -353,7 +355,7 @@ private Q_SLOTS:
         QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({datesLibrary()})).ok());
         start(previewChannel({scriptStep("Empty", "")}));
         go(u"steps"_s, u"0/transformer/0/1"_s);
-        QVERIFY(m_person->click("preview.reference.tool"));
+        QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show the script reference"_s}));
         QVERIFY(m_person->write("referenceFilter", u"toiso"_s));
         auto *tree = m_person->see<QTreeWidget>("referenceTree");
         const QModelIndex entry = SimulatedUser::row(tree, u"toIso(date)"_s);

@@ -140,7 +140,7 @@ private Q_SLOTS:
                 && map(u"['PID.8.1']"_s, u"['gender']"_s));
         m_user->keepScreen("fhir-3-mapped");
         for (const char *name : {"sampleTree", "outboundTree", "stepTree"})
-            QVERIFY2(!m_user->see(name)->visibleRegion().isEmpty(), name);
+            QVERIFY2(!m_user->see<QTreeView>(name)->viewport()->visibleRegion().isEmpty(), name);
         QVERIFY(counted(1, m_user->click("saveAndDeploy")));
         QVERIFY2(m_actions <= 35, QByteArray::number(m_actions));
 

@@ -209,8 +209,10 @@ private Q_SLOTS:
         QVERIFY(m_user->choose("connectorType", u"File Writer"_s) && document()->isModified());
         QVERIFY(m_user->choose("connectorType", u"HTTP Sender"_s) && !document()->isModified());
         QVERIFY(open(u"steps"_s, u"0/transformer/1"_s));
-        QVERIFY(m_user->choose("stepKind", u"JavaScript"_s) && document()->isModified());
-        QVERIFY(m_user->choose("stepKind", u"Mapper"_s) && !document()->isModified());
+        QVERIFY(m_user->chooseFromCommand("steps.changeKind", {u"JavaScript"_s})
+                && document()->isModified());
+        QVERIFY(m_user->chooseFromCommand("steps.changeKind", {u"Mapper"_s})
+                && !document()->isModified());
 
         const char *authentication = "field.properties/pluginProperties/authentication";
         const QString key = u"pluginProperties/com.mirth.connect.plugins.httpauth.basic."

@@ -49,7 +49,7 @@ QString filterText(const ConnectorConfig &connector, const ChannelConfig &channe
             continue;
         const bool isNamedCode = stepKind(rule.className) != StepKind::RuleBuilder
             && !rule.name.trimmed().isEmpty();
-        const QString condition = isNamedCode ? stepTitle(rule.properties)
+        const QString condition = isNamedCode ? stepTitle(rule.properties, channel)
                                               : stepSummary(rule.properties, channel);
         if (text.isEmpty())
             text = condition;

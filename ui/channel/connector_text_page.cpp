@@ -42,6 +42,10 @@ ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
     layout->addWidget(m_bar);
     layout->addWidget(columns, 1);
 
+    connect(m_workbench, &ScriptWorkbench::maximizedChanged, this, [this] {
+        const bool isTemplate = m_field && !qobject_cast<ScriptEditor *>(m_field->editor());
+        m_help->setVisible(isTemplate && !m_workbench->isScriptMaximized());
+    });
     connect(m_document.get(), &ChannelDocument::changed, this, &ConnectorTextPage::refresh);
     connect(m_document.get(), &ChannelDocument::modifiedChanged, this, &Page::titleChanged);
     connect(m_document.get(), &ChannelDocument::saved, m_bar, &MessageBar::dismiss);
@@ -126,6 +130,7 @@ void ConnectorTextPage::refresh()
 
 void ConnectorTextPage::makeField(const PropertySpec &spec)
 {
+    m_workbench->restorePage();
     delete m_field;
     m_bar->dismiss();
     m_key = spec.key;

@@ -20,8 +20,10 @@ namespace millrace::ui {
 namespace {
 
 constexpr double noteColumnShare = 0.2; // Of the editor's width.
+constexpr double minNoteColumn = 96;
 constexpr double maxNoteColumn = 360;
 constexpr double notePadding = 6;
+constexpr int codeColumns = 80; // The notes give way to this many characters.
 
 } // namespace
 
@@ -87,9 +89,12 @@ void LineOverlay::setColumn(Column column)
 
 void LineOverlay::reserveColumn()
 {
+    const int code = QFontMetrics(noteFont()).horizontalAdvance(QString(codeColumns + 1, u'0'));
+    const int spare = m_area.viewport()->width() - m_area.marginsWidth() - code;
     const int width = m_column == Column::None
         ? 1
-        : std::min(int(m_area.width() * noteColumnShare), scaled(maxNoteColumn, &m_area));
+        : std::min({int(m_area.width() * noteColumnShare), scaled(maxNoteColumn, &m_area),
+                    std::max(spare, scaled(minNoteColumn, &m_area))});
     if (width != m_area.send(CodeArea::SCI_GETMARGINRIGHT))
         m_area.send(CodeArea::SCI_SETMARGINRIGHT, 0, width);
 }
@@ -124,7 +129,8 @@ void LineOverlay::describeCaretLine()
     if (breakpoints().contains(line))
         parts << (m_conditional.contains(line) ? tr("Conditional breakpoint") : tr("Breakpoint"));
     if (notes().contains(line))
-        parts << m_notes.at(line).text;
+        parts << (m_notes.at(line).kind == LineNote::Kind::Value ? m_notes.at(line).text
+                                                                 : m_notes.at(line).details);
     if (const QString text = parts.join(u". "_s); text != m_area.accessibleDescription())
         m_area.setAccessibleDescription(text);
 }

@@ -21,8 +21,10 @@ ProblemStrip::ProblemStrip(QWidget *parent) : QAbstractButton(parent)
     hide();
 }
 
-void ProblemStrip::setProblems(const std::vector<CodeProblem> &problems)
+void ProblemStrip::setProblems(const std::vector<CodeProblem> &all)
 {
+    std::vector<CodeProblem> problems = all;
+    std::erase_if(problems, [](const CodeProblem &problem) { return problem.text.isEmpty(); });
     setVisible(!problems.empty());
     if (problems.empty())
         return;
@@ -49,7 +51,7 @@ void ProblemStrip::setProblems(const std::vector<CodeProblem> &problems)
 
 QSize ProblemStrip::sizeHint() const
 {
-    return {0, scaled(30, this)};
+    return {0, scaled(24, this)};
 }
 
 void ProblemStrip::paintEvent(QPaintEvent *)

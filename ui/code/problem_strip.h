@@ -11,7 +11,7 @@ struct CodeProblem
     enum class Severity { Error, Warning };
     int line = 1; ///< One-based.
     int column = 0; ///< One-based, in characters; 0 means the whole line.
-    QString text; ///< For example, "expecting ')'".
+    QString text; ///< Such as "expecting ')'". If empty, the line is only marked.
     Severity severity = Severity::Error;
     bool operator==(const CodeProblem &) const = default;
 };

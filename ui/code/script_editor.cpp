@@ -261,7 +261,8 @@ void ScriptEditor::markProblem(const CodeProblem &problem)
 
 void ScriptEditor::goToFirstProblem()
 {
-    const std::vector<CodeProblem> all = problems();
+    std::vector<CodeProblem> all = problems();
+    std::erase_if(all, [](const CodeProblem &problem) { return problem.text.isEmpty(); });
     const auto error = std::find_if(all.begin(), all.end(), [](const CodeProblem &p) {
         return p.severity == CodeProblem::Severity::Error;
     });

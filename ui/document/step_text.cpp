@@ -18,7 +18,19 @@ struct StepTextTr
 
 QString expressionAt(const PropertyTree &step, const char *path)
 {
-    return expressionText(step.string(path));
+    return fieldLabel(step.string(path));
+}
+
+// 'ORU' is shown as ORU. So ORU without quotes, which is usually a mistake, must look different.
+QString comparedText(const QString &expression)
+{
+    static const QRegularExpression literal(QStringLiteral(R"re(^(['"])([\w^.-]+)\1$)re"));
+    static const QRegularExpression name(QStringLiteral(R"re(^[A-Za-z_][\w^.-]*$)re"));
+    const QString text = expression.simplified();
+    if (const auto match = literal.match(text); match.hasMatch())
+        return match.captured(2);
+    return name.match(text).hasMatch() ? StepTextTr::tr("the variable %1").arg(text)
+                                       : fieldLabel(text);
 }
 
 QString valuesText(const PropertyTree &step)
@@ -26,7 +38,7 @@ QString valuesText(const PropertyTree &step)
     QStringList values;
     if (const PropertyTree *list = step.child("values")) {
         for (const PropertyTree &value : list->children)
-            values << QString::fromUtf8(value.text).simplified();
+            values << comparedText(QString::fromUtf8(value.text));
     }
     return values.isEmpty() ? u"''"_s : values.join(StepTextTr::tr(" or "));
 }
@@ -42,9 +54,9 @@ QString conditionText(const PropertyTree &step)
     if (condition == QLatin1String("NOT_EXIST"))
         return StepTextTr::tr("%1 does not exist").arg(field);
     if (condition == QLatin1String("EQUALS"))
-        return StepTextTr::tr("%1 equals %2").arg(field, valuesText(step));
+        return StepTextTr::tr("%1 is %2").arg(field, valuesText(step));
     if (condition == QLatin1String("NOT_EQUAL"))
-        return StepTextTr::tr("%1 does not equal %2").arg(field, valuesText(step));
+        return StepTextTr::tr("%1 is not %2").arg(field, valuesText(step));
     if (condition == QLatin1String("CONTAINS"))
         return StepTextTr::tr("%1 contains %2").arg(field, valuesText(step));
     if (condition == QLatin1String("NOT_CONTAIN"))
@@ -68,18 +80,20 @@ QString destinationSetText(const PropertyTree &step, const ChannelConfig &channe
 {
     const QString behavior = step.trimmed("behavior", u"REMOVE"_s);
     if (behavior == QLatin1String("REMOVE_ALL"))
-        return StepTextTr::tr("removes all if %1").arg(conditionText(step));
+        return StepTextTr::tr("Remove all if %1").arg(conditionText(step));
     const QString names = destinationsText(step, channel);
     return behavior == QLatin1String("REMOVE")
-        ? StepTextTr::tr("removes %1 if %2").arg(names, conditionText(step))
-        : StepTextTr::tr("keeps only %1 if %2").arg(names, conditionText(step));
+        ? StepTextTr::tr("Remove %1 if %2").arg(names, conditionText(step))
+        : StepTextTr::tr("Keep only %1 if %2").arg(names, conditionText(step));
 }
 
 QString mapperText(const PropertyTree &step)
 {
+    const QString variable = step.trimmed("variable");
     const QString mapping = expressionAt(step, "mapping");
-    const QString from = mapping.isEmpty() ? StepTextTr::tr("no mapping yet")
-                                           : StepTextTr::tr("from %1").arg(mapping);
+    if (variable.isEmpty())
+        return stepKindName(StepKind::Mapper);
+    const QString from = mapping.isEmpty() ? variable : u"%1 ← %2"_s.arg(variable, mapping);
     const QByteArray scope = step.value("scope", "CHANNEL").trimmed();
     if (scope == "CONNECTOR")
         return StepTextTr::tr("%1, connector map").arg(from);
@@ -95,9 +109,9 @@ QString builderText(const PropertyTree &step)
     const QString target = expressionAt(step, "messageSegment");
     const QString mapping = expressionAt(step, "mapping");
     if (target.isEmpty())
-        return StepTextTr::tr("no message segment yet");
-    return mapping.isEmpty() ? StepTextTr::tr("clears %1").arg(target)
-                             : StepTextTr::tr("%1 from %2").arg(target, mapping);
+        return stepKindName(StepKind::MessageBuilder);
+    return mapping.isEmpty() ? StepTextTr::tr("Clear %1").arg(target)
+                             : u"%1 ← %2"_s.arg(target, mapping);
 }
 
 QString scriptText(const QString &script)
@@ -152,36 +166,55 @@ QString expressionText(const QString &expression)
         + (component.isEmpty() ? QString() : QLatin1Char('.') + component);
 }
 
-QString stepTitle(const PropertyTree &step)
+QString fieldLabel(const QString &expression)
 {
-    const QString name = step.string("name").simplified();
-    if (!name.isEmpty())
-        return name;
+    static const QRegularExpression hl7(
+        QStringLiteral(R"re(^[A-Z][A-Z0-9]{2}(\[\w+\])?-\d+(\[\w+\])?[\d.]*$)re"));
+    QString text = expressionText(expression);
+    const auto match = hl7.match(text);
+    for (const int group : {2, 1}) {
+        bool isNumber = false;
+        const int index = match.captured(group).mid(1).section(u']', 0, 0).toInt(&isNumber);
+        if (isNumber)
+            text.replace(match.capturedStart(group), match.capturedLength(group),
+                         u"[%1]"_s.arg(qint64(index) + 1));
+    }
+    return text;
+}
+
+QString stepTitle(const PropertyTree &step, const ChannelConfig &channel)
+{
     const StepKind kind = stepKind(step.name);
-    QString title;
-    if (kind == StepKind::Mapper)
-        title = step.string("variable");
-    else if (kind == StepKind::MessageBuilder)
-        title = expressionAt(step, "messageSegment");
-    else if (kind == StepKind::ExternalScript)
-        title = QFileInfo(step.trimmed("scriptPath")).fileName();
-    return title.isEmpty() ? stepKindName(kind) : title;
+    const QString name = step.string("name").simplified();
+    // Editors name a Mapper after its variable, and OIE names a rule after its expression.
+    const bool isGenerated = (kind == StepKind::Mapper && name == step.trimmed("variable"))
+        || (kind == StepKind::RuleBuilder && name.startsWith(u"Accept message if \""));
+    if (!name.isEmpty() && !isGenerated)
+        return name;
+    const QString line = step.trimmed("script").section(u'\n', 0, 0).left(200).simplified();
+    return kind == StepKind::JavaScript && !line.isEmpty() ? line : stepSummary(step, channel);
 }
 
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)
 {
     switch (stepKind(step.name)) {
-    case StepKind::RuleBuilder: return conditionText(step);
+    case StepKind::RuleBuilder:
+        return step.trimmed("field").isEmpty() ? stepKindName(StepKind::RuleBuilder)
+                                               : conditionText(step);
     case StepKind::Mapper: return mapperText(step);
     case StepKind::MessageBuilder: return builderText(step);
     case StepKind::JavaScript: return scriptText(step.string("script"));
     case StepKind::Xslt: return StepTextTr::tr("XSLT into %1").arg(step.string("resultVariable"));
-    case StepKind::ExternalScript: return StepTextTr::tr("External Script");
+    case StepKind::ExternalScript: {
+        const QString file = QFileInfo(step.trimmed("scriptPath")).fileName();
+        return file.isEmpty() ? StepTextTr::tr("External Script")
+                              : StepTextTr::tr("Run %1").arg(file);
+    }
     case StepKind::DestinationSetFilter: return destinationSetText(step, channel);
     case StepKind::Iterator: {
         const QString target = expressionAt(step, "properties/target");
         return target.isEmpty() ? StepTextTr::tr("Iterator")
-                                : StepTextTr::tr("Iterator over %1").arg(target);
+                                : StepTextTr::tr("For each %1").arg(target);
     }
     case StepKind::Unknown: break;
     }

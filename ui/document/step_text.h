@@ -13,10 +13,13 @@ namespace millrace::ui {
 /// Abbreviates a field access, such as msg['PID']['PID.3']['PID.3.1'].toString() to "PID-3.1". For
 /// any other expression, returns its first line.
 QString expressionText(const QString &expression);
-/// Returns the step's name or, if it has none, a default such as its variable or type.
-QString stepTitle(const PropertyTree &step);
-/// Returns a summary such as "from PID-3.1" or "JavaScript, 18 lines". `channel` supplies
-/// destination names.
+/// Like expressionText(), but counts HL7 repetitions from 1, as the Message Browser does.
+QString fieldLabel(const QString &expression);
+/// Returns what the step does, such as "MSH-9.1 is ORU", "mrn ← PID-3.1" or "JavaScript, 18 lines".
+/// `channel` supplies destination names.
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel);
+/// Returns the name that the user gave the step. Without one, returns the first line of a script,
+/// or else stepSummary().
+QString stepTitle(const PropertyTree &step, const ChannelConfig &channel);
 
 } // namespace millrace::ui

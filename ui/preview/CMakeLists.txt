@@ -29,6 +29,7 @@ millrace_add_module(millrace_ui_preview AUTOMOC
         preview_run.cpp
         preview_session.cpp
         previews.cpp
+        sample_chooser.cpp
         sample_menu.cpp
         script_marks.cpp
         script_texts.cpp

@@ -37,6 +37,13 @@ PreviewCommands::PreviewCommands(QObject *owner)
     autoRun = make("preview.autoRun", {ScriptWorkbench::tr("Run while typing")});
     values = make("preview.values", {ScriptWorkbench::tr("Show values beside the lines")});
     pane = make("preview.pane", {ScriptWorkbench::tr("Show the preview"), {}, u"Ctrl+J"_s});
+    input = make("preview.input", {ScriptWorkbench::tr("Show the input as text")});
+    sent = make("preview.sent", {ScriptWorkbench::tr("Show what would be sent")});
+    maximize = make("preview.maximize",
+                    {ScriptWorkbench::tr("Maximize the script"),
+                     {},
+                     u"F4"_s,
+                     ScriptWorkbench::tr("Give the script the whole page, or give it back")});
     reference = make(
         "preview.reference",
         {ScriptWorkbench::tr("Show the script reference"), u"book"_s, u"Ctrl+Shift+J"_s});
@@ -54,15 +61,15 @@ PreviewCommands::PreviewCommands(QObject *owner)
     exceptions = make("debug.exceptions", {ScriptWorkbench::tr("Pause on uncaught exceptions")});
     clearBreakpoints = make("debug.clearBreakpoints",
                             {ScriptWorkbench::tr("Remove all breakpoints")});
-    for (QAction *toggle : {autoRun, values, pane, reference, exceptions})
+    for (QAction *toggle : {autoRun, values, pane, reference, maximize, exceptions})
         toggle->setCheckable(true);
 }
 
 QList<QAction *> PreviewCommands::all() const
 {
-    return {run,  olderMessage, newerMessage, saveAsTest, autoRun,         values,
-            pane, reference,    debug,        stepOver,   stepInto,        stepOut,
-            stop, breakpoint,   condition,    exceptions, clearBreakpoints};
+    return {run,     olderMessage, newerMessage, saveAsTest, autoRun,    values,          pane,
+            input,   sent,         reference,    maximize,   debug,      stepOver,        stepInto,
+            stepOut, stop,         breakpoint,   condition,  exceptions, clearBreakpoints};
 }
 
 } // namespace millrace::ui

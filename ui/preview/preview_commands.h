@@ -22,7 +22,10 @@ struct PreviewCommands
     QAction *autoRun;
     QAction *values;
     QAction *pane;
+    QAction *input;
+    QAction *sent;
     QAction *reference;
+    QAction *maximize;
     QAction *debug; ///< Starts or continues.
     QAction *stepOver;
     QAction *stepInto;

@@ -7,6 +7,7 @@
 #include "ui/document/channel_edits.h"
 #include "ui/messages/viewer/display_text.h"
 #include "ui/messages/viewer/stage_content.h"
+#include "ui/preview/sample_menu.h"
 #include "ui/preview/script_texts.h"
 #include "ui/widgets/text.h"
 
@@ -96,7 +97,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
     const auto synthetic = syntheticSamples(channel.source.transformer.inbound.name);
     if (synthetic.empty())
         return std::nullopt;
-    return inputOf(synthetic.front().name, synthetic.front().content);
+    return inputOf(syntheticSampleLabel(synthetic.front().name), synthetic.front().content);
 }
 
 ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &destination,

@@ -17,15 +17,18 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/text_tab_bar.h"
 
 #include <QBoxLayout>
 #include <QEvent>
 #include <QMenu>
 #include <QPainter>
 #include <QStackedWidget>
-#include <QTabBar>
+#include <QTimer>
 #include <QToolButton>
 
 namespace millrace::ui {
@@ -33,6 +36,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double minPaneHeight = 130;
+constexpr double minDebuggerHeight = 260;
 
 // Returns the stages that a script of `context` reads and produces.
 std::pair<ContentType, ContentType> stagesAround(CodeContext context)
@@ -62,10 +66,25 @@ QString errorUpTo(const Message &message, MetaDataId id)
                                               : connector->responseError;
 }
 
+LinkButton *linkFor(QAction *action, const QString &text, QWidget *parent)
+{
+    auto *link = new LinkButton(text, parent);
+    link->setObjectName(action->objectName() + u".link"_s);
+    link->setToolTip(action->toolTip());
+    link->setFocusPolicy(Qt::TabFocus);
+    QObject::connect(link, &LinkButton::clicked, action, &QAction::trigger);
+    QObject::connect(action, &QAction::changed, link, [=] {
+        link->setEnabled(action->isEnabled());
+        link->setToolTip(action->toolTip());
+    });
+    return link;
+}
+
 } // namespace
 
 PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QWidget *parent)
-    : QWidget(parent), m_previews(previews), m_tabs(new QTabBar(this)), m_bar(new PreviewBar(this)),
+    : QWidget(parent), m_previews(previews), m_tabs(new TextTabBar(this)),
+      m_maximize(*commands.maximize), m_bar(new PreviewBar(this)),
       m_pages(new QStackedWidget(this)), m_stage(new StageView(this)),
       m_changes(new PreviewList(previews, this)), m_maps(new MapsPage(this)),
       m_log(new PreviewList(previews, this)),
@@ -73,14 +92,13 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
           previews,
           {commands.debug, commands.stepOver, commands.stepInto, commands.stepOut, commands.stop},
           this)),
-      m_status(new ElidedLabel(this)),
-      m_footer(new PreviewFooter(previews, commands, m_status, this))
+      m_status(new ElidedLabel(this)), m_footer(new PreviewFooter(previews, m_status, this))
 {
     setObjectName(u"previewPane"_s);
     m_changes->setObjectName(u"previewChanges"_s);
     m_changes->setAccessibleName(tr("Changes"));
     m_log->setObjectName(u"previewLog"_s);
-    m_log->setAccessibleName(tr("Log"));
+    m_log->setAccessibleName(tr("Script log"));
     m_status->setObjectName(u"previewStatus"_s);
     m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     for (QWidget *page :
@@ -102,6 +120,8 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
     layout->addWidget(m_bar);
     layout->addWidget(m_pages, 1);
     layout->addWidget(m_footer);
+    m_restore = linkFor(commands.maximize, tr("Restore the page"), this);
+    m_footer->layout()->addWidget(m_restore);
 
     connect(m_tabs, &QTabBar::currentChanged, this, &PreviewPane::showResult);
     connect(m_tabs, &QTabBar::tabBarClicked, this,
@@ -111,50 +131,44 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
         showResult();
     });
     connect(&previews, &Previews::optionsChanged, this, &PreviewPane::applyOptions);
+    connect(&m_maximize, &QAction::toggled, this, &PreviewPane::applyOptions);
     applyOptions();
 }
 
 QWidget *PreviewPane::makeHeader(const PreviewCommands &commands)
 {
-    m_header = new QWidget(this);
-    m_header->setFixedHeight(scaled(33, this));
+    auto *header = new PaneHeader({}, this);
+    m_header = header;
     m_tabs->setObjectName(u"previewTabs"_s);
     m_tabs->setAccessibleName(tr("Preview"));
-    m_tabs->setProperty("tabEdge", Qt::BottomEdge);
-    m_tabs->setDrawBase(false);
-    m_tabs->setExpanding(false);
-    for (const QString &name : {tr("Input"), tr("Output"), contentLabel(ContentType::Sent),
-                                tr("Changes"), tr("Maps"), tr("Log"), tr("Debugger")})
+    for (const QString &name : {tr("Output"), tr("Changes"), tr("Variables"), tr("Script log"),
+                                tr("Input"), contentLabel(ContentType::Sent), tr("Debugger")})
         m_tabs->addTab(name);
-    m_tabs->setCurrentIndex(Output);
-    auto *layout = new QHBoxLayout(m_header);
-    layout->setContentsMargins(0, 0, scaled(6, this), 1);
-    layout->setSpacing(scaled(2, this));
-    layout->addWidget(m_tabs, 1);
-    const auto addButton = [&](const QString &name, const QString &text) {
-        auto *button = new QToolButton(m_header);
-        button->setObjectName(name);
-        button->setToolTip(text);
-        button->setAccessibleName(text);
-        button->setFocusPolicy(Qt::TabFocus);
-        layout->addWidget(button);
-        return button;
-    };
-    for (QAction *action : {commands.run, commands.debug, commands.saveAsTest, commands.reference})
-        addButton(action->objectName() + u".tool"_s, action->text())->setDefaultAction(action);
+    for (const Tab tab : {Input, Sent, Debug})
+        m_tabs->setTabVisible(tab, false);
+    header->addTabs(m_tabs);
+    m_run = linkFor(commands.run, tr("Run"), header);
+    m_debug = linkFor(commands.debug, tr("Debug"), header);
     auto *menu = new QMenu(this);
-    menu->addActions({commands.autoRun, commands.values});
+    menu->addActions({commands.run, commands.saveAsTest, commands.autoRun});
     addSideEffectMenu(menu);
+    menu->addSeparator();
+    menu->addActions({commands.input, commands.sent, commands.values, commands.reference,
+                      commands.pane, commands.maximize});
     menu->addSeparator();
     menu->addActions(
         {commands.breakpoint, commands.condition, commands.exceptions, commands.clearBreakpoints});
-    QToolButton *options = addButton(u"previewOptions"_s, tr("Preview options"));
+    auto *options = new QToolButton(header);
+    options->setObjectName(u"previewOptions"_s);
+    options->setToolTip(tr("Preview options"));
+    options->setAccessibleName(options->toolTip());
+    options->setFocusPolicy(Qt::TabFocus);
     options->setIcon(icon(u"more"_s));
     options->setPopupMode(QToolButton::InstantPopup);
     options->setMenu(menu);
-    m_fold = addButton(u"previewFold"_s, tr("Show or hide the preview"));
-    connect(m_fold, &QToolButton::clicked, commands.pane, &QAction::trigger);
-    return m_header;
+    for (QWidget *button : std::initializer_list<QWidget *>{m_run, m_debug, options})
+        header->addButton(button);
+    return header;
 }
 
 void PreviewPane::addSideEffectMenu(QMenu *menu)
@@ -199,26 +213,38 @@ void PreviewPane::setEditor(ScriptEditor *editor)
         m_editor->disconnect(this);
     m_editor = editor;
     // Queued, because the editor also loses the focus while its page is destroyed.
-    if (editor)
-        connect(editor, &ScriptEditor::lineFinished, this, &PreviewPane::showState,
-                Qt::QueuedConnection);
+    for (const auto signal : {&ScriptEditor::lineFinished, &ScriptEditor::problemsChanged}) {
+        if (editor)
+            connect(editor, signal, this, &PreviewPane::showState, Qt::QueuedConnection);
+    }
 }
 
 void PreviewPane::showTab(Tab tab)
 {
+    m_tabs->setTabVisible(tab, true);
     m_tabs->setCurrentIndex(tab);
 }
 
 void PreviewPane::applyOptions()
 {
-    const bool isOpen = m_previews.isOn(Previews::Option::Pane);
+    const bool isMaximized = m_maximize.isChecked();
+    const bool isOpen = !isMaximized && m_previews.isOn(Previews::Option::Pane);
+    m_header->setVisible(!isMaximized);
+    m_restore->setVisible(isMaximized);
     m_pages->setVisible(isOpen);
-    m_fold->setIcon(icon(isOpen ? u"chevron-down"_s : u"chevron-up"_s));
-    const int folded = m_header->minimumHeight() + scaled(30, this);
-    setMinimumHeight(isOpen ? scaled(minPaneHeight, this) : folded);
-    setMaximumHeight(isOpen ? QWIDGETSIZE_MAX : folded);
+    limitHeight();
     showState();
     showResult();
+}
+
+void PreviewPane::limitHeight()
+{
+    if (m_pages->isHidden()) {
+        setFixedHeight((m_header->isHidden() ? 0 : m_header->minimumHeight()) + scaled(29, this));
+        return;
+    }
+    setMaximumHeight(QWIDGETSIZE_MAX);
+    setMinimumHeight(scaled(m_tabBeforeDebugging ? minDebuggerHeight : minPaneHeight, this));
 }
 
 void PreviewPane::showEvent(QShowEvent *event)
@@ -241,9 +267,8 @@ void PreviewPane::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const Tokens &tokens = Tokens::of(palette());
-    painter.fillRect(rect(), tokens[Token::Window]);
-    for (const int y : {m_header->geometry().bottom(), m_footer->y()})
-        painter.fillRect(QRect(0, y, width(), 1), tokens[Token::Line]);
+    painter.fillRect(rect(), tokens[Token::Base]);
+    painter.fillRect(QRect(0, m_footer->y(), width(), 1), tokens[Token::Line]);
 }
 
 PreviewMask PreviewPane::currentMask() const
@@ -275,10 +300,18 @@ void PreviewPane::followDebugger()
     if (state == Debugger::State::Paused && !m_tabBeforeDebugging) {
         m_tabBeforeDebugging = m_tabs->currentIndex();
         showTab(Debug);
+        limitHeight();
+        // The editor shrinks with the next layout, which must not hide the paused line.
+        QTimer::singleShot(0, this, [this] {
+            if (m_editor && m_editor->hasFocus())
+                m_editor->goTo(m_editor->line(), m_editor->column());
+        });
     } else if (state == Debugger::State::Inactive && m_tabBeforeDebugging) {
         const int before = *std::exchange(m_tabBeforeDebugging, std::nullopt);
         if (m_tabs->currentIndex() == Debug)
             m_tabs->setCurrentIndex(before);
+        m_tabs->setTabVisible(Debug, false);
+        limitHeight();
     }
 }
 
@@ -290,6 +323,8 @@ void PreviewPane::showState()
     const bool isResponse = m_script.location.context == CodeContext::ResponseTransformer;
     m_footer->refresh(m_session, isResponse ? std::optional(m_script.connector) : std::nullopt);
     m_bar->refresh(m_pages->isHidden() ? nullptr : m_session.get(), currentMask());
+    m_run->setVisible(m_session && !m_session->runsAutomatically());
+    m_debug->setVisible(!m_tabBeforeDebugging); // The Debugger tab has its own buttons.
     const auto [text, color] = status();
     m_status->setText(text.simplified());
     QPalette colors;
@@ -318,6 +353,8 @@ std::pair<QString, Token> PreviewPane::status() const
     case PreviewSession::Obstacle::None: break;
     case PreviewSession::Obstacle::Failure: return {m_session->failure(), Token::Error};
     default:
+        if (hasSyntaxError())
+            return {tr("Not run, because of the syntax error."), errorColor};
         if (!m_session->problems().empty())
             return {tr("Not run: %1").arg(m_session->problems().front().sentence()), errorColor};
         return {tr("Not run."), Token::Warning};
@@ -328,8 +365,12 @@ std::pair<QString, Token> PreviewPane::status() const
                 errorColor};
     }
     const Message *shown = message();
-    if (!shown)
-        return {missingResultText(), Token::Error};
+    if (!shown) {
+        const auto &outputs = run->result.outputs;
+        const QString error = outputs.empty() ? QString() : outputs.front().error;
+        return {error.isEmpty() ? tr("The sample gave no message.") : mask.sentence(error),
+                Token::Error};
+    }
     const auto checked = run->fhirProblems.find(connector());
     if (checked != run->fhirProblems.end() && !checked->second.empty()) {
         const fhir::Problem &problem = checked->second.front();
@@ -360,29 +401,36 @@ QString PreviewPane::missingResultText() const
         return tr("No channel uses this code, so there is nothing to run.");
     if (m_session->state() == PreviewSession::State::Debugging)
         return tr("The result appears when the debugger has finished.");
-    switch (m_session->obstacle()) {
-    case PreviewSession::Obstacle::NoSample:
-        return tr("There is no sample. Choose one below, or give the source an inbound template.");
-    case PreviewSession::Obstacle::Failure: return m_session->failure();
-    default: break;
-    }
-    if (!m_session->problems().empty())
-        return tr("The channel can't run: %1").arg(m_session->problems().front().sentence());
-    const PreviewRun *run = m_session->lastRun().get();
-    if (!run)
-        return tr("The preview has not run yet.");
-    const QString error = run->result.outputs.empty() ? QString()
-                                                      : run->result.outputs.front().error;
-    return error.isEmpty() ? tr("The sample gave no message.") : currentMask().sentence(error);
+    if (m_session->obstacle() == PreviewSession::Obstacle::NoSample)
+        return tr("There is no sample. Choose one, or give the source an inbound template.");
+    if (m_session->obstacle() == PreviewSession::Obstacle::Failure || m_session->lastRun()
+        || !m_session->problems().empty())
+        return tr("There is no result, because of the error below.");
+    return tr("The preview has not run yet.");
+}
+
+// The editor explains a syntax error itself. Without a run or a stored message, it has no other
+// errors.
+bool PreviewPane::hasSyntaxError() const
+{
+    return m_editor && !m_session->problems().empty() && m_session->storedErrors().empty()
+        && std::ranges::any_of(m_editor->problems(), [](const CodeProblem &problem) {
+               return problem.severity == CodeProblem::Severity::Error;
+           });
 }
 
 void PreviewPane::showResult()
 {
     if (!isVisible())
         return;
-    m_tabs->setTabVisible(Sent, connector() != sourceMetaDataId);
+    if (connector() == sourceMetaDataId && m_tabs->isTabVisible(Sent)) {
+        if (m_tabs->currentIndex() == Sent)
+            showTab(Output);
+        m_tabs->setTabVisible(Sent, false);
+    }
     const int entries = m_session ? PreviewList::logSize(*m_session) : 0;
-    m_tabs->setTabText(Log, entries > 0 ? tr("Log %1").arg(grouped(entries)) : tr("Log"));
+    m_tabs->setTabText(Log,
+                       entries > 0 ? tr("Script log %1").arg(grouped(entries)) : tr("Script log"));
     if (m_pages->isHidden())
         return;
     const auto tab = Tab(m_tabs->currentIndex());
@@ -432,7 +480,10 @@ void PreviewPane::showStage(Tab tab, const Message &message)
     const ContentType type = tab == Input ? before : tab == Sent ? ContentType::Sent : after;
     const StageContent content = stage(type);
     if (!content.content && !error.isEmpty()) {
-        m_stage->setNotice(currentMask().sentence(errorSummary(error)).left(1000));
+        const std::vector<PreviewScriptError> &errors = m_session->lastRun()->result.errors;
+        m_stage->setNotice(!errors.empty() && error.contains(errors.front().text)
+                               ? missingResultText()
+                               : currentMask().sentence(errorSummary(error)).left(1000));
         return;
     }
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);

@@ -9,12 +9,12 @@
 class QMenu;
 class QStackedWidget;
 class QTabBar;
-class QToolButton;
 
 namespace millrace::ui {
 
 class DebuggerView;
 class ElidedLabel;
+class LinkButton;
 class MapsPage;
 class PreviewBar;
 class PreviewFooter;
@@ -27,14 +27,14 @@ struct PreviewCommands;
 /// Shows the result of a PreviewSession as it concerns one script: the message before and after
 /// it, what was sent, the changes of each step, the maps, the log and the debugger.
 ///
-/// Only the visible tab is filled. What kept the channel from running is explained in place of the
-/// result. UI thread only.
+/// Only the visible tab is filled. Input, Sent and Debug appear when they are asked for. One line
+/// below gives the verdict, which is the only place for the first error. UI thread only.
 class PreviewPane : public QWidget
 {
     Q_OBJECT
 
 public:
-    enum Tab { Input, Output, Sent, Changes, Maps, Log, Debug };
+    enum Tab { Output, Changes, Maps, Log, Input, Sent, Debug };
 
     /// `previews` must outlive the pane.
     PreviewPane(Previews &previews, const PreviewCommands &commands, QWidget *parent = nullptr);
@@ -58,11 +58,13 @@ private:
     MetaDataId connector() const;
     const Message *message() const;
     void applyOptions();
+    void limitHeight();
     void followDebugger();
     void showState();
     std::pair<QString, Token> status() const;
     void showResult();
     QString missingResultText() const;
+    bool hasSyntaxError() const;
     void showStage(Tab tab, const Message &message);
 
     Previews &m_previews;
@@ -72,7 +74,10 @@ private:
     std::optional<int> m_tabBeforeDebugging;
     QWidget *m_header = nullptr;
     QTabBar *m_tabs;
-    QToolButton *m_fold = nullptr;
+    const QAction &m_maximize; ///< While it is checked, only the verdict is shown.
+    LinkButton *m_run = nullptr;
+    LinkButton *m_debug = nullptr;
+    LinkButton *m_restore = nullptr;
     PreviewBar *m_bar;
     QStackedWidget *m_pages;
     StageView *m_stage;

@@ -4,8 +4,9 @@
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
-#include "ui/preview/preview_session.h"
+#include "ui/messages/viewer/patient_mask.h"
 #include "ui/preview/previews.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QFile>
@@ -13,6 +14,31 @@
 #include <QFileInfo>
 
 namespace millrace::ui {
+
+QString syntheticSampleLabel(const QString &fileName)
+{
+    const QHash<QString, QString> labels{
+        {u"01-a01-admit"_s, SampleMenu::tr("A01, admission")},
+        {u"02-a08-update"_s, SampleMenu::tr("A08, update")},
+        {u"03-a03-discharge"_s, SampleMenu::tr("A03, discharge")},
+        {u"04-a04-register"_s, SampleMenu::tr("A04, registration")},
+        {u"05-a02-transfer"_s, SampleMenu::tr("A02, transfer")},
+        {u"a01-two-identifiers"_s, SampleMenu::tr("A01, two identifiers")},
+        {u"dft-p03-charge"_s, SampleMenu::tr("DFT, charge")},
+        {u"mdm-t02-document"_s, SampleMenu::tr("MDM, document")},
+        {u"orm-o01-order"_s, SampleMenu::tr("ORM, order")},
+        {u"oru-r01-results"_s, SampleMenu::tr("ORU, lab results")},
+        {u"siu-s12-appointment"_s, SampleMenu::tr("SIU, appointment")},
+        {u"vxu-v04-vaccination"_s, SampleMenu::tr("VXU, vaccination")},
+        {u"270-eligibility"_s, SampleMenu::tr("270, eligibility inquiry")},
+        {u"b1-billing"_s, SampleMenu::tr("B1, billing")},
+        {u"fhir-patient"_s, SampleMenu::tr("FHIR Patient")},
+        {u"patient"_s, SampleMenu::tr("One patient")},
+        {u"patients"_s, SampleMenu::tr("List of patients")},
+        {u"text"_s, SampleMenu::tr("Plain text")},
+    };
+    return labels.value(fileName.section(u'.', 0, 0), fileName);
+}
 
 SampleMenu::SampleMenu(Previews &previews, QWidget *parent)
     : QMenu(parent), m_previews(previews),
@@ -31,47 +57,34 @@ void SampleMenu::setChannel(const ChannelId &channel, const QString &dataType)
     if (std::exchange(m_dataType, dataType) == dataType)
         return;
     m_synthetic->clear();
-    for (const SampleMessage &sample : syntheticSamples(dataType))
-        m_synthetic->addAction(sample.name, this, [this, sample] {
-            Q_EMIT contentChosen(sample.name, sample.content);
-        });
+    for (const SampleMessage &sample : syntheticSamples(dataType)) {
+        const QString label = syntheticSampleLabel(sample.name);
+        m_synthetic->addAction(label, this,
+                               [=, this] { Q_EMIT contentChosen(label, sample.content); });
+    }
     m_synthetic->setEnabled(!m_synthetic->isEmpty());
-}
-
-void SampleMenu::connectToSession()
-{
-    connect(this, &SampleMenu::messageChosen, this,
-            [this](MessageId id) { m_previews.session(m_channel).loadSample(id); });
-    connect(this, &SampleMenu::contentChosen, this,
-            [this](const QString &name, const QByteArray &content) {
-                m_previews.session(m_channel).setSample(
-                    {.kind = PreviewSample::Kind::Content, .name = name, .content = content});
-            });
-    connect(this, &SampleMenu::readFailed, this,
-            [this](const QString &fileName, const QString &reason) {
-                m_previews.session(m_channel).fail(
-                    tr("%1 can't be read: %2").arg(fileName, reason));
-            });
 }
 
 void SampleMenu::fillTestMenu()
 {
     m_tests->clear();
     m_tests->addAction(tr("Loading…"))->setEnabled(false);
-    whenReady(
-        this, m_previews.services().tests.tests(m_channel),
-        [this](const Result<std::vector<ChannelTest>> &tests) {
-            m_tests->clear();
-            if (!tests || tests->empty()) {
-                const QString why = tests ? tr("The channel has no tests") : tests.error().message;
-                m_tests->addAction(why)->setEnabled(false);
-                return;
-            }
-            for (const ChannelTest &test : *tests) {
-                m_tests->addAction(QString(test.name).replace(u'&', u"&&"_s), this,
-                                   [this, test] { Q_EMIT contentChosen(test.name, test.input); });
-            }
-        });
+    whenReady(this, m_previews.services().tests.tests(m_channel),
+              [this](const Result<std::vector<ChannelTest>> &tests) {
+                  m_tests->clear();
+                  if (!tests || tests->empty()) {
+                      const QString why = tests ? tr("The channel has no tests")
+                                                : tests.error().message;
+                      m_tests->addAction(why)->setEnabled(false);
+                      return;
+                  }
+                  for (const ChannelTest &test : *tests) {
+                      QString name = isMaskOn() ? masked(test.name) : test.name;
+                      m_tests->addAction(name.replace(u'&', u"&&"_s), this, [this, test] {
+                          Q_EMIT contentChosen(test.name, test.input);
+                      });
+                  }
+              });
 }
 
 void SampleMenu::fillStoredMenu()

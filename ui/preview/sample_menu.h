@@ -9,6 +9,9 @@ namespace millrace::ui {
 
 class Previews;
 
+/// Returns what to call one of the syntheticSamples(), such as "A01, two identifiers".
+QString syntheticSampleLabel(const QString &fileName);
+
 /// A menu that offers the samples of a channel: its newest messages, the inputs of its saved tests,
 /// synthetic messages and a file. UI thread only.
 class SampleMenu : public QMenu
@@ -21,14 +24,12 @@ public:
 
     /// `dataType` selects the synthetic messages.
     void setChannel(const ChannelId &channel, const QString &dataType);
-    /// Makes what is chosen from now on the sample of the channel's PreviewSession.
-    void connectToSession();
     /// Returns the submenu of stored messages.
     QMenu *storedMenu() const { return m_stored; }
 
 Q_SIGNALS:
     void messageChosen(millrace::MessageId message);
-    /// `name` is that of the file, without its folder.
+    /// `name` is that of the test, the synthetic message, or the file without its folder.
     void contentChosen(const QString &name, const QByteArray &content);
     void readFailed(const QString &fileName, const QString &reason);
 

@@ -110,28 +110,33 @@ QString blockedText(const BlockedCall &call, const PreviewMask &mask)
     return {};
 }
 
-std::vector<CodeProblem> runProblems(const PreviewSession &session, const EditedScript &script,
-                                     const PreviewMask &mask)
+std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedScript &script,
+                                    const PreviewMask &mask)
 {
-    std::vector<CodeProblem> problems;
+    using enum CodeProblem::Severity;
+    std::vector<RunProblem> problems;
+    std::set<int> lines;
     const auto add = [&](const ScriptPosition &at, const QString &text,
-                         CodeProblem::Severity severity) {
+                         CodeProblem::Severity severity, bool isInPreview) {
         const int line = script.lineOf(at);
-        if (line > 0 && std::ranges::count(problems, line, &CodeProblem::line) == 0)
-            problems.push_back({line, 0, text.left(maxNoteLength), severity});
+        if (line > 0 && lines.insert(line).second)
+            problems.push_back({{line, 0, text.left(maxNoteLength), severity}, isInPreview});
     };
-    if (session.isFresh() && session.lastRun()) {
+    if (const PreviewRun *run = session.isFresh() ? session.lastRun().get() : nullptr) {
         // A blocked call explains the error that it causes.
         for (const BlockedCall &call : session.blocked())
-            add(call.position, blockedText(call, mask), CodeProblem::Severity::Warning);
-        for (const PreviewScriptError &error : session.lastRun()->errorFrames)
-            add(error.position, mask.sentence(error.text), CodeProblem::Severity::Error);
+            add(call.position, blockedText(call, mask), Warning,
+                &call == &session.blocked().front() && !session.allowed());
+        const std::vector<PreviewScriptError> &errors = run->result.errors;
+        for (const PreviewScriptError &error : run->errorFrames)
+            add(error.position, mask.sentence(error.text), Error,
+                !errors.empty() && errors.front().text == error.text);
     }
     for (const PreviewScriptError &error : session.storedErrors())
         add(error.position,
             ScriptMarks::tr("Message %1 failed here: %2")
                 .arg(grouped(session.sample().message.messageId), mask.sentence(error.text)),
-            CodeProblem::Severity::Error);
+            Error, false);
     return problems;
 }
 
@@ -191,23 +196,18 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
         return {u"check"_s, Token::Good, ScriptMarks::tr("Accepted")};
     case ElementOutcome::Verdict::Rejected:
         return {u"filter"_s, Token::Warning, ScriptMarks::tr("Rejected")};
-    case ElementOutcome::Verdict::Failed: {
-        const auto error = std::ranges::find_if(
-            run.errorFrames, [&](const PreviewScriptError &one) {
-                return isSameScript(one.position, outcome.position);
-            });
-        return {u"error"_s, Token::Error,
-                error == run.errorFrames.end() ? ScriptMarks::tr("Failed")
-                                               : mask.sentence(error->text)};
-    }
+    case ElementOutcome::Verdict::Failed:
+        return {u"error"_s, Token::Error, ScriptMarks::tr("Failed")};
     case ElementOutcome::Verdict::Completed: break;
     }
     QString text;
+    QString only;
     const auto add = [&](const QString &name, const QString &value) {
         if (text.size() >= maxNoteLength)
-            return;
+            return only.clear();
         const QString shown = value.isEmpty() ? u"''"_s
                                               : mask.value(value.left(maxNoteLength).simplified());
+        only = text.isEmpty() ? shown : QString();
         text += (text.isEmpty() ? QString() : u", "_s)
             + (name.isEmpty() ? shown : name + u" = "_s + shown);
     };
@@ -215,7 +215,7 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
         add(change.name, change.after);
     for (const MapChange &change : outcome.mapChanges)
         add(mask.name(change.key), change.value.value_or(u"null"_s));
-    return {u"check"_s, Token::Good, text};
+    return {u"check"_s, Token::Good, text, only};
 }
 
 } // namespace millrace::ui

@@ -51,9 +51,16 @@ private:
     std::shared_ptr<const PatientMask> m_known;
 };
 
+/// An error or a blocked call at a line of a script.
+struct RunProblem
+{
+    CodeProblem problem;
+    /// Whether the preview's verdict or its bar says the same, so that the editor need not.
+    bool isInPreview = false;
+};
 /// Returns the errors and blocked calls of the session in `script`, one per line.
-std::vector<CodeProblem> runProblems(const PreviewSession &session, const EditedScript &script,
-                                     const PreviewMask &mask);
+std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedScript &script,
+                                    const PreviewMask &mask);
 /// Returns the warnings about unknown names that validation has found in `script`.
 std::vector<CodeProblem> nameWarnings(const std::vector<ChannelProblem> &problems,
                                       const ChannelConfig &channel, const EditedScript &script);
@@ -71,7 +78,8 @@ struct OutcomeText
 {
     QString icon;
     Token color = Token::Good;
-    QString text; ///< The verdict, the error, or the changes. May be empty.
+    QString text; ///< The verdict or the changes. May be empty.
+    QString value = {}; ///< Set if the step has changed exactly one field or variable.
 
     bool operator==(const OutcomeText &) const = default;
 };

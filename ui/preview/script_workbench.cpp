@@ -7,6 +7,7 @@
 #include "ui/preview/preview_footer.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/sample_chooser.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/caret.h"
@@ -21,7 +22,7 @@ namespace millrace::ui {
 
 namespace {
 
-const QString workbenchRowsKey = u"preview/rows"_s;
+const QString workbenchRowsKey = u"preview/split"_s;
 
 } // namespace
 
@@ -37,9 +38,7 @@ ScriptWorkbench::ScriptWorkbench(Previews &previews, const ChannelId &channel, Q
     rows->setChildrenCollapsible(false);
     rows->addWidget(m_columns);
     rows->addWidget(m_pane);
-    rows->setStretchFactor(0, 3);
-    rows->setStretchFactor(1, 2);
-    rows->setSizes({scaled(280, this), scaled(215, this)});
+    rows->setSizes({700, 300}); // Proportions.
     rows->restoreState(QSettings().value(workbenchRowsKey).toByteArray());
     m_columns->setChildrenCollapsible(false);
     m_columns->addWidget(content);
@@ -94,7 +93,20 @@ void ScriptWorkbench::connectCommands()
     on(m_commands.breakpoint, [this] { toggleBreakpoint(m_editor->line()); });
     on(m_commands.condition, [this] { askForCondition(); });
     on(m_commands.clearBreakpoints, [this] { m_previews.breakpoints().clear(); });
+    on(m_commands.olderMessage, [this] { loadAdjacentMessage(m_previews, *m_session, -1); });
+    on(m_commands.newerMessage, [this] { loadAdjacentMessage(m_previews, *m_session, +1); });
+    for (QAction *action :
+         {m_commands.input, m_commands.sent, m_commands.pane, m_commands.reference})
+        on(action, &ScriptWorkbench::restorePage);
     on(m_commands.reference, [this] { showReference(); });
+    for (const auto &[action, tab] : {std::pair(m_commands.input, PreviewPane::Input),
+                                      std::pair(m_commands.sent, PreviewPane::Sent)}) {
+        on(action, [this, tab = tab] {
+            m_previews.setOn(Previews::Option::Pane, true);
+            m_pane->showTab(tab);
+        });
+    }
+    connect(m_commands.maximize, &QAction::toggled, this, &ScriptWorkbench::followMaximize);
     using enum Previews::Option;
     for (const auto &[action, option] :
          {std::pair(m_commands.autoRun, AutoRun), std::pair(m_commands.values, Values),
@@ -108,10 +120,16 @@ void ScriptWorkbench::updateCommands()
     const bool canRun = isShown && m_session;
     const Debugger::State state = canRun ? m_session->debugger().state()
                                          : Debugger::State::Inactive;
-    for (QAction *action : {m_commands.run, m_commands.olderMessage, m_commands.newerMessage})
+    for (QAction *action :
+         {m_commands.run, m_commands.olderMessage, m_commands.newerMessage, m_commands.input})
         action->setEnabled(canRun);
     for (QAction *action : {m_commands.debug, m_commands.stepOver, m_commands.stepInto})
         action->setEnabled(canRun);
+    m_commands.sent->setEnabled(
+        canRun
+        && (m_script->position.connector != sourceMetaDataId
+            || (m_script->position.location.kind == SourceLocation::Kind::CodeTemplate
+                && m_session->connector() != sourceMetaDataId)));
     m_commands.saveAsTest->setEnabled(canRun && m_session->canBecomeTest());
     m_commands.stepOut->setEnabled(state != Debugger::State::Inactive);
     m_commands.stop->setEnabled(state != Debugger::State::Inactive);
@@ -120,8 +138,8 @@ void ScriptWorkbench::updateCommands()
     m_commands.exceptions->setEnabled(isShown);
     m_commands.exceptions->setChecked(m_previews.isOn(Previews::Option::Exceptions));
     m_commands.clearBreakpoints->setEnabled(isShown && !m_previews.breakpoints().isEmpty());
-    for (QAction *action :
-         {m_commands.autoRun, m_commands.values, m_commands.pane, m_commands.reference})
+    for (QAction *action : {m_commands.autoRun, m_commands.values, m_commands.pane,
+                            m_commands.reference, m_commands.maximize})
         action->setEnabled(isShown);
     m_commands.autoRun->setChecked(m_previews.isOn(Previews::Option::AutoRun));
     m_commands.values->setChecked(m_previews.isOn(Previews::Option::Values));
@@ -137,6 +155,7 @@ void ScriptWorkbench::setScript(const EditedScript &script, ScriptEditor *editor
     m_script = script;
     if (isSame)
         return;
+    restorePage();
     setEditor(editor);
     m_pane->show();
     chooseSession();
@@ -152,6 +171,7 @@ void ScriptWorkbench::reloadMarks()
 
 void ScriptWorkbench::clearScript()
 {
+    restorePage();
     m_script.reset();
     setEditor(nullptr);
     m_pane->hide();
@@ -259,6 +279,7 @@ void ScriptWorkbench::hideEvent(QHideEvent *event)
 
 void ScriptWorkbench::debug(DebugStep step)
 {
+    restorePage();
     m_previews.setOn(Previews::Option::Pane, true);
     m_session->debug(step, m_script->positionOf(1));
 }
@@ -340,10 +361,10 @@ void ScriptWorkbench::showMarks()
     if (run && m_session->isFresh())
         notes = valueNotes(run->result, *m_script, mask);
     if (showsValues) {
-        for (const CodeProblem &problem : runProblems(*m_session, *m_script, mask)) {
-            const bool isError = problem.severity == CodeProblem::Severity::Error;
-            notes[problem.line] = {isError ? LineNote::Kind::Error : LineNote::Kind::Warning,
-                                   problem.text};
+        for (const auto &[problem, isInPreview] : runProblems(*m_session, *m_script, mask)) {
+            notes[problem.line] = problem.severity == CodeProblem::Severity::Error
+                ? LineNote{LineNote::Kind::Error, tr("Failed"), problem.text}
+                : LineNote{LineNote::Kind::Warning, tr("Blocked"), problem.text};
         }
     }
     m_editor->overlay()->setNotes(std::move(notes));
@@ -354,8 +375,14 @@ void ScriptWorkbench::showProblems()
     if (!m_editor)
         return;
     std::vector<CodeProblem> problems;
-    if (m_session)
-        problems = runProblems(*m_session, *m_script, {isMaskOn(), m_session->lastRun().get()});
+    if (m_session) {
+        const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
+        for (auto &[problem, isInPreview] : runProblems(*m_session, *m_script, mask)) {
+            if (isInPreview)
+                problem.text.clear();
+            problems.push_back(problem);
+        }
+    }
     const std::shared_ptr<ChannelDocument> document = m_previews.document(m_channel);
     if (document && m_previews.problems().isCurrent(m_channel)) {
         std::ranges::copy(nameWarnings(m_previews.problems().problemsOf(m_channel),
@@ -366,6 +393,22 @@ void ScriptWorkbench::showProblems()
     const int lines = int(m_editor->text().count(u'\n')) + 1;
     std::erase_if(problems, [lines](const CodeProblem &problem) { return problem.line > lines; });
     m_editor->setProblems(std::move(problems));
+}
+
+// The whole page
+
+void ScriptWorkbench::hideWhileMaximized(QWidget *widget) const
+{
+    connect(m_commands.maximize, &QAction::toggled, widget, &QWidget::setHidden);
+}
+
+void ScriptWorkbench::followMaximize()
+{
+    if (isScriptMaximized() && m_editor)
+        m_editor->setFocus();
+    if (m_reference)
+        m_reference->setVisible(m_commands.reference->isChecked() && !isScriptMaximized());
+    Q_EMIT maximizedChanged();
 }
 
 // Reference

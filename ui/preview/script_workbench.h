@@ -43,6 +43,17 @@ public:
     QList<QAction *> commands() const { return m_commands.all(); }
     PreviewPane *pane() const { return m_pane; }
 
+    /// Returns whether the script has the whole page. That ends when another script is set.
+    bool isScriptMaximized() const { return m_commands.maximize->isChecked(); }
+    /// Gives the page back to the other panes.
+    void restorePage() { m_commands.maximize->setChecked(false); }
+    /// Hides `widget`, which is otherwise always shown, while the script has the whole page.
+    void hideWhileMaximized(QWidget *widget) const;
+
+Q_SIGNALS:
+    /// isScriptMaximized() has changed.
+    void maximizedChanged();
+
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
@@ -61,6 +72,7 @@ private:
     void showMarks();
     void showProblems();
     void showBreakpoints();
+    void followMaximize();
     void showReference();
     void updateReference();
 

@@ -78,7 +78,8 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent)
     layout->setSpacing(0);
     auto *main = new QVBoxLayout;
     main->setSpacing(0);
-    main->addWidget(buildHeader());
+    QWidget *header = buildHeader();
+    main->addWidget(header);
     main->addWidget(m_editor, 1);
     layout->addLayout(main, 1);
     auto *line = new QFrame(this);
@@ -86,7 +87,9 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent)
     line->setForegroundRole(QPalette::Mid);
     line->setFrameShadow(QFrame::Plain);
     layout->addWidget(line);
-    layout->addWidget(buildContexts());
+    QWidget *contexts = buildContexts();
+    layout->addWidget(contexts);
+    m_surroundings = {header, line, contexts};
     m_editor->setObjectName(u"templateCode"_s);
     m_editor->setLabel(tr("Template code"));
     m_editor->setUndo(ScriptEditor::Undo::External);

@@ -33,6 +33,8 @@ public:
     /// Focuses the name field and selects its text.
     void selectName();
     ScriptEditor *editor() const { return m_editor; }
+    /// Returns the widgets around the editor.
+    const QWidgetList &surroundings() const { return m_surroundings; }
 
 private:
     QWidget *buildHeader();
@@ -58,6 +60,7 @@ private:
     QComboBox *m_type = nullptr;
     QLabel *m_typeText = nullptr;
     ScriptEditor *m_editor = nullptr;
+    QWidgetList m_surroundings;
     std::vector<ContextGroup> m_contexts;
     std::vector<CodeTemplate> m_offered; ///< The source of function completions.
     int m_offerRound = 0; ///< Identifies stale background results.

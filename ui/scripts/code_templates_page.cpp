@@ -134,6 +134,8 @@ void CodeTemplatesPage::enablePreview(Previews &previews)
         const CodeTemplateLibrary *library = m_libraries.libraryOf(currentId());
         return library && library->isEnabledFor(channel);
     });
+    for (QWidget *widget : m_templateForm->surroundings() + QWidgetList{m_tree->parentWidget()})
+        m_workbench->hideWhileMaximized(widget);
     addActions(m_workbench->commands());
     // The libraries count as modified only after the signal for their first change.
     const auto share = [this, &previews] {

@@ -167,6 +167,7 @@ ScriptSet::~ScriptSet() = default;
 QList<QAction *> ScriptSet::enablePreview(Previews &previews, const ChannelId &channel)
 {
     auto *workbench = new ScriptWorkbench(previews, channel, m_pages->parentWidget());
+    workbench->hideWhileMaximized(m_list->parentWidget());
     const auto follow = [this, workbench] {
         workbench->setScript({{sourceMetaDataId, {m_model->part(current()).context}}},
                              editor(current()));
@@ -209,6 +210,7 @@ QWidget *ScriptSet::buildPane()
     auto *header = new PaneHeader({}, pane);
     m_title = header->title();
     m_title->setObjectName(u"scriptTitle"_s);
+    m_title->show();
     m_text = header->addText();
     m_text->setObjectName(u"scriptText"_s);
     m_pages = new QStackedWidget(pane);
@@ -270,9 +272,7 @@ void ScriptSet::showProblems(int index)
 {
     const std::vector<CodeProblem> problems = m_editors[size_t(index)]->problems();
     m_model->setProblem(
-        index,
-        problems.empty() ? QString()
-                         : tr("Line %1: %2").arg(problems.front().line).arg(problems.front().text));
+        index, problems.empty() ? QString() : tr("Problem in line %1").arg(problems.front().line));
     Q_EMIT problemsChanged();
 }
 

@@ -33,6 +33,7 @@
 #include "ui/monitor/trace_page.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/sample_chooser.h"
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/scripts/reference_page.h"
@@ -432,6 +433,10 @@ ChannelHeader *makeChannelHeader(const ChannelId &channel, const PageContext &co
     auto *header = new ChannelHeader(
         {context.services.channels, context.documents, context.channels, context.problems},
         context.commands, channel, parent);
+    auto *sample = new SampleChooser(context.previews);
+    sample->setSession(&context.previews.session(channel));
+    QObject::connect(&header->channel(), &EditedChannel::changed, sample, &SampleChooser::refresh);
+    header->setSampleChooser(sample);
     TestStatus *tests = makeTestStatus(header->channel(), context);
     QObject::connect(tests, &TestStatus::clicked, header,
                      [navigate, channel] { navigate({PageId::Tests, channel, TestsPlace()}); });

@@ -54,11 +54,10 @@ MappingDialog::MappingDialog(const FieldMapping &mapping, QWidget *parent)
     using enum FieldMapping::Conversion;
     setObjectName(u"mappingDialog"_s);
     setWindowTitle(
-        tr("Map %1 to %2")
-            .arg(expressionText(mapping.source.path), expressionText(mapping.target.path)));
+        tr("Map %1 to %2").arg(fieldLabel(mapping.source.path), fieldLabel(mapping.target.path)));
     m_each->setObjectName(u"mappingEach"_s);
     m_each->setText(
-        tr("Map each %1, not only the first").arg(expressionText(mapping.source.list.path)));
+        tr("Map each %1, not only the first").arg(fieldLabel(mapping.source.list.path)));
     m_each->setChecked(mapping.repetitions == FieldMapping::Repetitions::Each);
     m_conversion->setObjectName(u"mappingConversion"_s);
     for (const FieldMapping::Conversion conversion :
@@ -151,7 +150,7 @@ QString MappingDialog::conversionName(FieldMapping::Conversion conversion)
 QString MappingDialog::describe(const FieldMapping &mapping)
 {
     QStringList parts;
-    const QString list = expressionText(mapping.source.list.path);
+    const QString list = fieldLabel(mapping.source.list.path);
     if (mapping.repetitions == FieldMapping::Repetitions::Each)
         parts << tr("Each %1 is mapped.").arg(list);
     else if (!list.isEmpty() && mapping.source.list.index == 0)

@@ -4,20 +4,29 @@
 #include "engine/base/literals.h"
 #include "ui/steps/mapping_dialog.h"
 #include "ui/steps/sample_pane.h"
+#include "ui/theme/tokens.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>
-#include <QSplitter>
+#include <QPainter>
+#include <QSettings>
 #include <QUndoStack>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
 
+namespace {
+
+const QString collapsedTreeKey = u"steps/collapsedTree"_s; // The objectName() of its pane.
+
+} // namespace
+
 MessageTrees::MessageTrees(Previews &previews, ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document),
       m_inbound(new SamplePane(TemplateSide::Inbound, previews, document, this)),
       m_outbound(new SamplePane(TemplateSide::Outbound, previews, document, this)),
-      m_notice(new MessageBar(this)), m_map(new QAction(tr("Map the selected fields"), this)),
+      m_sides(new QHBoxLayout), m_notice(new MessageBar(this)),
+      m_map(new QAction(tr("Map the selected fields"), this)),
       m_mapWithOptions(new QAction(tr("Map the selected fields with options…"), this))
 {
     setObjectName(u"messageTrees"_s);
@@ -28,18 +37,18 @@ MessageTrees::MessageTrees(Previews &previews, ChannelDocument &document, QWidge
     m_mapWithOptions->setShortcut(QKeySequence(u"Ctrl+Shift+L"_s));
     for (QAction *command : commands())
         command->setShortcutContext(Qt::WidgetShortcut);
-    auto *sides = new QSplitter(this);
-    sides->setChildrenCollapsible(false);
+    m_sides->setSpacing(1);
     for (SamplePane *pane : {m_inbound, m_outbound}) {
-        sides->addWidget(pane);
+        m_sides->addWidget(pane);
+        connect(pane, &SamplePane::emptyChanged, this, &MessageTrees::arrange);
+        connect(pane, &SamplePane::collapseClicked, this, [this, pane] { toggleCollapsed(pane); });
         pane->setFieldCommands(commands());
         connect(pane, &SamplePane::fieldChanged, this, &MessageTrees::updateCommands);
     }
-    sides->setSizes({width(), width()});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addWidget(sides, 1);
+    layout->addLayout(m_sides, 1);
     layout->addWidget(m_notice);
 
     const auto mapAtOnce = [this](const FieldDrag &source, const FieldDrag &target) {
@@ -66,7 +75,39 @@ void MessageTrees::setList(const StepList &list)
     m_inbound->setList(list);
     m_outbound->setList(list);
     m_outbound->setVisible(list.part != StepPart::Filter); // Filters have no outbound template.
+    arrange();
     updateCommands();
+}
+
+void MessageTrees::toggleCollapsed(const SamplePane *pane)
+{
+    if (pane->isOpen() && m_openTrees == 1) {
+        Q_EMIT hideRequested();
+        return;
+    }
+    QSettings().setValue(collapsedTreeKey, pane->isOpen() ? pane->objectName() : QString());
+    arrange();
+}
+
+void MessageTrees::arrange()
+{
+    const QString collapsed = QSettings().value(collapsedTreeKey).toString();
+    m_outbound->setOpen(m_list.part != StepPart::Filter && !m_outbound->isEmpty()
+                        && collapsed != m_outbound->objectName());
+    m_inbound->setOpen(!m_outbound->isOpen() || collapsed != m_inbound->objectName());
+    const int count = int(m_inbound->isOpen()) + int(m_outbound->isOpen());
+    m_sides->setDirection(count == 2 ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    for (SamplePane *pane : {m_inbound, m_outbound})
+        m_sides->setStretchFactor(pane, pane->isOpen() ? 1 : 0);
+    layout()->activate(); // The owner needs the new minimum width at once.
+    if (std::exchange(m_openTrees, count) != count)
+        Q_EMIT openTreesChanged();
+}
+
+// Shows through the gap between the panes.
+void MessageTrees::paintEvent(QPaintEvent *)
+{
+    QPainter(this).fillRect(rect(), Tokens::of(palette())[Token::Line]);
 }
 
 void MessageTrees::updateCommands()

@@ -8,6 +8,7 @@
 #include <optional>
 
 class QAction;
+class QBoxLayout;
 
 namespace millrace::ui {
 
@@ -18,7 +19,8 @@ class SamplePane;
 
 /// Shows the inbound and the outbound tree of a filter or transformer side by side, and maps a
 /// field that is dragged from one to the other. Each mapping is one undo step, and a bar says what
-/// it does. The constructor's references must outlive it. UI thread only.
+/// it does. A tree that is collapsed, or that has no template, leaves only its header above or
+/// below the other one. The constructor's references must outlive it. UI thread only.
 class MessageTrees : public QWidget
 {
     Q_OBJECT
@@ -31,12 +33,22 @@ public:
     SamplePane *outbound() const { return m_outbound; }
     /// Returns the commands that map the selected fields. Their objectName() is their ID.
     QList<QAction *> commands() const { return {m_map, m_mapWithOptions}; }
+    /// Returns the number of trees that are side by side, 1 or 2.
+    int openTrees() const { return m_openTrees; }
 
 Q_SIGNALS:
     /// Emitted after a mapping has been added, with the path of its Message Builder.
     void mapped(const millrace::ui::StepPath &step);
+    void openTreesChanged();
+    /// The user has collapsed the only open tree.
+    void hideRequested();
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
 
 private:
+    void toggleCollapsed(const SamplePane *pane);
+    void arrange();
     std::optional<FieldMapping> proposal(const FieldDrag &source, const FieldDrag &target);
     void askAndApply(const FieldMapping &mapping, const std::function<void()> &beforeApplying);
     void apply(const FieldMapping &wanted);
@@ -46,6 +58,8 @@ private:
     StepList m_list;
     SamplePane *m_inbound;
     SamplePane *m_outbound;
+    QBoxLayout *m_sides;
+    int m_openTrees = 0;
     MessageBar *m_notice;
     QAction *m_map;
     QAction *m_mapWithOptions;

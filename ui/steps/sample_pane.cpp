@@ -17,10 +17,12 @@
 #include "ui/steps/field_mapping.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/undo_keys.h"
 
@@ -33,7 +35,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QMimeData>
-#include <QPainter>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -108,6 +109,9 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
       m_notice(new MessageBar(this)), m_treeWarning(new MessageBar(this))
 {
     m_pool.setMaxThreadCount(1);
+    setObjectName(nameOf("Pane"));
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
     m_text->setObjectName(nameOf("Text"));
     m_text->setFont(editorFont());
     m_text->setFrameShape(QFrame::NoFrame);
@@ -132,13 +136,23 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     m_splitter->addWidget(makeTree());
     m_splitter->addWidget(textPart);
     textPart->hide();
-    setMinimumWidth(scaled(190, this));
+    m_splitter->setMinimumWidth(scaled(190, this));
     m_splitter->setStretchFactor(0, 3);
     m_splitter->setStretchFactor(1, 2);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeHeader());
+    m_addTemplate = new LinkButton(tr("+ Add a template"), this);
+    m_addTemplate->setObjectName(nameOf("Take"));
+    m_addTemplate->setToolTip(
+        tr("No template yet, so msg is the output. With a template, you can drag "
+           "inbound fields onto its fields."));
+    m_addTemplate->setFixedSize(m_addTemplate->sizeHint().width() + scaled(12, this),
+                                scaled(25, this));
+    m_addTemplate->setFocusPolicy(Qt::TabFocus);
+    m_addTemplate->hide();
+    layout->addWidget(m_addTemplate);
     layout->addWidget(m_splitter, 1);
     layout->addWidget(m_notice);
     layout->addWidget(m_treeWarning);
@@ -155,6 +169,14 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     connect(&m_document, &ChannelDocument::changed, this, &SamplePane::refresh);
     connect(&previews, &Previews::optionsChanged, this, &SamplePane::refresh);
     connect(m_showText, &QAction::toggled, textPart, &QWidget::setVisible);
+    connect(m_showText, &QAction::toggled, this, [this](bool isShown) {
+        updateEmpty();
+        if (isShown && !isOpen())
+            Q_EMIT collapseClicked();
+    });
+    connect(m_addTemplate, &LinkButton::clicked, this, [this] {
+        m_menu->popup(m_addTemplate->mapToGlobal(QPoint(0, m_addTemplate->height())));
+    });
     connect(m_showText, &QAction::triggered, m_text, qOverload<>(&QWidget::setFocus));
 }
 
@@ -166,37 +188,46 @@ QString SamplePane::nameOf(const char *part) const
 QWidget *SamplePane::makeHeader()
 {
     const bool isInbound = m_side == TemplateSide::Inbound;
-    auto *header = new QWidget(this);
-    header->setFixedHeight(scaled(36, this));
-    auto *title = new QLabel(isInbound ? tr("Inbound") : tr("Outbound"), header);
-    title->setFont(semibold(font()));
-    title->setToolTip(isInbound ? tr("The inbound message: msg in scripts")
-                                : tr("The outbound message template: tmp in scripts"));
-    auto *layout = new QHBoxLayout(header);
-    layout->setContentsMargins(scaled(12, this), 0, scaled(4, this), 0);
-    layout->setSpacing(scaled(2, this));
-    layout->addWidget(title);
-    layout->addStretch();
-    const auto addButton = [&](const char *name, const QString &toolTip, QMenu *menu) {
-        auto *button = new QToolButton(header);
-        button->setObjectName(nameOf(name));
-        button->setToolTip(toolTip);
-        button->setAccessibleName(toolTip);
-        button->setPopupMode(QToolButton::InstantPopup);
-        button->setFocusPolicy(Qt::TabFocus);
-        button->setMenu(menu);
-        layout->addWidget(button);
-        return button;
-    };
-    m_type = addButton("Type", isInbound ? tr("Inbound data type") : tr("Outbound data type"),
-                       new QMenu(this));
+    auto *header = new PaneHeader(isInbound ? tr("Inbound") : tr("Outbound"), this);
+    header->title()->setToolTip(isInbound ? tr("The inbound message: msg in scripts")
+                                          : tr("The outbound message template: tmp in scripts"));
+    m_type = new DropDownButton(isInbound ? tr("Inbound data type") : tr("Outbound data type"),
+                                new QMenu(this), header);
+    m_type->setObjectName(nameOf("Type"));
     fillTypeMenu(m_type->menu());
-    m_menu = new SampleMenu(m_previews, this);
-    m_take = addButton(
-        "Take", isInbound ? tr("Choose the sample") : tr("Choose the outbound template"), m_menu);
-    m_take->setIcon(icon(u"file"_s));
     fillTemplateMenu();
+    m_collapse = new QToolButton(header);
+    m_collapse->setObjectName(nameOf("Collapse"));
+    m_collapse->setFocusPolicy(Qt::TabFocus);
+    m_collapse->setFixedWidth(scaled(22, this));
+    connect(m_collapse, &QToolButton::clicked, this, &SamplePane::collapseClicked);
+    header->addButton(m_type);
+    header->addButton(m_collapse);
     return header;
+}
+
+bool SamplePane::isOpen() const
+{
+    return !m_splitter->isHidden();
+}
+
+void SamplePane::setOpen(bool isOpen)
+{
+    m_splitter->setVisible(isOpen);
+    m_addTemplate->setVisible(m_isEmpty);
+    m_collapse->setVisible(!m_isEmpty);
+    m_collapse->setIcon(icon(isOpen ? u"minus"_s : u"plus"_s));
+    m_collapse->setToolTip(isOpen ? tr("Collapse the tree") : tr("Expand the tree"));
+    m_collapse->setAccessibleName(m_collapse->toolTip());
+    layout()->activate();
+}
+
+void SamplePane::updateEmpty()
+{
+    const bool isEmpty = m_side == TemplateSide::Outbound && content().trimmed().isEmpty()
+        && !m_showText->isChecked();
+    if (std::exchange(m_isEmpty, isEmpty) != isEmpty)
+        Q_EMIT emptyChanged();
 }
 
 void SamplePane::fillTypeMenu(QMenu *menu)
@@ -214,17 +245,20 @@ void SamplePane::fillTypeMenu(QMenu *menu)
 // A sample is not part of the channel file, unless the user makes it a template.
 void SamplePane::fillTemplateMenu()
 {
-    m_menu->storedMenu()->setObjectName(nameOf("Stored"));
-    m_menu->addSeparator();
+    QMenu *menu = m_type->menu();
+    menu->addSeparator();
     if (m_side == TemplateSide::Inbound) {
-        m_menu->connectToSession();
-        QAction *keep = m_menu->addAction(
+        QAction *keep = menu->addAction(
             tr("Save the sample as the inbound template"), this,
             [this] { takeMessage(m_previewed, tr("Save the sample as the inbound template")); });
-        connect(m_menu, &QMenu::aboutToShow, keep, [this, keep] {
+        connect(menu, &QMenu::aboutToShow, keep, [this, keep] {
             keep->setEnabled(!m_previewed.isEmpty() && m_previewed != content());
         });
     } else {
+        m_menu = new SampleMenu(m_previews, this);
+        m_menu->setTitle(tr("Template"));
+        menu->addMenu(m_menu);
+        menu = m_menu;
         auto *resource = new QAction(tr("A FHIR R4 resource…"), this);
         m_menu->insertAction(m_menu->actions().front(), resource);
         connect(resource, &QAction::triggered, this, &SamplePane::chooseFhirResource);
@@ -239,7 +273,7 @@ void SamplePane::fillTemplateMenu()
                                    reason);
                 });
     }
-    m_showText = m_menu->addAction(tr("Edit the template as text"));
+    m_showText = menu->addAction(tr("Edit the template as text"));
     m_showText->setCheckable(true);
 }
 
@@ -282,9 +316,10 @@ QWidget *SamplePane::makeTree()
     m_tree->setItemDelegate(new SampleDelegate(m_tree));
     m_tree->setHeaderHidden(true);
     m_tree->header()->setStretchLastSection(true);
-    m_tree->installEventFilter(this);
+    m_tree->hideColumn(1); // The delegate paints the value too. The filter needs its column.
+    m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setUniformRowHeights(true);
-    m_tree->setIndentation(scaled(14, this));
+    m_tree->setIndentation(scaled(12, this));
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setDragDropMode(m_side == TemplateSide::Inbound ? QAbstractItemView::DragOnly
                                                             : QAbstractItemView::DragDrop);
@@ -299,20 +334,15 @@ QWidget *SamplePane::makeTree()
     m_stateText->setWordWrap(true);
     m_stateText->setForegroundRole(QPalette::PlaceholderText);
     m_state->hide();
-    m_stateLink = new LinkButton(m_side == TemplateSide::Inbound ? tr("Choose the sample")
-                                                                 : tr("Choose a template"),
-                                 m_state);
-    m_stateLink->setObjectName(nameOf("StateLink"));
     auto *stateLayout = new QVBoxLayout(m_state);
     stateLayout->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
                                     scaled(8, this));
     stateLayout->addWidget(m_stateText);
-    stateLayout->addWidget(m_stateLink);
     stateLayout->addStretch();
     auto *line = new QWidget(part);
     auto *lineLayout = new QHBoxLayout(line);
-    lineLayout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this),
-                                   scaled(4, this));
+    lineLayout->setContentsMargins(scaled(4, this), scaled(4, this), scaled(4, this),
+                                   scaled(2, this));
     lineLayout->addWidget(m_filter);
     auto *layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -339,8 +369,6 @@ QWidget *SamplePane::makeTree()
             Q_EMIT insertRequested(m_model->field(row));
     });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &SamplePane::showTreeMenu);
-    connect(m_stateLink, &LinkButton::clicked, this,
-            [this] { m_menu->popup(m_stateLink->mapToGlobal(QPoint(0, m_stateLink->height()))); });
     connect(m_model, &SampleTreeModel::dropped, this,
             [this](const FieldDrag &source, const FieldDrag &target) {
                 restoreRows(
@@ -361,12 +389,6 @@ void SamplePane::setFieldCommands(const QList<QAction *> &commands)
 {
     m_fieldCommands = commands;
     m_tree->addActions(commands);
-}
-
-void SamplePane::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    painter.fillRect(QRect(0, m_splitter->y() - 1, width(), 1), Tokens::of(palette())[Token::Line]);
 }
 
 void SamplePane::setList(const StepList &list)
@@ -420,9 +442,10 @@ void SamplePane::refresh()
     const QString text = editableText(content());
     const QString &type = dataType().name;
     const bool isInbound = m_side == TemplateSide::Inbound;
-    m_menu->setChannel(m_document.id(),
-                       isInbound ? m_document.channel().source.transformer.inbound.name : type);
-    m_type->setText(dataTypeLabel(type));
+    if (m_menu)
+        m_menu->setChannel(m_document.id(), type);
+    m_type->setChoice(dataTypeLabel(type));
+    updateEmpty();
     m_model->setMapped(mappedFields(m_document.tree(), m_list));
     m_textTitle->setText(isInbound ? tr("Inbound message template")
                                    : tr("Outbound message template"));
@@ -506,8 +529,6 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
     }
     if (watched == m_text && event->type() == QEvent::PaletteChange)
         m_highlighter->rehighlight();
-    if (watched == m_tree && event->type() == QEvent::Resize)
-        m_tree->header()->resizeSection(0, m_tree->width() * 3 / 5);
     // Undo shortcuts apply to the document's undo stack.
     if (watched == m_text && forwardUndoShortcut(event)) {
         flush();
@@ -533,9 +554,7 @@ void SamplePane::parse()
         showState(
             m_side == TemplateSide::Inbound
                 ? tr("The sample has not reached this connector, and there is no inbound template.")
-                : tr("No template yet, so msg is the output. With a template, you can drag "
-                     "inbound fields onto its fields."));
-        m_stateLink->show();
+                : m_addTemplate->toolTip());
         return;
     }
     struct Parsed
@@ -668,7 +687,6 @@ void SamplePane::showState(const QString &sentence)
     m_tree->hide();
     m_filter->setEnabled(false);
     m_stateText->setText(sentence);
-    m_stateLink->hide();
     m_state->show();
     Q_EMIT fieldChanged();
 }

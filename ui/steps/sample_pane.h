@@ -21,6 +21,7 @@ class QTreeView;
 
 namespace millrace::ui {
 
+class DropDownButton;
 class FilterEdit;
 class LinkButton;
 class MessageBar;
@@ -49,6 +50,11 @@ public:
     /// Sets this side's content in the preview, or an empty array if there is none. The outbound
     /// tree takes only the values from it.
     void setPreviewed(const QByteArray &content);
+    /// Returns whether this is the outbound side, and it has no template to show or edit.
+    bool isEmpty() const { return m_isEmpty; }
+    /// A pane that is not open shows only its header and, if it is empty, a link to add a template.
+    void setOpen(bool isOpen);
+    bool isOpen() const;
     /// Adds commands to the context menu of the tree.
     void setFieldCommands(const QList<QAction *> &commands);
     /// Returns the selected field, if there is one.
@@ -78,9 +84,11 @@ Q_SIGNALS:
     void fieldChanged();
     /// The user has typed or loaded the inbound template.
     void inboundEdited();
+    void emptyChanged();
+    /// The user wants the opposite of isOpen().
+    void collapseClicked();
 
 protected:
-    void paintEvent(QPaintEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
@@ -96,6 +104,7 @@ private:
     QByteArray content() const;
     QByteArray treeContent() const;
     void refresh();
+    void updateEmpty();
     void textEdited();
     void edit(const QString &undoText, const ChannelDocument::Change &change,
               const QString &mergeKey = {});
@@ -117,9 +126,11 @@ private:
     QByteArray m_previewed;
     QList<QAction *> m_fieldCommands;
     QSet<QString> m_expanded; ///< The paths of the rows that are expanded, also in the next tree.
-    QToolButton *m_type = nullptr;
-    QToolButton *m_take = nullptr;
-    SampleMenu *m_menu = nullptr;
+    bool m_isEmpty = false;
+    DropDownButton *m_type = nullptr;
+    QToolButton *m_collapse = nullptr;
+    LinkButton *m_addTemplate = nullptr;
+    SampleMenu *m_menu = nullptr; ///< The choice of a template. Null on the inbound side.
     QAction *m_showText = nullptr;
     FilterEdit *m_filter = nullptr;
     QTreeView *m_tree = nullptr;
@@ -127,7 +138,6 @@ private:
     QSortFilterProxyModel *m_proxy;
     QWidget *m_state = nullptr; ///< Shown instead of the tree.
     QLabel *m_stateText = nullptr;
-    LinkButton *m_stateLink = nullptr;
     QLabel *m_textTitle = nullptr;
     QPlainTextEdit *m_text;
     SampleHighlighter *m_highlighter = nullptr;

@@ -209,6 +209,17 @@ QString labelWithoutIndex(const ContentNode &node)
     return QString(node.label).remove(indexPrefix);
 }
 
+// Only HL7 nodes have a label besides their index. Their repetitions count from 1, as in the list
+// of steps.
+QString captionOf(const ContentNode &node, const FieldList &item)
+{
+    const QString label = labelWithoutIndex(node);
+    if (label.isEmpty())
+        return node.name + node.label.trimmed();
+    return node.name.section(u'.', -1) + (item.size > 1 ? u"[%1]"_s.arg(item.index + 1) : QString())
+        + u' ' + label;
+}
+
 } // namespace
 
 int SampleTree::add(int parent, const QString &name, const QString &value, const QString &path)
@@ -372,6 +383,8 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
         return isName ? at->name : QString();
     if (role == LabelRole)
         return isName ? at->label : hl7CodeMeaning(m_facts[id].table, index.data().toString());
+    if (role == CaptionRole)
+        return captionOf(*at, m_facts[id].item);
     if (role == MappedRole)
         return isName && isMapped(id);
     if (role == PathRole)
@@ -381,11 +394,13 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
     if (role == Qt::DisplayRole && !isName && m_values.contains(m_paths[id]))
         return m_values.value(m_paths[id]);
     if (role == Qt::ToolTipRole && isName) {
-        const QString path = field(index).path;
-        return at->description.isEmpty() ? path : at->description + QLatin1Char('\n') + path;
+        const QModelIndex value = index.siblingAtColumn(1);
+        QStringList lines{at->description.isEmpty() ? at->label : at->description,
+                          field(index).path, value.data().toString(),
+                          value.data(LabelRole).toString()};
+        lines.removeAll(QString());
+        return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(lines.join(u'\n').toHtmlEscaped());
     }
-    if (role == Qt::ToolTipRole && !data(index, LabelRole).toString().isEmpty())
-        return u"%1: %2"_s.arg(at->value, data(index, LabelRole).toString());
     return ContentTreeModel::data(index, role);
 }
 
@@ -424,49 +439,55 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
 {
     QStyleOptionViewItem row = option;
     initStyleOption(&row, index);
-    const QString text = row.text;
     row.text.clear();
     const QStyle *style = row.widget ? row.widget->style() : QApplication::style();
     style->drawControl(QStyle::CE_ItemViewItem, &row, painter, row.widget);
     const Tokens &tokens = Tokens::of(row.palette);
     const int padding = scaled(4, row.font);
     QRect rect = row.rect.adjusted(padding, 0, -padding, 0);
-    const auto draw = [&](const QFont &font, Token ink, const QString &part) {
-        painter->setFont(font);
-        painter->setPen(tokens[ink]);
-        const QString elided = QFontMetrics(font).elidedText(part, Qt::ElideRight, rect.width());
-        painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, elided);
-        rect.setLeft(rect.left() + QFontMetrics(font).horizontalAdvance(elided)
-                     + scaled(6, row.font));
-    };
     painter->save();
-    const QFont code = editorFont();
     if (index.data(SampleTreeModel::MappedRole).toBool()) {
         const double radius = scaled(6, row.font) / 2.0;
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(Qt::NoPen);
         painter->setBrush(tokens[Token::Accent]);
-        painter->drawEllipse(QPointF(rect.left() + radius, QRectF(rect).center().y()), radius,
+        painter->drawEllipse(QPointF(rect.right() - radius, QRectF(rect).center().y()), radius,
                              radius);
-        rect.setLeft(rect.left() + scaled(10, row.font));
+        rect.setRight(rect.right() - scaled(10, row.font));
     }
-    if (index.column() == 0) {
-        draw(code, Token::Text, index.data(SampleTreeModel::NameRole).toString());
-        draw(row.font, Token::Text2, index.data(SampleTreeModel::LabelRole).toString());
-    } else {
-        draw(code, Token::Text, text);
-        draw(row.font, Token::Text2, index.data(SampleTreeModel::LabelRole).toString());
-    }
+    painter->setFont(secondaryFont(row.font));
+    const QFontMetrics metrics = painter->fontMetrics();
+    const QString caption = index.data(SampleTreeModel::CaptionRole).toString();
+    const QModelIndex cell = index.siblingAtColumn(1);
+    const bool isBranch = row.state & QStyle::State_Children;
+    // The rows of an expanded branch show its value.
+    QString value = isBranch && (row.state & QStyle::State_Open)
+        ? QString()
+        : cell.data().toString().simplified();
+    const int gap = scaled(8, row.font);
+    int room = rect.width() - metrics.horizontalAdvance(caption) - gap - 1;
+    const QString meaning = cell.data(SampleTreeModel::LabelRole).toString();
+    const QString explained = u"%1 (%2)"_s.arg(value, meaning);
+    if (!value.isEmpty() && !meaning.isEmpty() && metrics.horizontalAdvance(explained) < room)
+        value = explained;
+    // The caption comes first, but a field without parts always shows the start of its value.
+    const int least = std::min(metrics.horizontalAdvance(value) + 1, scaled(32, row.font));
+    if (room < least)
+        room = isBranch ? 0 : least;
+    value = metrics.elidedText(value, Qt::ElideRight, room);
+    painter->setPen(tokens[Token::Accent]);
+    painter->drawText(rect, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, value);
+    if (!value.isEmpty())
+        rect.setRight(rect.right() - metrics.horizontalAdvance(value) - gap);
+    painter->setPen(tokens[Token::Text]);
+    painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
+                      metrics.elidedText(caption, Qt::ElideRight, rect.width()));
     painter->restore();
 }
 
-QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
+QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
 {
-    const QString name = index.data(SampleTreeModel::NameRole).toString();
-    const int width = QFontMetrics(editorFont()).horizontalAdvance(name)
-        + QFontMetrics(option.font)
-              .horizontalAdvance(index.data(SampleTreeModel::LabelRole).toString());
-    return {width + scaled(20, option.font), scaled(24, option.font)};
+    return {scaled(100, option.font), scaled(22, option.font)};
 }
 
 } // namespace millrace::ui

@@ -55,8 +55,9 @@ class SampleTreeModel : public ContentTreeModel
     Q_OBJECT
 
 public:
-    /// For the value column, LabelRole is the meaning of a code.
-    enum Role { NameRole = Qt::UserRole + 300, LabelRole, MappedRole, PathRole };
+    /// For the value column, LabelRole is the meaning of a code. CaptionRole is the name and label
+    /// without what the parent row says, such as "1 Family Name" for PID.5.1.
+    enum Role { NameRole = Qt::UserRole + 300, LabelRole, CaptionRole, MappedRole, PathRole };
 
     using ContentTreeModel::ContentTreeModel;
 
@@ -97,7 +98,8 @@ private:
     QHash<QString, QString> m_values;
 };
 
-/// Paints a node's name in the editor font, followed by its label.
+/// Paints both columns of a row in the first one: the caption at the left, and the value at the
+/// right.
 class SampleDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

@@ -27,27 +27,19 @@ QString joinText(RuleJoin join)
     return join == RuleJoin::Or ? StepDelegate::tr("or") : StepDelegate::tr("and");
 }
 
-// The positions of the number, icon and text, following the check box.
-struct Columns
+QRect iconRect(const QStyleOptionViewItem &option)
 {
-    explicit Columns(const QStyleOptionViewItem &option)
-    {
-        const QFont &font = option.font;
-        const QRect tick = StepDelegate::tickRect(option);
-        const int side = scaled(16, font);
-        number = QRect(tick.right() + scaled(4, font), option.rect.top(), scaled(28, font),
-                       option.rect.height());
-        icon = QRect(number.right() + scaled(8, font), option.rect.center().y() - side / 2, side,
-                     side);
-        text = QRect(icon.right() + scaled(8, font), option.rect.top() + scaled(4, font), 0,
-                     option.rect.height() - scaled(8, font));
-        text.setRight(option.rect.right() - scaled(10, font));
-    }
+    return StepDelegate::tickRect(option).translated(scaled(24, option.font), 0);
+}
 
-    QRect number;
-    QRect icon;
-    QRect text;
-};
+QRect textRect(const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    QRect rect = option.rect.adjusted(0, 0, -scaled(10, option.font), 0);
+    const QRect before = index.data(JoinRole).isValid() ? StepDelegate::joinRect(option)
+                                                        : iconRect(option);
+    rect.setLeft(before.right() + scaled(8, option.font));
+    return rect;
+}
 
 void paintJoin(QPainter *painter, const QStyleOptionViewItem &option, RuleJoin join,
                const Tokens &tokens)
@@ -69,8 +61,8 @@ void paintJoin(QPainter *painter, const QStyleOptionViewItem &option, RuleJoin j
 QRect StepDelegate::tickRect(const QStyleOptionViewItem &option)
 {
     const int side = scaled(16, option.font);
-    return {option.rect.left() + scaled(8, option.font), option.rect.center().y() - side / 2, side,
-            side};
+    return {option.rect.left() + scaled(10, option.font),
+            option.rect.top() + (option.rect.height() - side) / 2, side, side};
 }
 
 QRect StepDelegate::joinRect(const QStyleOptionViewItem &option)
@@ -79,9 +71,9 @@ QRect StepDelegate::joinRect(const QStyleOptionViewItem &option)
     const int width = std::max(metrics.horizontalAdvance(joinText(RuleJoin::And)),
                                metrics.horizontalAdvance(joinText(RuleJoin::Or)))
         + scaled(12, option.font);
-    const int height = scaled(20, option.font);
-    return {option.rect.right() - scaled(8, option.font) - width,
-            option.rect.center().y() - height / 2, width, height};
+    const int height = scaled(18, option.font);
+    return {iconRect(option).right() + scaled(8, option.font),
+            option.rect.top() + (option.rect.height() - height) / 2, width, height};
 }
 
 void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -98,59 +90,48 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const Tokens &tokens = Tokens::of(row.palette);
     const bool isEnabled = row.checkState == Qt::Checked;
     painter->save();
-    painter->fillRect(QRect(row.rect.left(), row.rect.bottom(), row.rect.width(), 1),
-                      tokens[Token::Faint]);
     QStyleOptionViewItem tick = row;
     tick.rect = tickRect(row);
     tick.state.setFlag(QStyle::State_On, isEnabled);
     tick.state.setFlag(QStyle::State_HasFocus, false);
     styleOf(row)->drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &tick, painter, row.widget);
 
-    Columns columns(row);
-    painter->setFont(row.font);
-    painter->setPen(tokens[Token::Text2]);
-    painter->drawText(columns.number, Qt::AlignRight | Qt::AlignVCenter,
-                      index.data(NumberRole).toString());
-    paintIcon(painter, columns.icon, index.data(IconRole).toString(), tokens[Token::Text2]);
-    if (const QVariant join = index.data(JoinRole); join.isValid()) {
+    paintIcon(painter, iconRect(row), index.data(IconRole).toString(), tokens[Token::Text2]);
+    if (const QVariant join = index.data(JoinRole); join.isValid())
         paintJoin(painter, row, RuleJoin(join.toInt()), tokens);
-        columns.text.setRight(joinRect(row).left() - scaled(8, row.font));
-    }
-    const bool hasProblem = index.data(ProblemRole).isValid();
-    const auto outcomeColor = Token(index.data(OutcomeColorRole).toInt());
-    if (hasProblem || index.data(OutcomeRole).isValid()) {
-        const int side = scaled(16, row.font);
-        const QRect mark(columns.text.right() - side, row.rect.center().y() - side / 2, side, side);
-        paintIcon(painter, mark, hasProblem ? u"error"_s : index.data(OutcomeIconRole).toString(),
-                  tokens[hasProblem ? Token::Error : outcomeColor]);
-        columns.text.setRight(mark.left() - scaled(4, row.font));
-    }
-    const bool isCurrent = row.state.testFlag(QStyle::State_Selected);
-    const auto line = [&](const QRect &rect, const QFont &font, Token ink, const QString &text) {
-        painter->setFont(font);
+
+    QString result = index.data(OutcomeRole).toString();
+    auto resultInk = Token(index.data(OutcomeColorRole).toInt());
+    if (!isEnabled)
+        std::tie(result, resultInk) = std::pair(tr("Disabled"), Token::Text2);
+    else if (index.data(ProblemRole).isValid())
+        std::tie(result, resultInk) = std::pair(tr("Invalid"), Token::Error);
+    QRect free = textRect(row, index);
+    const QFontMetrics metrics(row.font);
+    const int gap = scaled(12, row.font);
+    // Draws at one end of the free space, and takes that part from it.
+    const auto draw = [&](const QString &text, Token ink, Qt::Alignment end, int maxWidth) {
+        const QString shown = metrics.elidedText(text, Qt::ElideRight, maxWidth);
         painter->setPen(tokens[ink]);
-        painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
-                          QFontMetrics(font).elidedText(text, Qt::ElideRight, rect.width()));
+        painter->drawText(free, int(end | Qt::AlignVCenter) | Qt::TextSingleLine, shown);
+        const int taken = metrics.horizontalAdvance(shown) + gap;
+        free.adjust(end == Qt::AlignLeft ? taken : 0, 0, end == Qt::AlignLeft ? 0 : -taken, 0);
     };
-    QRect above = columns.text;
-    above.setHeight(columns.text.height() / 2);
-    const QRect below(above.left(), above.bottom(), above.width(),
-                      columns.text.height() - above.height());
-    line(above, isCurrent ? semibold(row.font) : row.font, isEnabled ? Token::Text : Token::Text2,
-         row.text);
+    painter->setFont(row.font);
     const QString summary = index.data(SummaryRole).toString();
-    if (const QString outcome = index.data(OutcomeRole).toString(); isEnabled && !outcome.isEmpty())
-        line(below, secondaryFont(row.font),
-             outcomeColor == Token::Good ? Token::Accent : outcomeColor, outcome);
-    else
-        line(below, secondaryFont(row.font), Token::Text2,
-             isEnabled ? summary : tr("disabled · %1").arg(summary));
+    const QString logic = summary == row.text ? QString() : summary;
+    const int wanted = metrics.horizontalAdvance(row.text + logic) + 3 * gap;
+    draw(result, resultInk == Token::Good ? Token::Accent : resultInk, Qt::AlignRight,
+         std::max(free.width() / 3, free.width() - wanted));
+    draw(row.text, isEnabled ? Token::Text : Token::Text2, Qt::AlignLeft, free.width());
+    if (free.width() > 4 * gap)
+        draw(logic, Token::Text2, Qt::AlignLeft, free.width());
     painter->restore();
 }
 
 QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
 {
-    return {scaled(160, option.font), scaled(44, option.font)};
+    return {scaled(160, option.font), scaled(24, option.font)};
 }
 
 bool StepDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
@@ -193,12 +174,9 @@ QWidget *StepDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
 }
 
 void StepDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
-                                        const QModelIndex &) const
+                                        const QModelIndex &index) const
 {
-    QRect rect = Columns(option).text;
-    rect.setHeight(scaled(28, option.font));
-    rect.moveTop(option.rect.center().y() - rect.height() / 2);
-    editor->setGeometry(rect.adjusted(-scaled(4, option.font), 0, 0, 0));
+    editor->setGeometry(textRect(option, index).adjusted(-scaled(4, option.font), 0, 0, 0));
 }
 
 } // namespace millrace::ui

@@ -5,8 +5,8 @@
 
 namespace millrace::ui {
 
-/// Paints a StepListModel row: check box, number, icon, name and summary or outcome, plus a rule's
-/// clickable AND/OR operator and a marker for a problem or verdict. Edits are passed to the model's
+/// Paints a StepListModel row in one line: check box, icon, a rule's clickable AND/OR operator, the
+/// title, the summary if that differs, and the result at the right. Edits are passed to the model's
 /// setData(); the delegate itself cannot fail. UI thread only.
 class StepDelegate : public QStyledItemDelegate
 {

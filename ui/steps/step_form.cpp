@@ -139,8 +139,7 @@ void StepForm::build(StepKind kind)
     auto *fields = new QWidget;
     fields->setBackgroundRole(QPalette::Base);
     m_grid = new QGridLayout(fields);
-    m_grid->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
-                               scaled(16, this));
+    m_grid->setContentsMargins(scaled(16, this), scaled(8, this), scaled(16, this), 0);
     m_grid->setHorizontalSpacing(scaled(16, this));
     m_grid->setVerticalSpacing(scaled(4, this));
     m_grid->setColumnMinimumWidth(0, scaled(labelWidth, this));

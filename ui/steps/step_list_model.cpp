@@ -35,10 +35,9 @@ void StepListModel::addRows(std::vector<Row> &rows, int parent, const PropertyTr
         row.path.push_back(number);
         row.parent = parent;
         row.name = step.string("name");
-        row.title = stepTitle(step);
+        row.title = stepTitle(step, channel);
         row.summary = stepSummary(step, channel);
-        row.icon = stepKindIcon(stepKind(step.name));
-        row.isIterator = stepKind(step.name) == StepKind::Iterator;
+        row.kind = stepKind(step.name);
         row.isEnabled = step.flag("enabled", true);
         if (isRule(step.name) && number > 0)
             row.join = step.trimmed("operator") == QLatin1String("OR") ? RuleJoin::Or
@@ -110,8 +109,7 @@ void StepListModel::setOutcomes(std::map<int, OutcomeText> outcomes)
         return;
     m_outcomes = std::move(outcomes);
     if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, 0),
-                           {OutcomeRole, OutcomeIconRole, OutcomeColorRole});
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, 0), {OutcomeRole, OutcomeColorRole});
 }
 
 void StepListModel::dimOutcomes()
@@ -164,6 +162,7 @@ int StepListModel::rowCount(const QModelIndex &parent) const
 QString StepListModel::accessibleText(const Row &row) const
 {
     QStringList parts{numberText(row.path), row.title, row.summary};
+    parts.removeDuplicates();
     if (row.join)
         parts.insert(1, *row.join == RuleJoin::Or ? tr("or") : tr("and"));
     if (!row.isEnabled)
@@ -186,19 +185,28 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole: return row.title;
     case Qt::EditRole: return row.name;
     case Qt::CheckStateRole: return int(row.isEnabled ? Qt::Checked : Qt::Unchecked);
-    case Qt::ToolTipRole:
-        if (problem || !outcome || outcome->text.isEmpty())
-            return problem ? problem->text : row.summary;
-        return u"<p>%1</p><p>%2</p>"_s.arg(row.summary.toHtmlEscaped(),
-                                           outcome->text.toHtmlEscaped());
+    case Qt::ToolTipRole: {
+        QStringList lines{numberText(row.path) + u' ' + stepKindName(row.kind), row.title,
+                          row.summary,
+                          problem       ? problem->text
+                              : outcome ? outcome->text
+                                        : QString()};
+        lines.removeDuplicates();
+        return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(
+            lines.join(u'\n').trimmed().toHtmlEscaped());
+    }
     case Qt::AccessibleTextRole: return accessibleText(row);
     case SummaryRole: return row.summary;
-    case NumberRole: return numberText(row.path);
-    case IconRole: return row.icon;
+    case IconRole: return stepKindIcon(row.kind);
     case JoinRole: return row.join ? QVariant(int(*row.join)) : QVariant();
     case ProblemRole: return problem ? QVariant(problem->text) : QVariant();
-    case OutcomeRole: return outcome ? QVariant(outcome->text) : QVariant();
-    case OutcomeIconRole: return outcome ? QVariant(outcome->icon) : QVariant();
+    case OutcomeRole: {
+        if (!outcome)
+            return {};
+        // The row of a mapping already says what gets the value.
+        const bool isMapping = row.kind == StepKind::Mapper || row.kind == StepKind::MessageBuilder;
+        return isMapping && !outcome->value.isEmpty() ? outcome->value : outcome->text;
+    }
     case OutcomeColorRole: return outcome ? QVariant(int(outcome->color)) : QVariant();
     default: return {};
     }
@@ -223,7 +231,7 @@ Qt::ItemFlags StepListModel::flags(const QModelIndex &index) const
         return Qt::ItemIsDropEnabled;
     const Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsEditable
         | Qt::ItemIsUserCheckable | Qt::ItemIsDragEnabled;
-    return rowAt(index).isIterator ? flags | Qt::ItemIsDropEnabled : flags;
+    return rowAt(index).kind == StepKind::Iterator ? flags | Qt::ItemIsDropEnabled : flags;
 }
 
 QStringList StepListModel::mimeTypes() const

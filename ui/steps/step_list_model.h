@@ -15,12 +15,10 @@ namespace millrace::ui {
 
 /// The roles of StepListModel, in addition to CellRole.
 enum StepRole {
-    SummaryRole = Qt::UserRole + 200,
-    NumberRole, ///< QString, such as "4.1".
+    SummaryRole = Qt::UserRole + 200, ///< QString: see stepSummary().
     JoinRole, ///< int(RuleJoin), for rules joined to a previous one.
     ProblemRole, ///< QString: the validation error.
-    OutcomeRole, ///< QString: OutcomeText::text, for a step that ran in the preview.
-    OutcomeIconRole, ///< QString: OutcomeText::icon.
+    OutcomeRole, ///< QString: the result of a step that ran in the preview.
     OutcomeColorRole, ///< int(Token).
 };
 
@@ -88,8 +86,7 @@ private:
         QString name; ///< As stored in the channel.
         QString title;
         QString summary;
-        QString icon;
-        bool isIterator = false;
+        StepKind kind = StepKind::Unknown;
         bool isEnabled = true;
         std::optional<RuleJoin> join;
         bool operator==(const Row &) const = default;

@@ -12,21 +12,18 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QClipboard>
-#include <QEvent>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QMimeData>
-#include <QPainter>
-#include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -97,19 +94,18 @@ QString emptyListText(const ChannelConfig &channel, const StepList &list)
 
 StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StepListModel(this)),
-      m_view(new StepView(this)), m_title(new QLabel(this)),
-      m_emptyText(new QLabel(m_view->viewport())),
-      m_emptyLink(new LinkButton({}, m_view->viewport())), m_notice(new MessageBar(this)),
+      m_view(new StepView(this)), m_header(new PaneHeader(tr("Steps"), this)),
+      m_emptyText(new QLabel(m_view->viewport())), m_notice(new MessageBar(this)),
       m_addMenu(new QMenu(this))
 {
     makeView();
     makeCommands();
+    makeHeader();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeHeader());
+    layout->addWidget(m_header);
     layout->addWidget(m_view, 1);
-    layout->addWidget(m_notice);
     m_notice->setObjectName(u"stepsNotice"_s);
     connect(&m_document, &ChannelDocument::changed, this, &StepListPane::refresh);
     setList(m_list);
@@ -132,14 +128,13 @@ void StepListPane::makeView()
     m_view->setDefaultDropAction(Qt::MoveAction);
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
-    m_view->viewport()->installEventFilter(this);
+    m_view->setMinimumHeight(scaled(24, this));
     m_emptyText->setObjectName(u"stepsEmpty"_s);
     m_emptyText->setWordWrap(true);
     m_emptyText->setForegroundRole(QPalette::PlaceholderText);
-    m_emptyLink->setObjectName(u"stepsEmptyAdd"_s);
-    connect(m_emptyLink, &LinkButton::clicked, this, [this] {
-        m_addMenu->popup(m_emptyLink->mapToGlobal(QPoint(0, m_emptyLink->height())));
-    });
+    m_emptyText->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_emptyText->setAttribute(Qt::WA_TransparentForMouseEvents);
+    (new QVBoxLayout(m_view->viewport()))->addWidget(m_emptyText);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &StepListPane::updateCommands);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
@@ -214,43 +209,17 @@ void StepListPane::makeCommands()
     addCommand(u"export"_s, tr("Export…"), u"export"_s, {}, [this] { chooseExport(); });
 }
 
-QWidget *StepListPane::makeHeader()
+void StepListPane::makeHeader()
 {
-    auto *header = new QWidget(this);
-    header->setFixedHeight(scaled(36, this));
-    auto *layout = new QHBoxLayout(header);
-    layout->setContentsMargins(scaled(12, this), 0, scaled(6, this), 0);
-    layout->setSpacing(scaled(2, this));
-    m_title->setObjectName(u"stepsTitle"_s);
-    layout->addWidget(m_title);
-    layout->addStretch();
-    const auto addButton = [&](const QString &name, const QString &iconName, const QString &text) {
-        auto *button = new QToolButton(header);
-        button->setObjectName(name);
-        button->setIcon(icon(iconName));
-        button->setToolTip(text);
-        button->setAccessibleName(text);
-        button->setFocusPolicy(Qt::TabFocus);
-        layout->addWidget(button);
-        return button;
-    };
-    auto *add = addButton(u"stepsAdd"_s, u"plus"_s, tr("Add"));
-    add->setMenu(m_addMenu);
-    add->setPopupMode(QToolButton::InstantPopup);
-    for (const char *id : {"duplicate", "moveUp", "moveDown"}) {
-        auto *action = *std::find_if(
-            m_commands.begin(), m_commands.end(), [&](const QAction *command) {
-                return command->objectName() == QLatin1String("steps.") + QLatin1String(id);
-            });
-        auto *button = addButton(u"steps"_s + QLatin1String(id), {}, action->toolTip());
-        button->setDefaultAction(action);
-    }
-    auto *more = addButton(u"stepsMore"_s, u"more"_s, tr("More"));
-    auto *menu = new QMenu(more);
-    menu->addActions(m_commands);
-    more->setMenu(menu);
-    more->setPopupMode(QToolButton::InstantPopup);
-    return header;
+    m_header->title()->setObjectName(u"stepsTitle"_s);
+    m_addMenu->setObjectName(u"stepsAddMenu"_s);
+    auto *add = new LinkButton(tr("+ Add"), m_header);
+    add->setObjectName(u"stepsAdd"_s);
+    add->setAccessibleName(tr("Add"));
+    m_header->addText();
+    m_header->addButton(add);
+    connect(add, &LinkButton::clicked, this,
+            [this, add] { m_addMenu->popup(add->mapToGlobal(QPoint(0, add->height()))); });
 }
 
 int StepListPane::contentHeight() const
@@ -258,17 +227,8 @@ int StepListPane::contentHeight() const
     int rows = 0;
     for (QModelIndex row = m_model->index(0, 0); row.isValid(); row = m_view->indexBelow(row))
         rows += m_view->sizeHintForIndex(row).height();
-    return m_title->parentWidget()->height() + std::max(rows + scaled(24, this), scaled(90, this));
-}
-
-void StepListPane::addTool(QAction *action, const QString &name)
-{
-    auto *button = new QToolButton(m_title->parentWidget());
-    button->setObjectName(name);
-    button->setDefaultAction(action);
-    button->setAccessibleName(action->text());
-    button->setFocusPolicy(Qt::TabFocus);
-    m_title->parentWidget()->layout()->addWidget(button);
+    // A drop in the gap below the rows goes after a final Iterator, and not into it.
+    return m_header->minimumHeight() + rows + scaled(6, this);
 }
 
 void StepListPane::fillAddMenu()
@@ -281,35 +241,12 @@ void StepListPane::fillAddMenu()
     }
 }
 
-void StepListPane::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    painter.fillRect(QRect(0, m_view->y() - 1, width(), 1), Tokens::of(palette())[Token::Line]);
-}
-
-bool StepListPane::eventFilter(QObject *watched, QEvent *event)
-{
-    if (watched == m_view->viewport() && event->type() == QEvent::Resize)
-        placeEmptyState();
-    return QWidget::eventFilter(watched, event);
-}
-
-void StepListPane::placeEmptyState()
-{
-    const int edge = scaled(12, this);
-    const int width = m_view->viewport()->width() - 2 * edge;
-    m_emptyText->setGeometry(edge, edge, width, m_emptyText->heightForWidth(width));
-    m_emptyLink->move(edge - scaled(4, this), m_emptyText->geometry().bottom() + scaled(4, this));
-    m_emptyLink->resize(m_emptyLink->sizeHint());
-}
-
 void StepListPane::setList(const StepList &list)
 {
     m_list = list;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
-    m_emptyLink->setText(isFilter ? tr("Add a rule") : tr("Add a step"));
-    m_emptyLink->setAccessibleName(m_emptyLink->text());
+    m_header->title()->setText(m_view->accessibleName());
     m_join->setVisible(isFilter);
     m_notice->dismiss();
     fillAddMenu();
@@ -348,13 +285,10 @@ void StepListPane::refresh()
     }
     m_isRefreshing = false;
     const bool isEmpty = m_model->rowCount() == 0;
-    m_title->setText(u"<b>%1</b>&nbsp; %2"_s.arg(
-        m_list.part == StepPart::Filter ? tr("Rules") : tr("Steps"), grouped(m_model->rowCount())));
     if (isEmpty)
-        m_emptyText->setText(emptyListText(m_document.channel(), m_list));
+        m_emptyText->setText(emptyListText(m_document.channel(), m_list) + u'\n'
+                             + tr("Click Add, or drag a field here."));
     m_emptyText->setVisible(isEmpty);
-    m_emptyLink->setVisible(isEmpty);
-    placeEmptyState();
     updateCommands();
     if (current() != before)
         Q_EMIT currentChanged();
@@ -580,6 +514,8 @@ void StepListPane::showMenu(const QPoint &position)
 {
     QMenu menu(this);
     menu.addMenu(m_addMenu)->setText(tr("Add"));
+    menu.addSeparator();
+    menu.addActions(m_stepCommands);
     menu.addSeparator();
     menu.addActions(m_commands);
     menu.exec(m_view->viewport()->mapToGlobal(position));

@@ -14,14 +14,14 @@ class QTreeView;
 
 namespace millrace::ui {
 
-class LinkButton;
 class MessageBar;
+class PaneHeader;
 
 /// Lists a filter's rules or a transformer's steps, with commands to add, reorder, disable, rename,
 /// copy, paste, import and export them.
 ///
 /// Each change is one undo step in the document, which must outlive the pane. A failed edit, paste,
-/// import or export changes nothing and is reported in a message bar. UI thread only.
+/// import or export changes nothing and is reported in notice(). UI thread only.
 class StepListPane : public QWidget
 {
     Q_OBJECT
@@ -54,21 +54,21 @@ public:
     void addForField(const FieldDrag &field);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
-    /// Returns the height that shows all rows, and leaves room to drop a field below them.
+    /// Returns the height that shows all rows.
     int contentHeight() const;
-    /// Adds a button for `action`, with the object name `name`, at the end of the header.
-    void addTool(QAction *action, const QString &name);
+    PaneHeader *header() const { return m_header; }
+    /// Returns the bar for errors. The owner must place it, because the list has no room to spare.
+    MessageBar *notice() const { return m_notice; }
+    /// Adds commands for the current step to the context menu.
+    void setStepCommands(const QList<QAction *> &commands) { m_stepCommands = commands; }
 
 Q_SIGNALS:
     void currentChanged();
     /// The form should take the focus, because a step was added or the user pressed Enter.
     void editRequested();
 
-protected:
-    void paintEvent(QPaintEvent *event) override;
-
 private:
-    QWidget *makeHeader();
+    void makeHeader();
     void makeView();
     void makeCommands();
     QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
@@ -96,20 +96,18 @@ private:
     bool adoptTransformer(const QByteArray &xml);
     void chooseExport();
     void showMenu(const QPoint &position);
-    void placeEmptyState();
-    bool eventFilter(QObject *watched, QEvent *event) override;
     void takeDrop(const QMimeData *data, const StepPath &to);
 
     ChannelDocument &m_document;
     StepList m_list;
     StepListModel *m_model;
     QTreeView *m_view;
-    QLabel *m_title;
+    PaneHeader *m_header;
     QLabel *m_emptyText;
-    LinkButton *m_emptyLink;
     MessageBar *m_notice;
     QMenu *m_addMenu;
     QList<QAction *> m_commands;
+    QList<QAction *> m_stepCommands;
     QAction *m_moveUp = nullptr;
     QAction *m_moveDown = nullptr;
     QAction *m_join = nullptr;

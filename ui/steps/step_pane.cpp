@@ -10,15 +10,11 @@
 #include "ui/steps/step_form.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
-#include "ui/theme/tokens.h"
-#include "ui/widgets/segmented_switch.h"
-#include "ui/widgets/undo_keys.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/pane_header.h"
 
-#include <QComboBox>
-#include <QHBoxLayout>
 #include <QLabel>
-#include <QLineEdit>
-#include <QPainter>
+#include <QMenu>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -37,11 +33,21 @@ ScriptElement scriptElement(const PropertyTree &step)
 } // namespace
 
 StepPane::StepPane(ChannelDocument &document, QWidget *parent)
-    : QWidget(parent), m_document(document), m_stack(new QStackedWidget(this)),
-      m_form(new StepForm(document, this)), m_generated(new QWidget(this)),
-      m_generatedNote(new QLabel(m_generated)), m_generatedScript(new ScriptEditor(m_generated)),
-      m_nothing(new QLabel(this))
+    : QWidget(parent), m_document(document),
+      m_changeKind(new QAction(tr("Change the type…"), this)),
+      m_showGenerated(new QAction(tr("Show the generated script"), this)),
+      m_stack(new QStackedWidget(this)), m_form(new StepForm(document, this)),
+      m_generated(new QWidget(this)), m_generatedNote(new QLabel(m_generated)),
+      m_generatedScript(new ScriptEditor(m_generated))
 {
+    m_changeKind->setObjectName(u"steps.changeKind"_s);
+    m_showGenerated->setObjectName(u"steps.showGenerated"_s);
+    m_showGenerated->setCheckable(true);
+    auto *header = new PaneHeader(tr("Generated script"), m_generated);
+    auto *close = new LinkButton(tr("Close"), header);
+    close->setObjectName(u"stepGeneratedClose"_s);
+    header->addText()->setText(tr("Read-only"));
+    header->addButton(close);
     m_generatedScript->setObjectName(u"stepGenerated"_s);
     m_generatedScript->setLabel(tr("Generated script"));
     m_generatedScript->setReadOnly(true);
@@ -53,80 +59,24 @@ StepPane::StepPane(ChannelDocument &document, QWidget *parent)
     auto *generatedLayout = new QVBoxLayout(m_generated);
     generatedLayout->setContentsMargins(0, 0, 0, 0);
     generatedLayout->setSpacing(0);
+    generatedLayout->addWidget(header);
     generatedLayout->addWidget(m_generatedNote);
     generatedLayout->addWidget(m_generatedScript, 1);
-    m_nothing->setObjectName(u"stepNothing"_s);
-    m_nothing->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_nothing->setMargin(scaled(16, this));
-    m_nothing->setWordWrap(true);
-    m_nothing->setForegroundRole(QPalette::PlaceholderText);
-    m_nothing->setBackgroundRole(QPalette::Base);
-    m_nothing->setAutoFillBackground(true);
-    for (QWidget *page :
-         {static_cast<QWidget *>(m_form), m_generated, static_cast<QWidget *>(m_nothing)})
-        m_stack->addWidget(page);
+    m_stack->addWidget(m_form);
+    m_stack->addWidget(m_generated);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(makeHeader());
     layout->addWidget(m_stack, 1);
     m_generateTimer.setSingleShot(true);
     m_generateTimer.setInterval(generateDelay);
     connect(&m_generateTimer, &QTimer::timeout, this, &StepPane::generate);
     connect(&m_document, &ChannelDocument::changed, this, &StepPane::refresh);
-}
-
-QWidget *StepPane::makeHeader()
-{
-    m_header = new QWidget(this);
-    m_header->setFixedHeight(scaled(36, this));
-    QSizePolicy policy = m_header->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    m_header->setSizePolicy(policy);
-    m_number = new QLabel(m_header);
-    m_number->setForegroundRole(QPalette::PlaceholderText);
-    m_name = new QLineEdit(m_header);
-    m_name->setObjectName(u"stepName"_s);
-    m_name->setAccessibleName(tr("Name"));
-    m_name->setMinimumWidth(scaled(120, this));
-    m_name->setMaximumWidth(scaled(360, this));
-    m_kind = new QComboBox(m_header);
-    m_kind->setObjectName(u"stepKind"_s);
-    m_kind->setAccessibleName(tr("Type"));
-    m_kind->setMinimumWidth(scaled(120, this)); // Shrinks before the name does.
-    m_view = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, m_header);
-    m_view->setObjectName(u"stepView"_s);
-    m_view->addSegment(tr("Step"));
-    m_view->addSegment(tr("Generated script"), {}, tr("The generated JavaScript"));
-    auto *layout = new QHBoxLayout(m_header);
-    layout->setContentsMargins(scaled(12, this), 0, scaled(12, this), 0);
-    layout->setSpacing(scaled(8, this));
-    layout->addWidget(m_number);
-    layout->addWidget(m_name, 1);
-    layout->addWidget(m_kind);
-    layout->addWidget(m_view);
-    layout->addStretch();
-    connect(m_name, &QLineEdit::textEdited, this, &StepPane::changeName);
-    m_name->installEventFilter(this);
-    connect(m_name, &QLineEdit::editingFinished, this, [this] { m_document.endMerging(); });
-    connect(m_kind, &QComboBox::activated, this, &StepPane::changeKind);
-    connect(m_view, &SegmentedSwitch::currentChanged, this, [this] {
+    connect(close, &LinkButton::clicked, this, &StepPane::focusForm);
+    connect(m_changeKind, &QAction::triggered, this, &StepPane::chooseKind);
+    connect(m_showGenerated, &QAction::toggled, this, [this] {
         showView();
         Q_EMIT editorChanged();
     });
-    return m_header;
-}
-
-bool StepPane::eventFilter(QObject *watched, QEvent *event)
-{
-    return (watched == m_name && forwardUndoShortcut(event))
-        || QWidget::eventFilter(watched, event);
-}
-
-void StepPane::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    painter.fillRect(QRect(0, m_stack->y() - 1, width(), 1), Tokens::of(palette())[Token::Line]);
 }
 
 const PropertyTree *StepPane::step() const
@@ -140,62 +90,35 @@ void StepPane::show(const StepList &list, const StepPath &path)
         m_generatedScript->setText({});
     m_list = list;
     m_path = path;
-    const bool isFilter = list.part == StepPart::Filter;
-    m_view->setText(Form, isFilter ? tr("Rule") : tr("Step"));
-    m_nothing->setText(
-        isFilter ? tr("Rules decide which messages are accepted. Select a rule to edit it.")
-                 : tr("Steps read and change the message in order. Select a step to edit it."));
-    fillKinds();
     m_form->show(list, path);
     refresh();
     showView();
 }
 
-void StepPane::fillKinds()
-{
-    m_kind->clear();
-    for (const StepKind kind : stepKinds(m_list.part, m_list.connector))
-        m_kind->addItem(icon(stepKindIcon(kind)), stepKindName(kind), int(kind));
-}
-
 void StepPane::refresh()
 {
-    const PropertyTree *shown = step();
-    m_header->setVisible(shown);
-    if (!shown) {
-        m_stack->setCurrentWidget(m_nothing);
-        return;
-    }
-    QString number;
-    for (const int row : m_path)
-        number += (number.isEmpty() ? QString() : u"."_s) + QString::number(row + 1);
-    m_number->setText(number);
-    if (m_name->text() != shown->string("name")) {
-        m_name->setText(shown->string("name"));
-        m_name->setCursorPosition(0);
-    }
-    m_name->setPlaceholderText(stepTitle(*shown));
-    const StepKind kind = stepKind(shown->name);
-    if (m_kind->findData(int(kind)) < 0)
-        m_kind->addItem(icon(stepKindIcon(kind)), stepKindName(kind), int(kind));
-    m_kind->setCurrentIndex(m_kind->findData(int(kind)));
+    setVisible(step());
+    for (QAction *command : commands())
+        command->setEnabled(step());
     if (m_stack->currentWidget() == m_generated)
         m_generateTimer.start();
 }
 
-void StepPane::changeName()
+void StepPane::chooseKind()
 {
-    const QString key = u"steps/%1/%2/%3/name"_s.arg(m_list.connector)
-                            .arg(int(m_list.part))
-                            .arg(stepPathText(m_path));
-    [[maybe_unused]] const auto done = m_document.edit(
-        tr("Rename step"),
-        [this](PropertyTree &tree) { renameStep(tree, m_list, m_path, m_name->text()); }, key);
+    auto *menu = new QMenu(this);
+    menu->setObjectName(u"stepKinds"_s);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const StepKind kind : stepKinds(m_list.part, m_list.connector)) {
+        menu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this,
+                        [this, kind] { changeKind(kind); })
+            ->setEnabled(kind != stepKind(step()->name));
+    }
+    menu->popup(mapToGlobal(QPoint(scaled(32, this), 0)));
 }
 
-void StepPane::changeKind()
+void StepPane::changeKind(StepKind kind)
 {
-    const auto kind = StepKind(m_kind->currentData().toInt());
     if (!step() || stepKind(step()->name) == kind)
         return;
     flush();
@@ -215,8 +138,8 @@ void StepPane::showView()
     if (!step())
         return;
     m_form->flush();
-    m_stack->setCurrentWidget(m_view->current() == Generated ? m_generated : m_form);
-    if (m_view->current() == Generated)
+    m_stack->setCurrentWidget(m_showGenerated->isChecked() ? m_generated : m_form);
+    if (m_showGenerated->isChecked())
         generate();
 }
 
@@ -264,7 +187,7 @@ ScriptEditor *StepPane::editor() const
 void StepPane::showGeneratedLine(int line)
 {
     m_wantedLine = line;
-    m_view->setCurrent(Generated);
+    m_showGenerated->setChecked(true);
     generate();
 }
 
@@ -275,7 +198,7 @@ void StepPane::flush()
 
 void StepPane::focusForm()
 {
-    m_view->setCurrent(Form);
+    m_showGenerated->setChecked(false);
     m_form->focusFirst();
 }
 

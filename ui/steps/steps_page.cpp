@@ -17,6 +17,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/caret.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
 
@@ -24,6 +25,7 @@
 #include <QDialog>
 #include <QSettings>
 #include <QSplitter>
+#include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -33,8 +35,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr int checkDelay = 300; // Milliseconds after the last change.
-constexpr double minWidthForThreeColumns = 1400;
-const QString sideRowsKey = u"steps/rows"_s;
+const QString listHeightKey = u"steps/listHeight"_s;
 const QString showTreesKey = u"steps/showTrees"_s;
 
 // Returns all enabled steps, including those inside Iterators.
@@ -69,8 +70,8 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     : Page(parent), m_document(std::move(document)), m_problems(problems),
       m_showTrees(new QAction(icon(u"tree"_s), tr("Show the message trees"), this)),
       m_notice(new MessageBar(this)), m_columns(new QSplitter(this)),
-      m_side(new QSplitter(Qt::Vertical, this)), m_steps(new StepListPane(*m_document, this)),
-      m_step(new StepPane(*m_document, this)),
+      m_side(new QSplitter(Qt::Vertical, this)), m_treesButton(new QToolButton(this)),
+      m_steps(new StepListPane(*m_document, this)), m_step(new StepPane(*m_document, this)),
       m_trees(new MessageTrees(previews, *m_document, this))
 {
     setObjectName(u"stepsPage"_s);
@@ -78,7 +79,10 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_columns->setObjectName(u"stepsColumns"_s);
     m_columns->setChildrenCollapsible(false);
     m_side->setChildrenCollapsible(false);
+    m_side->addWidget(m_steps);
     m_side->addWidget(m_step);
+    m_side->setStretchFactor(1, 1);
+    m_side->setMinimumWidth(scaled(400, this));
     m_columns->addWidget(m_side);
     m_columns->addWidget(m_trees);
     m_showTrees->setObjectName(u"steps.showTrees"_s);
@@ -87,18 +91,21 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
         withKey(m_showTrees->text(), m_showTrees->shortcut().toString(QKeySequence::NativeText)));
     m_showTrees->setCheckable(true);
     m_showTrees->setChecked(QSettings().value(showTreesKey, true).toBool());
-    m_trees->setVisible(m_showTrees->isChecked());
-    m_steps->addTool(m_showTrees, u"stepsShowTrees"_s);
+    m_treesButton->setObjectName(u"stepsShowTrees"_s);
+    m_treesButton->setDefaultAction(m_showTrees);
+    m_treesButton->setAccessibleName(m_showTrees->text());
+    m_treesButton->setFocusPolicy(Qt::TabFocus);
+    m_steps->header()->addButton(m_treesButton);
+    m_steps->setStepCommands(m_step->commands());
     m_preview = new StepPreview(previews, *m_document, *m_steps, *m_step, *m_trees, this);
-    m_steps->setMinimumSize(scaled(180, this), scaled(90, this));
-    arrangePanes();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_notice);
+    layout->addWidget(m_steps->notice());
     layout->addWidget(m_columns, 1);
-    for (QAction *command : m_steps->commands())
-        addAction(command);
+    addActions(m_steps->commands());
+    addActions(m_step->commands());
     addActions(m_trees->commands());
     addAction(m_showTrees);
     addActions(m_preview->workbench()->commands());
@@ -133,6 +140,7 @@ StepsPage::~StepsPage()
     flush();
     m_document->disconnect(this);
     m_steps->disconnect(this);
+    m_trees->disconnect(this);
     qDeleteAll(findChildren<QDialog *>(Qt::FindDirectChildrenOnly));
     delete m_preview;
     delete m_columns;
@@ -163,6 +171,7 @@ void StepsPage::connectPanes()
     connect(m_steps, &StepListPane::currentChanged, this, [this] {
         m_step->show(m_list, m_steps->current());
         m_preview->update();
+        fitList();
         if (!m_isMoving)
             Q_EMIT moved();
     });
@@ -184,47 +193,61 @@ void StepsPage::connectPanes()
     }
     connect(m_trees, &MessageTrees::mapped, m_steps, &StepListPane::setCurrent);
     connect(m_showTrees, &QAction::toggled, this, [this](bool isShown) {
+        m_preview->workbench()->restorePage();
         arrangePanes();
         QSettings().setValue(showTreesKey, isShown);
     });
     connect(m_step->form()->scriptEditor(), &ScriptEditor::lineFinished, &m_checkTimer,
             qOverload<>(&QTimer::start));
     connect(&m_checkTimer, &QTimer::timeout, this, &StepsPage::check);
+    connect(m_trees, &MessageTrees::openTreesChanged, this, &StepsPage::arrangePanes);
+    connect(m_trees, &MessageTrees::hideRequested, m_showTrees, &QAction::toggle);
+    ScriptWorkbench *workbench = m_preview->workbench();
+    connect(workbench, &ScriptWorkbench::maximizedChanged, this, [this] {
+        arrangePanes();
+        fitList();
+    });
+    for (QAction *command : m_steps->commands()) // Their effect must be seen.
+        connect(command, &QAction::triggered, workbench, &ScriptWorkbench::restorePage);
     connect(m_columns, &QSplitter::splitterMoved, this,
-            [this] { QSettings().setValue(m_columnsKey, m_columns->saveState()); });
-    connect(m_side, &QSplitter::splitterMoved, this,
-            [this] { QSettings().setValue(sideRowsKey, m_side->saveState()); });
+            [this] { QSettings().setValue(treesWidthKey(), m_trees->width()); });
+    connect(m_side, &QSplitter::splitterMoved, this, [this] {
+        // Dragging a short list to its full height does not limit the longer ones.
+        if (m_steps->height() < m_steps->contentHeight() || m_steps->height() > listHeightLimit())
+            QSettings().setValue(listHeightKey, m_steps->height());
+    });
 }
 
-// The script needs the width for its values, so only a wide page has a column for the list.
+QString StepsPage::treesWidthKey() const
+{
+    return u"steps/treesWidth%1"_s.arg(m_trees->openTrees());
+}
+
 void StepsPage::arrangePanes()
 {
     // In half of a small window, the step needs all of the width.
-    const int needed = m_side->minimumSizeHint().width() + m_trees->minimumSizeHint().width();
-    m_showTrees->setEnabled(width() >= needed);
-    m_trees->setVisible(m_showTrees->isChecked() && m_showTrees->isEnabled());
-    const bool isWide = width() >= scaled(minWidthForThreeColumns, this);
-    const QString key = isWide ? u"steps/wideColumns"_s : u"steps/narrowColumns"_s;
-    if (std::exchange(m_columnsKey, key) == key)
-        return;
-    if (isWide) {
-        m_columns->insertWidget(0, m_steps);
-        m_columns->setSizes({scaled(280, this), scaled(720, this), scaled(600, this)});
-    } else {
-        m_side->insertWidget(0, m_steps);
-        m_side->restoreState(QSettings().value(sideRowsKey).toByteArray());
-        m_columns->setSizes({scaled(560, this), scaled(480, this)});
-    }
-    m_columns->restoreState(QSettings().value(key).toByteArray());
+    m_showTrees->setEnabled(width() >= m_side->minimumWidth() + m_trees->minimumSizeHint().width());
+    m_treesButton->setVisible(m_showTrees->isEnabled() && !m_showTrees->isChecked());
+    m_trees->setVisible(m_showTrees->isEnabled() && m_showTrees->isChecked()
+                        && !m_preview->workbench()->isScriptMaximized());
+    const int tree = std::clamp(width() * 24 / 100, scaled(250, this), scaled(360, this));
+    // The first column has the stretch factor, so it takes what is left.
+    m_columns->setSizes(
+        {1, QSettings().value(treesWidthKey(), tree * m_trees->openTrees()).toInt()});
 }
 
-// Gives a list above the step the height of its rows and one more, until the user sets another.
+int StepsPage::listHeightLimit() const
+{
+    return QSettings().value(listHeightKey, height() * 38 / 100).toInt();
+}
+
+// The list has the height of its rows, up to a limit. An empty one also fills the step's place.
 void StepsPage::fitList()
 {
-    if (m_steps->parentWidget() != m_side || QSettings().contains(sideRowsKey))
-        return;
-    const int list = std::min(m_steps->contentHeight(), height() * 35 / 100);
-    m_side->setSizes({list, std::max(1, m_side->height() - m_side->handleWidth() - list)});
+    const bool hasStep = !m_steps->current().empty();
+    m_steps->setHidden(hasStep && m_preview->workbench()->isScriptMaximized());
+    m_steps->setMaximumHeight(hasStep ? m_steps->contentHeight() : QWIDGETSIZE_MAX);
+    m_side->setSizes({std::min(m_steps->contentHeight(), listHeightLimit()), 1});
 }
 
 // Problems found in an older revision are not shown, because they may be fixed.
@@ -259,6 +282,7 @@ void StepsPage::setList(const StepList &list)
     m_step->show(m_list, m_steps->current());
     m_trees->setList(m_list);
     m_preview->offerFields();
+    arrangePanes();
     fitList();
     m_isMoving = false;
     check();
@@ -298,8 +322,10 @@ void StepsPage::goTo(const NavigationTarget &location)
     m_isMoving = true;
     m_steps->setCurrent(path);
     m_isMoving = false;
-    if (!isInStep)
+    if (!isInStep) {
+        m_preview->workbench()->restorePage();
         m_steps->view()->setFocus();
+    }
     if (!place->field.isEmpty())
         m_step->form()->goToField(place->field);
     if (place->line > 0)
@@ -363,7 +389,7 @@ void StepsPage::check()
 
 QSize StepsPage::minimumSizeHint() const
 {
-    return {m_side->minimumSizeHint().width(), Page::minimumSizeHint().height()};
+    return {m_side->minimumWidth(), Page::minimumSizeHint().height()};
 }
 
 void StepsPage::resizeEvent(QResizeEvent *event)

@@ -12,6 +12,7 @@
 #include <memory>
 
 class QSplitter;
+class QToolButton;
 
 namespace millrace::ui {
 
@@ -24,8 +25,7 @@ class Previews;
 class ProblemList;
 
 /// The page that edits a channel's filters, transformers and response transformers. It shows a
-/// StepListPane, a StepPane with its preview, and the MessageTrees. The list moves above the step
-/// if the page is narrow.
+/// StepListPane above a StepPane and the preview, beside the MessageTrees.
 ///
 /// Steps are validated in the background and marked in the list. Save errors and conflicting
 /// changes appear in a message bar. The constructor's references must outlive the page. UI thread
@@ -66,7 +66,9 @@ protected:
 private:
     void connectPanes();
     void arrangePanes();
+    QString treesWidthKey() const;
     void fitList();
+    int listHeightLimit() const;
     void setList(const StepList &list);
     void documentChanged();
     void flush();
@@ -81,8 +83,8 @@ private:
     QAction *m_showTrees;
     MessageBar *m_notice;
     QSplitter *m_columns;
-    QSplitter *m_side; ///< The column with the step.
-    QString m_columnsKey; ///< The setting for the current arrangement.
+    QSplitter *m_side; ///< The list and the step.
+    QToolButton *m_treesButton; ///< Brings the hidden trees back.
     StepListPane *m_steps;
     StepPane *m_step;
     MessageTrees *m_trees;

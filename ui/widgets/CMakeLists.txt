@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         header_state.cpp
         color_label.cpp
         compact_row.cpp
+        drop_down_button.cpp
         key_cap.cpp
         link_button.cpp
         message_bar.cpp

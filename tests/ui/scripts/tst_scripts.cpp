@@ -237,7 +237,7 @@ private Q_SLOTS:
                 .ok());
         QVERIFY(waitForIdle());
         QCOMPARE(view.problemCount(), 1);
-        QVERIFY(summary(view, 3).startsWith(QLatin1String("Line 2")));
+        QCOMPARE(summary(view, 3), u"Problem in line 2"_s);
         QVERIFY(!problems.isEmpty());
         view.goTo({u"undeploy"_s, 2, 3});
         QCOMPARE(view.place(), (ScriptPlace{u"undeploy"_s, 2, 3}));

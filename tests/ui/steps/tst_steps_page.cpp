@@ -14,19 +14,21 @@
 #include "ui/core/channel_list.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
+#include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/sample_chooser.h"
 #include "ui/problems/problem_list.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/steps/step_inputs.h"
 #include "ui/steps/step_list_model.h"
+#include "ui/steps/step_pane.h"
 #include "ui/steps/steps_page.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
 
 #include <QAbstractItemModelTester>
 #include <QClipboard>
@@ -90,6 +92,7 @@ private:
             qWarning("no %s", name);
         return widget;
     }
+    QAction *command(const char *id) const { return find<QAction>(id); }
     QTreeView *view() const { return find<QTreeView>("stepTree"); }
     ScriptEditor *script() const { return find<ScriptEditor>("stepScript"); }
     QModelIndex row(const StepPath &path) const
@@ -262,24 +265,6 @@ private Q_SLOTS:
         QCOMPARE(rows(), u"Map the response"_s);
     }
 
-    // Regression: at a window width of 1440, the type and view controls hid half of it.
-    void theNameIsSeenWhole()
-    {
-        m_page->resize(1200, 760);
-        QVERIFY(m_document
-                    ->edit(u"Rename"_s,
-                           [](PropertyTree &document) {
-                               stepElement(document, sourceTransformer, {0})
-                                   ->set("name", "Map patient and type");
-                           })
-                    .ok());
-        auto *name = m_page->findChild<QLineEdit *>(u"stepName"_s);
-        const int text = name->fontMetrics().horizontalAdvance(u"Map patient and type"_s);
-        QVERIFY(waitForIdle());
-        QVERIFY2(name->width() >= text + 12,
-                 qPrintable(u"%1 of %2"_s.arg(name->width()).arg(text)));
-    }
-
     void leadsToAStepAndItsLine()
     {
         m_page->goTo(StepsPage::targetFor(m_id, {1, StepPart::Transformer}, u"0"_s, 1));
@@ -292,7 +277,10 @@ private Q_SLOTS:
         std::optional<TemplateSide> asked;
         connect(m_page.get(), &StepsPage::dataTypesRequested, m_page.get(),
                 [&asked](const StepList &, TemplateSide side) { asked = side; });
-        find<QToolButton>("outboundType")->menu()->actions().constLast()->trigger();
+        for (QAction *action : find<QToolButton>("outboundType")->menu()->actions()) {
+            if (action->text() == u"Properties…")
+                action->trigger();
+        }
         QVERIFY(asked == TemplateSide::Outbound);
     }
 
@@ -354,9 +342,9 @@ private Q_SLOTS:
     {
         setSteps(sourceTransformer, {});
         QVERIFY(find("stepsEmpty")->isVisible());
-        auto *add = find<QToolButton>("stepsAdd");
+        QVERIFY(!m_page->findChild<StepPane *>()->isVisible());
         QAction *mapper = nullptr;
-        for (QAction *action : add->menu()->actions()) {
+        for (QAction *action : find<QMenu>("stepsAddMenu")->actions()) {
             if (action->text() == u"Mapper"_s)
                 mapper = action;
         }
@@ -383,16 +371,16 @@ private Q_SLOTS:
         QTest::keyClick(mapping, Qt::Key_End);
         QTest::keyClicks(mapping, u")"_s);
         QVERIFY(!mapping->property("invalid").toBool());
-        QCOMPARE(row({0}).data(SummaryRole).toString(), u"from PID-3.1"_s);
+        QCOMPARE(row({0}).data(SummaryRole).toString(), u"mrn ← PID-3.1"_s);
         QVERIFY(waitForIdle());
         QVERIFY(!row({0}).data(ProblemRole).isValid());
 
         // A new one shows no error before the user can fill it in, regardless of its position.
         mapper->trigger();
-        QCOMPARE(rows(), u"mrn Mapper"_s);
+        QCOMPARE(rows(), u"mrn ← PID-3.1 Mapper"_s);
         QVERIFY(find<ErrorLine>("step.variable.problem")->isHidden());
         m_document->undoStack()->undo();
-        QCOMPARE(rows(), u"mrn"_s);
+        QCOMPARE(rows(), u"mrn ← PID-3.1"_s);
         mapping = find<ExpressionEdit>("step.mapping");
 
         auto *scope = find<QComboBox>("step.scope");
@@ -517,7 +505,7 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Return);
         QVERIFY(waitForIdle());
         QCOMPARE(values->rowCount(), 2);
-        QCOMPARE(row({0}).data(SummaryRole).toString(), u"PID-8 equals 'F'"_s);
+        QCOMPARE(row({0}).data(SummaryRole).toString(), u"PID-8 is F"_s);
         QCOMPARE(element(sourceFilter, {0}).value("values/string"), QByteArray("'F'"));
         values->setCurrentCell(0, 0);
         QTest::keyClick(values, Qt::Key_Delete);
@@ -664,7 +652,7 @@ private Q_SLOTS:
     {
         setSteps(sourceTransformer, {});
         QVERIFY(waitForIdle());
-        QVERIFY(find("outboundState")->isVisible());
+        QVERIFY(find("outboundTake")->isVisible() && !treeOf(TemplateSide::Outbound)->isVisible());
         setTemplate(sample, TemplateSide::Outbound);
         auto *tree = treeOf(TemplateSide::Outbound);
         tree->setFocus();
@@ -747,8 +735,7 @@ private Q_SLOTS:
         setSteps(sourceTransformer,
                  {step(StepKind::Mapper, StepPart::Transformer,
                        {{"variable", "mrn"}, {"mapping", "msg['PID']"}})});
-        auto *views = find<SegmentedSwitch>("stepView");
-        QTest::mouseClick(views->segment(1), Qt::LeftButton);
+        command("steps.showGenerated")->trigger();
         auto *generated = find<ScriptEditor>("stepGenerated");
         const auto expected = authoring::generatedScript(
             m_document->channel().source.transformer.steps.front());
@@ -771,9 +758,12 @@ private Q_SLOTS:
         setSteps(sourceTransformer,
                  {step(StepKind::Mapper, StepPart::Transformer,
                        {{"name", "m"}, {"variable", "mrn"}, {"mapping", "msg['PID']"}})});
-        auto *kind = find<QComboBox>("stepKind");
-        kind->setFocus();
-        QTest::keyClicks(kind, u"J"_s);
+        command("steps.changeKind")->trigger();
+        for (QAction *action : find<QMenu>("stepKinds")->actions()) {
+            if (action->text() == u"JavaScript")
+                action->trigger();
+        }
+        find<QMenu>("stepKinds")->close();
         QCOMPARE(stepKind(element(sourceTransformer, {0}).name), StepKind::JavaScript);
         QVERIFY2(script()->text().contains(u"channelMap.put('mrn'"_s),
                  qPrintable(script()->text()));
@@ -786,7 +776,7 @@ private Q_SLOTS:
         auto *text = find<QPlainTextEdit>("sampleText");
         QVERIFY(waitForIdle());
         QVERIFY(!text->isVisible());
-        find<QToolButton>("sampleTake")->menu()->actions().constLast()->trigger();
+        find<QToolButton>("sampleType")->menu()->actions().constLast()->trigger();
         QVERIFY(text->isVisible() && text->hasFocus());
         QApplication::clipboard()->setText(u"MSH|^~\\&|A\nPID|1||9"_s);
         QTest::keyClick(text, Qt::Key_V, Qt::ControlModifier);
@@ -852,7 +842,10 @@ private Q_SLOTS:
         RawMessage message;
         message.content = sample;
         QVERIFY(await(m_workspace->engine().messages().send(m_id, message)).ok());
-        auto *menu = find<QMenu>("sampleStored");
+        SampleChooser chooser(*m_previews);
+        chooser.setSession(&m_previews->session(m_id));
+        chooser.show();
+        auto *menu = chooser.findChild<QMenu *>(u"sampleStored"_s);
         menu->popup(m_page->mapToGlobal(QPoint(900, 100)));
         QVERIFY(waitForIdle());
         QVERIFY(!menu->actions().isEmpty() && menu->actions().front()->isEnabled());
@@ -862,7 +855,7 @@ private Q_SLOTS:
         QCOMPARE(field({3}).data(SampleTreeModel::NameRole).toString(), u"OBX"_s);
         // Only an explicit command puts the message into the channel file.
         QVERIFY(!m_document->isModified());
-        const QList<QAction *> commands = find<QToolButton>("sampleTake")->menu()->actions();
+        const QList<QAction *> commands = find<QToolButton>("sampleType")->menu()->actions();
         commands[commands.size() - 2]->trigger();
         QCOMPARE(m_document->channel().source.transformer.inboundTemplate, sample);
         // What a destination gets is what the source encoded.

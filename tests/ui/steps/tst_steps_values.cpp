@@ -88,15 +88,24 @@ private Q_SLOTS:
                                  {{"variable", "mrn"},
                                   {"mapping", "msg['PID']['PID.3']['PID.3.1'].toString()"},
                                   {"scope", "GLOBAL"}});
-        QCOMPARE(stepTitle(mapper), u"mrn"_s);
-        QCOMPARE(stepSummary(mapper, channel), u"from PID-3.1, global map"_s);
-        QCOMPARE(stepTitle(step(StepKind::Mapper, StepPart::Transformer, {{"name", "The MRN"}})),
+        QCOMPARE(stepTitle(mapper, channel), u"mrn ← PID-3.1, global map"_s);
+        QCOMPARE(stepSummary(mapper, channel), u"mrn ← PID-3.1, global map"_s);
+        QCOMPARE(stepTitle(step(StepKind::Mapper, StepPart::Transformer, {{"name", "The MRN"}}),
+                           channel),
                  u"The MRN"_s);
         const auto builder = step(
             StepKind::MessageBuilder, StepPart::Transformer,
             {{"messageSegment", "tmp['MSH']['MSH.5']['MSH.5.1']"}, {"mapping", "'LAB'"}});
-        QCOMPARE(stepTitle(builder), u"MSH-5.1"_s);
-        QCOMPARE(stepSummary(builder, channel), u"MSH-5.1 from 'LAB'"_s);
+        QCOMPARE(stepTitle(builder, channel), u"MSH-5.1 ← 'LAB'"_s);
+        QCOMPARE(fieldLabel(u"XMLList(msg['PID']['PID.5'][0])['PID.5.1'].toString()"_s),
+                 u"PID-5[1].1"_s);
+        QCOMPARE(fieldLabel(u"msg['OBX'][9]['OBX.5'][i]"_s), u"OBX[10]-5[i]"_s);
+        QCOMPARE(fieldLabel(u"tmp['name'][0]['family']"_s), u"name[0].family"_s);
+        QCOMPARE(
+            stepTitle(step(StepKind::JavaScript, StepPart::Transformer, {{"script", "\n a;\nb;"}}),
+                      channel),
+            u"a;"_s);
+        QCOMPARE(stepSummary(builder, channel), u"MSH-5.1 ← 'LAB'"_s);
         QCOMPARE(
             stepSummary(step(StepKind::JavaScript, StepPart::Transformer, {{"script", "a;\nb;\n"}}),
                         channel),
@@ -105,18 +114,22 @@ private Q_SLOTS:
             StepKind::RuleBuilder, StepPart::Filter,
             {{"field", "msg['PID']['PID.8']['PID.8.1'].toString()"}, {"condition", "EQUALS"}});
         rule.child("values")->children = {{"string", {}, "'F'", {}}, {"string", {}, "'M'", {}}};
-        QCOMPARE(stepSummary(rule, channel), u"PID-8.1 equals 'F' or 'M'"_s);
+        QCOMPARE(stepSummary(rule, channel), u"PID-8.1 is F or M"_s);
+        rule.set("name", "Accept message if \"msg['PID']['PID.8']\" equals F");
+        rule.child("values")->children = {{"string", {}, "F", {}}, {"string", {}, "'a b'", {}}};
+        QCOMPARE(stepTitle(rule, channel), u"PID-8.1 is the variable F or 'a b'"_s);
         PropertyTree set = step(StepKind::DestinationSetFilter, StepPart::Transformer,
                                 {{"field", "msg['ZZZ']"}});
         set.child("metaDataIds")->children = {{"int", {}, "2", {}}, {"int", {}, "9", {}}};
-        QCOMPARE(stepSummary(set, channel), u"removes Lab, 9 if ZZZ exists"_s);
+        QCOMPARE(stepSummary(set, channel), u"Remove Lab, 9 if ZZZ exists"_s);
         QCOMPARE(stepSummary(step(StepKind::Iterator, StepPart::Transformer,
                                   {{"properties/target", "msg['OBX']"}}),
                              channel),
-                 u"Iterator over OBX"_s);
+                 u"For each OBX"_s);
         QCOMPARE(stepTitle(step(StepKind::ExternalScript, StepPart::Transformer,
-                                {{"scriptPath", "/x/lab.js"}})),
-                 u"lab.js"_s);
+                                {{"scriptPath", "/x/lab.js"}}),
+                           channel),
+                 u"Run lab.js"_s);
         PropertyTree foreign{"com.example.FooStep", {}, {}, {}};
         QCOMPARE(stepSummary(foreign, channel), u"FooStep"_s);
     }

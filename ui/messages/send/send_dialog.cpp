@@ -9,6 +9,7 @@
 #include "ui/messages/send/send_options.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/sample_menu.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
@@ -199,7 +200,7 @@ void SendDialog::fillSamples(QMenu *menu)
             {tr("The sample of the preview: %1").arg(input.name), input.message.content});
     }
     for (const SampleMessage &sample : samples) {
-        menu->addAction(sample.name, this,
+        menu->addAction(syntheticSampleLabel(sample.name), this,
                         [this, sample] { setContent(sample.content, sample.name); });
     }
 }
