@@ -207,6 +207,8 @@ void tst_FixInPreview::stopsAtBreakpointInCodeTemplate()
     m_person->press(Qt::Key_Right);
     VERIFY_CONTAINS(m_person->rows("debuggerValues"), QRegularExpression(u"\nPID.5.2.*Robin"_s));
     m_person->keepScreen("preview-3-debugger");
+    const QWidget *verdict = m_person->see("previewStatus");
+    QCOMPARE(verdict->visibleRegion().boundingRect(), verdict->rect());
 
     m_person->press(Qt::Key_F10);
     QCOMPARE(pausedAt(), u"codeTemplates 5"_s);

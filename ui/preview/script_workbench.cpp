@@ -157,6 +157,8 @@ void ScriptWorkbench::setScript(const EditedScript &script, ScriptEditor *editor
         return;
     restorePage();
     setEditor(editor);
+    // The content may hold tall forms that are not shown, which must not push the preview out.
+    m_columns->setMinimumHeight(scaled(140, this));
     m_pane->show();
     chooseSession();
     showBreakpoints();
@@ -174,6 +176,7 @@ void ScriptWorkbench::clearScript()
     restorePage();
     m_script.reset();
     setEditor(nullptr);
+    m_columns->setMinimumHeight(0);
     m_pane->hide();
     chooseSession();
 }
