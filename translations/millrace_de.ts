@@ -427,6 +427,57 @@
     </message>
 </context>
 <context>
+    <name>MessageChanges</name>
+    <message>
+        <source>Data type</source>
+        <translation>Datentyp</translation>
+    </message>
+    <message>
+        <source>Template</source>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>Source rule %1</source>
+        <translation>Quellregel %1</translation>
+    </message>
+    <message>
+        <source>Rule %1</source>
+        <translation>Regel %1</translation>
+    </message>
+    <message>
+        <source>Source step %1</source>
+        <translation>Quellschritt %1</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>Source transformer</source>
+        <translation>Quell-Transformer</translation>
+    </message>
+    <message>
+        <source>Transformer</source>
+        <translation>Transformer</translation>
+    </message>
+    <message>
+        <source>Preprocessor</source>
+        <translation>Preprocessor</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 oder %2</translation>
+    </message>
+</context>
+<context>
     <name>MessageDetails</name>
     <message>
         <source>Copy value</source>
@@ -4421,6 +4472,14 @@
         <source>Saving %1 to %2…</source>
         <translation>%1 wird in %2 gespeichert…</translation>
     </message>
+    <message>
+        <source>Embedded document</source>
+        <translation>Eingebettetes Dokument</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
 </context>
 <context>
     <name>StageContent</name>
@@ -6891,6 +6950,45 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ChangesPage</name>
+    <message>
+        <source>Changed fields</source>
+        <translation>Geänderte Felder</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>Wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Empfangen</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Durch</translation>
+    </message>
+    <message>
+        <source>The message is too large to compare.</source>
+        <translation>Die Nachricht ist zu groß für einen Vergleich.</translation>
+    </message>
+    <message>
+        <source>Comparing needs the Raw and Encoded content of the source.</source>
+        <translation>Der Vergleich braucht die Inhalte Rohdaten und Kodiert der Quelle.</translation>
+    </message>
+    <message>
+        <source>The first %1 are shown.</source>
+        <translation>Die ersten %1 werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>No field has changed.</source>
+        <translation>Kein Feld wurde geändert.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ChangesView</name>
     <message>
         <source>No settings or scripts differ.</source>
@@ -8650,14 +8748,6 @@
         <translation>Bereich %1 (Strg+%1)</translation>
     </message>
     <message>
-        <source>%1: choose other content</source>
-        <translation>%1: anderen Inhalt wählen</translation>
-    </message>
-    <message>
-        <source>Content of pane %1: %2</source>
-        <translation>Inhalt von Bereich %1: %2</translation>
-    </message>
-    <message>
         <source>Save content as…</source>
         <translation>Inhalt speichern unter…</translation>
     </message>
@@ -8672,6 +8762,14 @@
     <message>
         <source>Table: observations, HTTP headers, FHIR check or DICOM</source>
         <translation>Tabelle: Beobachtungen, HTTP-Header, FHIR-Prüfung oder DICOM</translation>
+    </message>
+    <message>
+        <source>as received</source>
+        <translation>wie empfangen</translation>
+    </message>
+    <message>
+        <source>%1: views and other content</source>
+        <translation>%1: Ansichten und andere Inhalte</translation>
     </message>
 </context>
 <context>
@@ -8781,6 +8879,14 @@
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>same as Encoded</source>
+        <translation>wie Kodiert</translation>
+    </message>
+    <message>
+        <source>same as Raw</source>
+        <translation>wie Rohdaten</translation>
     </message>
 </context>
 <context>
@@ -12926,6 +13032,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>None of these messages has an error.</source>
         <translation>Keine dieser Nachrichten hat einen Fehler.</translation>
     </message>
+    <message>
+        <source>View of the messages</source>
+        <translation>Ansicht der Nachrichten</translation>
+    </message>
+    <message>
+        <source>Message %1 is no longer in the list.</source>
+        <translation>Nachricht %1 ist nicht mehr in der Liste.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageDetails</name>
@@ -13073,6 +13187,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Maximize pane</source>
         <translation>Bereich maximieren</translation>
     </message>
+    <message>
+        <source>More details</source>
+        <translation>Weitere Details</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Changes %1</source>
+        <translation>Änderungen %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
@@ -13127,6 +13253,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Note</source>
         <translation>Notiz</translation>
+    </message>
+    <message>
+        <source>%1 (metadata)</source>
+        <translation>%1 (Metadaten)</translation>
+    </message>
+    <message>
+        <source>Source status</source>
+        <translation>Quellstatus</translation>
     </message>
 </context>
 <context>
@@ -13193,6 +13327,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show the whole path</source>
         <translation>Den ganzen Weg anzeigen</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
     </message>
 </context>
 <context>
@@ -13818,10 +13956,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>View</source>
         <translation>Ansicht</translation>
-    </message>
-    <message>
-        <source>Choose how the stages and the table are shown</source>
-        <translation>Wählen, wie Stufen und Tabelle angezeigt werden</translation>
     </message>
 </context>
 <context>
@@ -16040,16 +16174,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Saved searches for this channel</source>
-        <translation>Suchen, die für diesen Kanal gespeichert sind</translation>
-    </message>
-    <message>
         <source>Saved searches</source>
         <translation>Gespeicherte Suchen</translation>
-    </message>
-    <message>
-        <source>Live</source>
-        <translation>Live</translation>
     </message>
     <message>
         <source>Show new messages as they arrive</source>

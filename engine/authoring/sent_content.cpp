@@ -2,6 +2,7 @@
 #include "engine/authoring/sent_content.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/channel/spi/sql_template.h"
 
 #include <algorithm>
 
@@ -27,6 +28,23 @@ QByteArray sentPayload(const QByteArray &content)
     const Result<PropertyTree> sent = readElement(content);
     const PropertyTree *payload = sent ? sentPayloadElement(*sent, connectorTypes()) : nullptr;
     return payload ? payload->text : content;
+}
+
+QByteArray sentSqlValues(const PropertyTree &sent)
+{
+    const PropertyTree *parameters = sent.find(SqlTemplate::parametersKey);
+    QByteArray comments;
+    for (size_t at = 0; parameters && at < parameters->children.size(); ++at) {
+        const PropertyTree &value = parameters->children[at];
+        if (!value.children.empty())
+            return {}; // The query parameters of an HTTP request have the same element name.
+        QByteArray text = value.text;
+        text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\n--    ");
+        comments += "\n-- " + QByteArray::number(qsizetype(at) + 1) + ": ";
+        comments += value.name == SqlTemplate::nullKey ? QByteArray("NULL")
+                                                       : QByteArray('\'' + text + '\'');
+    }
+    return comments;
 }
 
 } // namespace millrace::authoring

@@ -169,7 +169,7 @@ private Q_SLOTS:
             std::ranges::find(channels, u"Feed 19"_s, &ChannelSnapshot::name)->id;
         need(await(engine().deployment().apply(ChannelAction::Deploy, other)));
         need(await(engine().messages().send(other, result(1, "Other", ""))));
-        QVERIFY(m_person->clickSegment("messageViews", u"Errors"_s));
+        QVERIFY(m_person->clickTab("messageViews", u"Errors"_s));
         auto *groups = m_person->see<ErrorGroupsView>("errorGroups");
         QVERIFY(groups);
         const auto counts = [groups](int row) {
@@ -197,7 +197,7 @@ private Q_SLOTS:
     void aFrequentValueFiltersTheList()
     {
         browser()->setFilterText(u"outcome:resolved"_s);
-        QVERIFY(m_person->clickSegment("messageViews", u"Fields"_s));
+        QVERIFY(m_person->clickTab("messageViews", u"Fields"_s));
         auto *fields = m_person->see<QTreeWidget>("fieldTable");
         QVERIFY(fields && m_person->clickItem(fields, SimulatedUser::row(fields, u"PID-8"_s)));
         auto *values = m_person->see<QTreeWidget>("valueTable");

@@ -26,6 +26,7 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QTabBar>
 #include <QTextEdit>
 #include <QTreeWidget>
@@ -178,7 +179,8 @@ class TestShareAScreen : public QObject
         browser->setFilterText(QString::fromLatin1(name));
         QVERIFY(waitForIdle() && m_window->run(u"messages.export"_s));
         look(u"search"_s);
-        QCOMPARE(m_window->find("savedSearches")->isEnabled(), !isMaskOn());
+        QCOMPARE(browser->findChild<QMenu *>(u"savedMenu"_s)->menuAction()->isEnabled(),
+                 !isMaskOn());
         browser->setFilterText(QString::fromLatin1(name + "-not-found"));
         look(u"nothing-found"_s);
         browser->setFilterText({});

@@ -128,6 +128,7 @@ protected:
         m_panes->resize(1400, 700);
         m_panes->setChannel(channel());
         m_panes->setDestination(2);
+        m_panes->showStage({sourceMetaDataId, ContentType::Encoded}); // Tests vary the source's.
         m_panes->setMessage(message());
         m_panes->show();
         QApplication::setActiveWindow(m_panes.get());

@@ -131,7 +131,7 @@ void tst_MessageBrowser::liveOff()
     open();
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
-    QTest::mouseClick(m_browser->findChild<QToolButton *>(u"liveButton"_s), Qt::LeftButton);
+    m_browser->findChild<QAction *>(u"messages.live"_s)->trigger();
     send(3, 5);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->waitingCount(), 3);

@@ -12,6 +12,7 @@
 #include "ui/theme/theme.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/text.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -91,17 +92,19 @@ void tst_MessagePanes::panesByKey()
 
 void tst_MessagePanes::titleMenu()
 {
-    auto *title = m_panes->pane(3)->findChild<QToolButton *>(u"stageTitle"_s);
-    QVERIFY(title);
-    QVERIFY(title->text().startsWith(u"Source · Encoded"_s));
-    Q_EMIT title->menu()->aboutToShow();
+    const auto *owner = m_panes->pane(3)->findChild<QLabel *>(u"stageOwner"_s);
+    QCOMPARE(m_panes->pane(3)->findChild<QLabel *>(u"stageTitle"_s)->text(), u"3 Encoded"_s);
+    QCOMPARE(owner->text(), u"Source"_s);
+    QMenu *menu = m_panes->pane(3)->findChild<QToolButton *>(u"paneMenu"_s)->menu();
+    Q_EMIT menu->aboutToShow();
+    const QList<QAction *> stages = menu->actions().sliced(4, 6); // They follow the views.
     QStringList texts;
-    for (const QAction *action : title->menu()->actions().first(6))
+    for (const QAction *action : stages)
         texts += action->text();
     QCOMPARE(texts.join(u','), u"Source,Encoded,D1 Archive,Encoded,D2 Lab,Encoded"_s);
-    title->menu()->actions().at(5)->trigger();
+    stages.last()->trigger();
     QCOMPARE(m_panes->pane(3)->stage(), (StageKey{2, ContentType::Encoded}));
-    QVERIFY(title->text().startsWith(u"D2 Lab · Encoded"_s));
+    QCOMPARE(owner->text(), u"D2 Lab"_s);
 }
 
 void tst_MessagePanes::pathChoosesTheConnector()
@@ -119,7 +122,7 @@ void tst_MessagePanes::pathChoosesTheConnector()
             connectors += QString::number(stage.connector);
         return connectors;
     };
-    QCOMPARE(connectorsAfter(steps[1]), u"00011"_s);
+    QCOMPARE(connectorsAfter(steps[1]), u"00111"_s);
     QCOMPARE(m_panes->pane(5)->notice(), u"The response is empty."_s);
     QCOMPARE(connectorsAfter(steps[2]), u"02222"_s);
     QCOMPARE(connectorsAfter(steps[0]), u"00022"_s);
@@ -157,7 +160,7 @@ void tst_MessagePanes::takesTheChannelFromTheMessage()
     m_panes->setMessage(billed);
     m_panes->setChannel(channel());
     QCOMPARE(m_panes->pane(4)->accessibleName(), u"D1 Ledger · Sent"_s);
-    QCOMPARE(m_panes->path()->steps().front().label, u"Billing: Source"_s);
+    QCOMPARE(m_panes->path()->steps().front().label, u"Billing "_s + grouped(12040));
     QVERIFY(shownText(m_panes->pane(4)).startsWith(u"MSH|"_s));
 }
 
@@ -176,6 +179,7 @@ void tst_MessagePanes::opensAtTheFirstChange()
     Message changed = message();
     changed.connectorMessages[0].raw = Content{before, {}};
     changed.connectorMessages[0].encoded = Content{before.replace("old", "new"), {}};
+    changed.connectorMessages[2].sent->data = sentXml(before);
     m_panes->setMessage(changed);
     QVERIFY(waitForIdle());
     const ContentText *text = m_panes->pane(3)->text();
@@ -356,7 +360,8 @@ void tst_MessagePanes::maximizesAPane()
     QVERIFY(waitForIdle());
     QCOMPARE(visible(), u"12345"_s);
     QCOMPARE(m_panes->pane(2)->size(), before);
-    QTest::mouseClick(m_panes->pane(5)->findChild<QWidget *>(u"maximizePane"_s), Qt::LeftButton);
+    Q_EMIT m_panes->pane(5)->findChild<QToolButton *>(u"paneMenu"_s)->menu()->aboutToShow();
+    action("Maximize pane", m_panes->pane(5))->trigger();
     QCOMPARE(visible(), u"5"_s);
     QTest::keyClick(m_panes.get(), Qt::Key_6, Qt::ControlModifier);
     QVERIFY(visible().isEmpty() && m_panes->details()->width() == m_panes->width());

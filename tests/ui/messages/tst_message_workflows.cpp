@@ -131,8 +131,7 @@ void tst_MessageWorkflows::showsRowsAndStages()
     QCOMPARE(m_window->size(), size);
     const MessagePanes *panes = m_browser->panes();
     // What is changed first must be in view.
-    const QStringList expected{u"MSH|"_s, u"MUSTERMANN"_s, u"MUSTERMANN"_s, u"LABSYS"_s,
-                               u"MSA|AA|"_s};
+    const QStringList expected{u"MSH|"_s, u"LABSYS"_s, u"LABSYS"_s, u"LABSYS"_s, u"MSA|AA|"_s};
     QCOMPARE(panes->paneCount(), expected.size());
     for (int number = 1; number <= panes->paneCount(); ++number) {
         const ContentText *text = panes->pane(number)->text();
@@ -146,6 +145,9 @@ void tst_MessageWorkflows::showsRowsAndStages()
     const MessageTableView *table = m_browser->table();
     QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
     QVERIFY(table->columnWidth(model()->columnOf(Column::Note)) >= 200);
+    for (int more = 0; more < leastRows; ++more) // The table is only as high as its rows.
+        QVERIFY(await(m_workspace->engine().messages().send(exampleChannelId(), someMessage())));
+    QVERIFY(waitForIdle());
     const int rows = table->viewport()->visibleRegion().boundingRect().height()
         / table->visualRect(model()->index(0, 0)).height();
     qInfo("%d rows; panes of %d by %d pixels", rows, panes->pane(1)->width(),
@@ -226,12 +228,11 @@ void tst_MessageWorkflows::pathLeadsThroughChannels()
                 + QLatin1Char(char(*step.status));
         return text;
     };
-    QCOMPARE(path(),
-             u">ADT example: Source T>D1 Lab S>Example lab S,D2 Archive S,D3 Ward list F"_s);
+    QCOMPARE(path(), u">ADT example 5 T>D1 Lab S>Example lab S,D2 Archive S,D3 Ward list F"_s);
     page()->findChildren<QAbstractButton *>(u"pathStep"_s).at(2)->click();
     QVERIFY(waitForIdle());
     QCOMPARE(page()->location(), targetForMessage(exampleLabId(), 5));
-    QVERIFY2(path().startsWith(u">ADT example S>Example lab: Source T>"_s), qPrintable(path()));
+    QVERIFY2(path().startsWith(u">ADT example S>Example lab 5 T>"_s), qPrintable(path()));
 }
 
 void tst_MessageWorkflows::maximizesViewerAndTable()
@@ -260,12 +261,13 @@ void tst_MessageWorkflows::choosesColumns()
     auto *menu = find<QMenu>("columnMenu");
     Q_EMIT menu->aboutToShow();
     QCOMPARE(menu->actions().at(time - 1)->text(), u"Time"_s);
-    menu->actions().at(time - 1)->trigger();
     QVERIFY(m_browser->table()->isColumnHidden(time));
+    menu->actions().at(time - 1)->trigger();
+    QVERIFY(!m_browser->table()->isColumnHidden(time));
     m_window->registry()->run(u"window.closeTab"_s);
     QVERIFY(waitForIdle());
     m_window->navigateTo(targetForMessages(exampleChannelId()));
-    QVERIFY(m_window->findChild<MessageBrowser *>()->table()->isColumnHidden(time));
+    QVERIFY(!m_window->findChild<MessageBrowser *>()->table()->isColumnHidden(time));
 }
 
 void tst_MessageWorkflows::searchesByField()

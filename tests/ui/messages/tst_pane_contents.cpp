@@ -9,7 +9,6 @@
 #include "ui/messages/viewer/pane_find_bar.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -97,7 +96,7 @@ void tst_PaneContents::differencesFromPaneOne()
             values += text->content().text.mid(range.start, range.end - range.start);
         return values;
     };
-    QVERIFY(differing(1).isEmpty());
+    QCOMPARE(differing(1), (QStringList{u"MILLRACE"_s, u"GIVEN"_s})); // as against Sent
     QCOMPARE(differing(2), QStringList{u"Given"_s}); // the XML lacks fields, it has one other value
     QCOMPARE(differing(3), (QStringList{u"LABSYS"_s, u"Given"_s}));
     QCOMPARE(differing(4), differing(3));
@@ -109,8 +108,7 @@ void tst_PaneContents::differencesFromPaneOne()
 void tst_PaneContents::treeAndHex()
 {
     ContentPane *pane = m_panes->pane(1);
-    auto *view = pane->findChild<SegmentedSwitch *>();
-    QTest::mouseClick(view->segment(1), Qt::LeftButton);
+    action("Tree", pane)->trigger();
     auto *tree = pane->findChild<QTreeView *>(u"contentTree"_s);
     QVERIFY(tree->isVisible());
     const QAbstractItemModel *model = tree->model();
@@ -127,7 +125,7 @@ void tst_PaneContents::treeAndHex()
     tree->scrollTo(family);
     QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(family).center());
     QCOMPARE(m_panes->fieldText(), u"PID-5.1"_s);
-    QTest::mouseClick(view->segment(2), Qt::LeftButton);
+    action("Hex", pane)->trigger();
     auto *hex = pane->findChild<HexView *>();
     QVERIFY(hex->isVisible());
     QVERIFY(hex->line(0).startsWith(u"00000000  4d 53 48 7c 5e 7e 5c 26"_s));
@@ -145,9 +143,9 @@ void tst_PaneContents::binaryIsShownAsBytes()
     binary.connectorMessages[0].raw->data = QByteArray("\x00\xff\xfeMSH", 6);
     m_panes->setMessage(binary);
     QVERIFY(m_panes->pane(1)->findChild<HexView *>()->isVisible());
-    QVERIFY(!m_panes->pane(1)->findChild<SegmentedSwitch *>()->segment(0)->isEnabled());
+    QVERIFY(!action("Text", m_panes->pane(1)));
     m_panes->setMessage(message()); // text again
-    QVERIFY(m_panes->pane(1)->findChild<SegmentedSwitch *>()->segment(0)->isEnabled());
+    QVERIFY(action("Text", m_panes->pane(1)));
 }
 
 void tst_PaneContents::largeContentDoesNotFreeze()

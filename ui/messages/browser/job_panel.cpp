@@ -14,6 +14,7 @@
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
 
 #include <QButtonGroup>
@@ -26,7 +27,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPainter>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QScrollArea>
@@ -90,6 +90,7 @@ JobPanel::JobPanel(MessageService &messageService, QWidget *parent)
     setObjectName(u"jobPanel"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    setBackgroundRole(QPalette::Base);
     hide();
 }
 
@@ -126,13 +127,16 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     setAccessibleName(title);
     m_body = new QWidget(this);
     layout()->addWidget(m_body);
-    auto *column = new QVBoxLayout(m_body);
+    auto *frame = new QVBoxLayout(m_body);
+    frame->setContentsMargins(0, 0, 0, 0);
+    frame->setSpacing(0);
+    frame->addWidget(new PaneHeader(title));
+    auto *column = new QVBoxLayout;
+    frame->addLayout(column);
+    frame->addStretch(1);
     column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
                                scaled(10, this));
     column->setSpacing(scaled(8, this));
-    auto *heading = new QLabel(title);
-    heading->setFont(semibold(font()));
-    column->addWidget(heading);
     m_rows = new QGridLayout;
     m_rows->setHorizontalSpacing(scaled(16, this));
     m_rows->setVerticalSpacing(scaled(6, this));
@@ -157,6 +161,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     addButtons();
     describe();
     show();
+    Q_EMIT opened();
     // The start button gets the focus only if the job is not destructive.
     if (m_path)
         m_path->setFocus(Qt::OtherFocusReason);
@@ -863,14 +868,6 @@ void JobPanel::keyPressEvent(QKeyEvent *event)
         dismiss();
     else
         QFrame::keyPressEvent(event);
-}
-
-void JobPanel::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    const Tokens &tokens = Tokens::of(palette());
-    painter.fillRect(rect(), tokens[Token::Faint]);
-    painter.fillRect(QRect(0, height() - 1, width(), 1), tokens[Token::Line]);
 }
 
 } // namespace millrace::ui

@@ -65,11 +65,12 @@ Q_SIGNALS:
     void importRequested(const QStringList &files, const QString &password);
     /// The user wants a file dialog. Reply with setPath() or setFiles().
     void browseRequested(millrace::ui::JobPanel::Job job, bool isFolder);
+    /// open() has shown the panel, and is about to move the focus into it.
+    void opened();
     void dismissed();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
 
 private:
     /// Adds a row of radio buttons whose IDs count from 0.

@@ -15,15 +15,15 @@
 #include "ui/messages/filter/filter_line.h"
 #include "ui/messages/filter/search_bar.h"
 #include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/changes_page.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/text_tab_bar.h"
 
 #include <QActionGroup>
 #include <QApplication>
@@ -32,6 +32,8 @@
 #include <QItemSelectionModel>
 #include <QLabel>
 #include <QMenu>
+#include <QPushButton>
+#include <QScrollArea>
 #include <QSettings>
 #include <QShortcut>
 #include <QSplitter>
@@ -77,14 +79,12 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_panes->setConversions({authoring::serialize, authoring::deserialize, &m_conversions});
     m_panes->setChannelLookup(
         [&channelService](const ChannelId &id) { return channelService.channelConfig(id); });
-    m_topBar = new QHBoxLayout;
-    m_topBar->addWidget(m_searchBar, 1, Qt::AlignTop);
-    m_topBar->addWidget(m_panes->tools(), 0, Qt::AlignTop);
-    layout->addLayout(m_topBar);
-    layout->addWidget(m_actions->panel());
-    layout->addWidget(m_actions->bar());
     m_splitter->addWidget(buildTable());
-    m_splitter->addWidget(m_panes);
+    m_splitter->addWidget(buildViewer());
+    layout->addWidget(m_searchBar);
+    layout->addWidget(m_actions->bar());
+    layout->addWidget(m_newBar);
+    layout->addWidget(m_failedBar);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
     m_body = new QStackedWidget;
@@ -140,15 +140,56 @@ void MessageBrowser::addScopeWidget(QWidget *widget)
     m_searchBar->prependWidget(widget);
 }
 
+void MessageBrowser::setPreviewService(PreviewService &service)
+{
+    m_panes->details()->changes()->setReplay(
+        [this,
+         &service](const Message &message,
+                   const ChannelConfig &channel) -> std::optional<QFuture<Result<PreviewResult>>> {
+            for (const ChannelSnapshot &snapshot : m_channelService.snapshots()) {
+                if (snapshot.id != channel.id)
+                    continue;
+                if (const auto request = replayRequest(message, channel, snapshot))
+                    return service.preview(*request);
+            }
+            return std::nullopt;
+        });
+}
+
+// The panel of a job takes the place of the panes, so that opening it moves nothing else.
+QWidget *MessageBrowser::buildViewer()
+{
+    JobPanel *panel = m_actions->panel();
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(panel);
+    panel->hide();
+    m_viewer = new QStackedWidget;
+    m_viewer->addWidget(m_panes);
+    m_viewer->addWidget(area);
+    connect(panel, &JobPanel::opened, this, [this, area] {
+        if (view() == View::Fields)
+            setView(View::List);
+        m_viewer->setCurrentWidget(area);
+    });
+    connect(panel, &JobPanel::dismissed, this, [this] { m_viewer->setCurrentWidget(m_panes); });
+    return m_viewer;
+}
+
 void MessageBrowser::buildReports()
 {
-    m_views = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive);
+    m_views = new TextTabBar;
     m_views->setObjectName(u"messageViews"_s);
-    m_views->addSegment(tr("List"), {}, tr("List the messages that match"));
-    m_views->addSegment(tr("Errors"), {}, tr("Group their errors by cause"));
-    m_views->addSegment(tr("Fields"), {}, tr("Show statistics of their fields"));
+    m_views->setAccessibleName(tr("View of the messages"));
+    m_views->setUsesScrollButtons(false);
+    m_views->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_views->setTabToolTip(m_views->addTab(tr("List")), tr("List the messages that match"));
+    m_views->setTabToolTip(m_views->addTab(tr("Errors")), tr("Group their errors by cause"));
+    m_views->setTabToolTip(m_views->addTab(tr("Fields")), tr("Show statistics of their fields"));
     m_searchBar->appendWidget(m_views);
-    connect(m_views, &SegmentedSwitch::currentChanged, this, &MessageBrowser::showView);
+    connect(m_views, &QTabBar::currentChanged, this, &MessageBrowser::showView);
     const std::tuple<const char *, QString, View> commands[] = {
         {"messages.showList", tr("List of messages"), View::List},
         {"messages.showErrors", tr("Errors by cause"), View::Errors},
@@ -180,12 +221,12 @@ void MessageBrowser::buildReports()
 
 MessageBrowser::View MessageBrowser::view() const
 {
-    return View(m_views->current());
+    return View(m_views->currentIndex());
 }
 
 void MessageBrowser::setView(View view)
 {
-    m_views->setCurrent(int(view));
+    m_views->setCurrentIndex(int(view));
 }
 
 void MessageBrowser::showView()
@@ -306,7 +347,7 @@ void MessageBrowser::enterChannel(const ChannelId &id)
     if (config == m_searched.end())
         return;
     if (m_channelId != id) // IDs of the other channel mean nothing here.
-        m_shown = m_shownBefore = m_wanted = m_toFollow = 0;
+        m_shown = m_shownBefore = m_wanted = m_toFollow = m_toKeep = 0;
     m_channelId = id;
     m_channel = *config;
     m_table->setChannel(m_channel);
@@ -368,14 +409,12 @@ void MessageBrowser::connectActions()
     connect(m_compare, &QAction::triggered, this, &MessageBrowser::compare);
     addAction(m_compare);
     m_table->setActions(QList{m_compare} + m_actions->actions());
-    auto *more = new QToolButton;
-    more->setObjectName(u"moreActions"_s);
-    more->setIcon(icon(u"more"_s));
-    more->setToolTip(tr("More message actions"));
-    more->setAccessibleName(more->toolTip());
-    more->setPopupMode(QToolButton::InstantPopup);
-    more->setFocusPolicy(Qt::TabFocus);
-    auto *menu = new QMenu(more);
+    QToolButton *more = createMoreButton(u"moreActions"_s, tr("More message actions"));
+    QMenu *menu = more->menu();
+    m_searchBar->addToMenu(menu);
+    addAction(m_searchBar->liveAction());
+    menu->addMenu(m_panes->tools()->viewMenu());
+    menu->addSeparator();
     menu->addAction(m_compare);
     for (const Command command :
          {Command::Resolve, Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace,
@@ -385,12 +424,15 @@ void MessageBrowser::connectActions()
     menu->addAction(m_actions->action(Command::Delete));
     m_actions->action(Command::Delete)->setShortcutContext(Qt::WidgetShortcut);
     m_table->addAction(m_actions->action(Command::Delete));
-    more->setMenu(menu);
-    QToolButton *reprocess = createIconButton(m_actions->action(Command::Reprocess));
+    QAction *reprocessing = m_actions->action(Command::Reprocess);
+    auto *reprocess = new QPushButton(QString(reprocessing->text()).remove(u'&'));
     reprocess->setObjectName(u"reprocess"_s);
-    reprocess->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_panes->tools()->addTool(reprocess);
-    m_panes->tools()->addTool(more);
+    reprocess->setToolTip(reprocessing->toolTip());
+    reprocess->setFocusPolicy(Qt::TabFocus);
+    connect(reprocess, &QPushButton::clicked, reprocessing, &QAction::trigger);
+    connect(reprocessing, &QAction::enabledChanged, reprocess, &QWidget::setEnabled);
+    m_searchBar->appendWidget(reprocess);
+    m_searchBar->appendWidget(more);
 
     connect(m_actions, &MessageActions::resendRequested, this, [this] {
         const ConnectorMessage *source = m_panes->message()
@@ -452,13 +494,7 @@ void MessageBrowser::connectActions()
                 m_filterLine->setText(terms);
                 runFilter();
             });
-    connect(m_actions, &MessageActions::done, this, [this] {
-        m_changed = {m_searchedIds.begin(), m_searchedIds.end()};
-        refresh();
-        loadAgain();
-        if (view() == View::Errors)
-            loadReport();
-    });
+    connect(m_actions, &MessageActions::done, this, &MessageBrowser::jobEnded);
     connect(m_actions->panel(), &JobPanel::dismissed, m_table,
             [this] { m_table->setFocus(Qt::OtherFocusReason); });
     const auto update = [this] { updateActions(); };
@@ -483,20 +519,22 @@ void MessageBrowser::addViewCommands()
             const bool losesFocus = isOn && hidden->isAncestorOf(QApplication::focusWidget());
             hidden->setHidden(isOn);
             updateSplit();
-            if (losesFocus && hidden == m_panes)
+            if (losesFocus && hidden == m_viewer)
                 m_table->setFocus();
             else if (losesFocus)
                 m_panes->focusPane(m_panes->activePane());
         });
         return action;
     };
-    m_panes->tools()->addTool(createIconButton(
-        add(createCommand("messages.maximizeViewer", tr("Maximize viewer"), u"maximize"_s,
-                          Qt::Key_F7, tr("Give the table's room to the message"), this),
-            m_splitter->widget(0))));
-    add(createCommand("messages.maximizeTable", tr("Maximize table"), {}, Qt::SHIFT | Qt::Key_F7,
-                      tr("Give the message's room to the table"), this),
-        m_panes);
+    add(createCommand("messages.maximizeViewer", tr("Maximize viewer"), {}, Qt::Key_F7,
+                      tr("Give the table's room to the message"), this),
+        m_splitter->widget(0));
+    QAction *onlyTable = add(createCommand("messages.maximizeTable", tr("Maximize table"), {},
+                                           Qt::SHIFT | Qt::Key_F7,
+                                           tr("Give the message's room to the table"), this),
+                             m_viewer);
+    connect(m_actions->panel(), &JobPanel::opened, onlyTable,
+            [onlyTable] { onlyTable->setChecked(false); });
 
     QMenu *columns = m_panes->tools()->viewMenu()->addMenu(tr("Table columns"));
     columns->setObjectName(u"columnMenu"_s);
@@ -511,7 +549,10 @@ void MessageBrowser::fillColumnMenu(QMenu *menu)
 {
     menu->clear();
     m_table->addColumnActions(menu);
-    QAction *legend = menu->addAction(tr("Legend"), m_legend, &QWidget::setVisible);
+    QAction *legend = menu->addAction(tr("Legend"), this, [this](bool isShown) {
+        m_legend->setVisible(isShown);
+        updateSplit();
+    });
     legend->setCheckable(true);
     legend->setChecked(!m_legend->isHidden());
 }
@@ -519,21 +560,24 @@ void MessageBrowser::fillColumnMenu(QMenu *menu)
 void MessageBrowser::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    // In a narrow window, the tools move below the filter.
-    const bool fits = width() >= m_panes->tools()->sizeHint().width() + scaled(560, this);
-    m_topBar->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_topBar->setStretch(0, fits ? 1 : 0);
     updateSplit();
 }
 
-// Unless the user decides, the table gets whole rows: half of what the smallest panes leave.
+// The table takes only the rows that it has, up to the user's limit or about a third of the page.
 void MessageBrowser::updateSplit()
 {
-    const int rowHeight = m_table->heightForRows(0);
     // The splitter's own height is not final while the browser is being resized.
-    const int room = height() - m_topBar->sizeHint().height();
-    const int rows = std::max(3, (room - scaled(150, this)) / 2 / rowHeight - 1);
-    const int table = m_tableHeight > 0 ? m_tableHeight : m_table->heightForRows(rows);
+    const int room = height() - m_searchBar->sizeHint().height();
+    const int limit = m_tableHeight > 0 ? m_tableHeight : (room - scaled(150, this)) * 42 / 100;
+    const int mostRows = std::max(m_tableHeight > 0 ? 1 : 3, limit / m_table->heightForRows(0) - 1);
+    const bool isList = m_tableStack->currentWidget() == m_table;
+    if (isList && m_model->isLoading() && m_model->rowCount() == 0 && isVisible())
+        return; // The panes would jump twice.
+    int table = m_table->heightForRows(isList ? m_table->rowsUpTo(mostRows) : mostRows);
+    if (m_tableStack->currentWidget() == m_emptyPage)
+        table = std::max(table, m_emptyPage->sizeHint().height());
+    table += m_legend->isHidden() ? 0 : m_legend->sizeHint().height();
+    // The splitter gives the difference to its own height to the viewer, which stretches.
     m_splitter->setSizes({table, room - m_splitter->handleWidth() - table});
 }
 
@@ -646,13 +690,15 @@ QWidget *MessageBrowser::buildTable()
     m_tableStack->addWidget(m_table);
     m_tableStack->addWidget(m_emptyPage);
     m_legend = new StatusLegend;
-    layout->addWidget(m_newBar);
-    layout->addWidget(m_failedBar);
+    m_tableStack->setMinimumHeight(m_table->heightForRows(1)); // Its hidden pages ask for more.
     layout->addWidget(m_tableStack, 1);
     layout->addWidget(m_legend);
     connect(m_emptyAction, &QAbstractButton::clicked, this, [this] { m_filterLine->clear(); });
     m_legend->hide();
-    connect(m_legend, &StatusLegend::hideRequested, m_legend, &QWidget::hide);
+    connect(m_legend, &StatusLegend::hideRequested, this, [this] {
+        m_legend->hide();
+        updateSplit();
+    });
     return box;
 }
 
@@ -676,6 +722,21 @@ void MessageBrowser::connectTable()
                                       : tr("%1 new messages").arg(grouped(count)),
                            {}, {{tr("Show"), [this] { m_model->showWaiting(); }}});
     });
+    connect(m_table, &QTreeView::expanded, this, &MessageBrowser::updateSplit);
+    connect(m_table, &QTreeView::collapsed, this, &MessageBrowser::updateSplit);
+    connect(m_tableStack, &QStackedWidget::currentChanged, this, &MessageBrowser::updateSplit);
+    const auto countRows = [this] {
+        updateSearchState();
+        updateSplit();
+    };
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, countRows);
+    connect(m_model, &QAbstractItemModel::rowsRemoved, this, countRows);
+    connect(m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
+            [this](const QModelIndex &parent, int first, int last) {
+                const int row = parent.isValid() || !m_wanted ? -1 : rowOf(m_wanted).row();
+                if (view() == View::List && first <= row && row <= last)
+                    dropShown();
+            });
     // The displayed message may have changed, for example from queued to sent.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             [this](const QModelIndex &first, const QModelIndex &last) {
@@ -686,7 +747,7 @@ void MessageBrowser::connectTable()
                     loadAgain();
             });
     connect(m_table, &MessageTableView::currentMessageChanged, this, [this](MessageId id) {
-        m_toFollow = 0;
+        m_toFollow = m_toKeep = 0;
         m_selectFirst = false;
         if (view() != View::List)
             return;
@@ -722,8 +783,10 @@ void MessageBrowser::loadChannel()
         m_channelNames.insert(snapshot.id, snapshot.name);
     m_panes->setChannelNames(m_channelNames);
     m_model->setChannelNames(m_channelNames);
-    if (m_model->setChannels(m_searched))
+    if (m_model->setChannels(m_searched)) {
+        restoreColumns();
         runFilter();
+    }
     loadAgain();
 }
 
@@ -740,6 +803,7 @@ void MessageBrowser::runFilter()
     else
         m_failedBar->show(MessageBar::Kind::Error, queries.error().message);
     m_selectFirst = true;
+    m_toKeep = 0;
     m_wanted = 0; // A message that is still loading may not match the new filter.
     m_shownBefore = std::exchange(m_shown, 0);
     m_shownFailed = false;
@@ -773,9 +837,34 @@ void MessageBrowser::showEvent(QShowEvent *event)
         refresh();
 }
 
+void MessageBrowser::jobEnded()
+{
+    if (m_ranLine.isEmpty()) {
+        m_changed = {m_searchedIds.begin(), m_searchedIds.end()};
+        refresh();
+    } else {
+        // A refresh reads only new and visible rows, but a job can change which others match.
+        m_toKeep = view() == View::List ? m_table->currentMessage() : 0;
+        m_model->setQueries(m_queries);
+    }
+    loadAgain();
+    if (view() == View::Errors)
+        loadReport();
+}
+
+// No other message is selected instead, because the user might take it for the same patient's.
+void MessageBrowser::dropShown()
+{
+    const MessageId id = std::exchange(m_wanted, 0);
+    m_shown = 0;
+    m_panes->clear(tr("Message %1 is no longer in the list.").arg(grouped(id)));
+    Q_EMIT shownChanged();
+}
+
 void MessageBrowser::rowsArrived()
 {
     updateEmptyState();
+    updateSplit();
     if (view() != View::List)
         return;
     if (rowOf(m_toFollow).isValid())
@@ -796,6 +885,11 @@ void MessageBrowser::rowsArrived()
                 runFilter();
             }
         }
+    } else if (m_toKeep && !m_model->isLoading()) {
+        if (const QModelIndex row = rowOf(std::exchange(m_toKeep, 0)); row.isValid())
+            m_table->setCurrentIndex(row);
+        else if (m_shown)
+            dropShown();
     } else if (m_selectFirst && m_model->rowCount() > 0) {
         // Until several channels have been searched, a newer match can still come.
         if (m_hasSeveralChannels && m_model->isLoading()) {
@@ -832,7 +926,7 @@ void MessageBrowser::updateSearchState()
     }
     m_slowSearch->stop();
     m_showsProgress = false;
-    if (m_filterLine->text().trimmed().isEmpty())
+    if (m_ranLine.isEmpty())
         m_searchBar->showResult({});
     else if (m_model->searchedPercent() < 100 && !m_model->hasOlder())
         m_searchBar->showResult(
@@ -984,9 +1078,13 @@ void MessageBrowser::restoreLayout()
     const QSettings settings;
     m_panes->restoreState(settings.value(settingsKey("panes")).toByteArray());
     m_tableHeight = settings.value(settingsKey("tableHeight")).toInt();
-    if (const int size = m_model->columnOf(MessageListModel::Column::Size); size >= 0)
-        m_table->hideColumn(size); // The note needs its room on a laptop's screen.
-    m_table->restoreColumns(settingsKey("header"));
+    restoreColumns();
+}
+
+void MessageBrowser::restoreColumns()
+{
+    m_table->resetColumns();
+    m_table->restoreColumns(settingsKey("columns"));
 }
 
 void MessageBrowser::saveLayout() const
@@ -994,7 +1092,7 @@ void MessageBrowser::saveLayout() const
     QSettings settings;
     settings.setValue(settingsKey("panes"), m_panes->saveState());
     settings.setValue(settingsKey("tableHeight"), m_tableHeight);
-    m_table->saveColumns(settingsKey("header"));
+    m_table->saveColumns(settingsKey("columns"));
 }
 
 } // namespace millrace::ui

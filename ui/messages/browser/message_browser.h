@@ -4,6 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
+#include "engine/api/preview_service.h"
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -14,11 +15,11 @@
 #include <QThreadPool>
 #include <QWidget>
 
-class QBoxLayout;
 class QLabel;
 class QMenu;
 class QSplitter;
 class QStackedWidget;
+class QTabBar;
 class QTimer;
 
 namespace millrace::ui {
@@ -34,7 +35,6 @@ class MessageListModel;
 class MessagePanes;
 class MessageTableView;
 class SearchBar;
-class SegmentedSwitch;
 class StatusLegend;
 
 /// The Message Browser: a filter, a live table of messages, and the stages of the selected message
@@ -65,6 +65,8 @@ public:
     void setChannels(const std::vector<ChannelId> &ids);
     /// Puts `widget` in front of the filter, and takes ownership of it.
     void addScopeWidget(QWidget *widget);
+    /// Lets the table of changes name steps, by replaying messages. `service` must outlive this.
+    void setPreviewService(PreviewService &service);
     View view() const;
     void setView(View view);
     /// Shows a message and selects its row. If the row is not loaded and no filter is set, the
@@ -114,6 +116,7 @@ private:
     void updateActions();
     JobScope jobScope() const;
     QWidget *buildTable();
+    QWidget *buildViewer();
     void connectTable();
     void buildReports();
     void showView();
@@ -129,6 +132,8 @@ private:
     void loadChannel();
     void runFilter();
     void refresh();
+    void jobEnded();
+    void dropShown();
     void rowsArrived();
     void updateEmptyState();
     void updateSearchState();
@@ -137,6 +142,7 @@ private:
     void messageArrived(MessageId id, const Message &message);
     void messageFailed(MessageId id, const Error &error);
     void restoreLayout();
+    void restoreColumns();
     void saveLayout() const;
     QString settingsKey(const char *name) const;
 
@@ -155,7 +161,8 @@ private:
     MessageId m_wanted = 0; ///< The latest request; other replies are ignored.
     MessageId m_toSelect = 0; ///< Selected when its row arrives.
     MessageId m_toFollow = 0; ///< Likewise, but without changing the filter to get that row.
-    int m_tableHeight = 0; ///< As the user has set it, or 0.
+    MessageId m_toKeep = 0; ///< Selected again after a job, or else removed from the panes.
+    int m_tableHeight = 0; ///< The most that the user wants it to take, or 0.
     bool m_isLoadingMessage = false;
     bool m_shownIsFinal = false; ///< The displayed message will not change again.
     bool m_selectFirst = false; ///< Select the first result of the filter just run.
@@ -165,7 +172,6 @@ private:
     bool m_showsProgress = false;
     QString m_ranLine; ///< The filter that the table shows.
 
-    QBoxLayout *m_topBar = nullptr;
     QAction *m_compare = nullptr;
     SearchBar *m_searchBar;
     FilterLine *m_filterLine;
@@ -181,9 +187,10 @@ private:
     MessageTableView *m_table = nullptr;
     StatusLegend *m_legend = nullptr;
     MessagePanes *m_panes = nullptr;
+    QStackedWidget *m_viewer = nullptr; ///< Holds m_panes and the panel of a job.
     QSplitter *m_splitter = nullptr;
     QStackedWidget *m_body = nullptr; ///< Holds m_splitter and m_fields.
-    SegmentedSwitch *m_views = nullptr;
+    QTabBar *m_views = nullptr;
     ErrorGroupsView *m_errorGroups = nullptr;
     FieldsView *m_fields = nullptr;
     LinkButton *m_widerSearch = nullptr;

@@ -320,6 +320,18 @@ QVariant MessageListModel::connectorText(const MessageSummary &message,
     return {};
 }
 
+// A custom column can have the name of a built-in one.
+QString MessageListModel::metaDataTitle(int column) const
+{
+    const QString &name = m_metaDataColumns[size_t(column - m_firstMetaDataColumn)].name;
+    for (int other = 0; other < columnCount(); ++other) {
+        if (kindOf(other) != Column::MetaData
+            && name.compare(headerData(other, Qt::Horizontal).toString(), Qt::CaseInsensitive) == 0)
+            return tr("%1 (metadata)").arg(name);
+    }
+    return name;
+}
+
 QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal)
@@ -337,8 +349,8 @@ QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, 
     switch (kindOf(section)) {
     case Column::Id: return tr("ID");
     case Column::Received: return tr("Received");
-    case Column::MetaData: return m_metaDataColumns[size_t(section - m_firstMetaDataColumn)].name;
-    case Column::Source: return tr("Source");
+    case Column::MetaData: return metaDataTitle(section);
+    case Column::Source: return tr("Source status");
     case Column::Destinations: return tr("Destinations");
     case Column::Time: return tr("Time");
     case Column::Size: return tr("Size");

@@ -77,6 +77,7 @@ public:
     void setPatientMask(const Message &message, const PatientMask &mask);
     /// Sets the texts of the Channel column.
     void setChannelNames(const QHash<ChannelId, QString> &names) { m_channelNames = names; }
+    const QHash<ChannelId, QString> &channelNames() const { return m_channelNames; }
 
     const std::vector<MetaDataColumn> &metaDataColumns() const { return m_metaDataColumns; }
     Column kindOf(int column) const { return m_columns[size_t(column)]; }
@@ -143,6 +144,7 @@ private:
     int messageRowOf(const QModelIndex &index) const;
     QVariant messageText(int row, int column) const;
     QString noteText(int row) const;
+    QString metaDataTitle(int column) const;
     QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector,
                            int column) const;
 

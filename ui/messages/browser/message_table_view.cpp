@@ -30,7 +30,7 @@ namespace {
 
 using Column = MessageListModel::Column;
 
-constexpr double messageRowHeight = 24; // Less than in other tables, to leave room for the panes.
+constexpr double messageRowHeight = 22; // Less than in other tables, to leave room for the panes.
 
 // The destination chips of a row, with the connector of each.
 struct Chips
@@ -65,6 +65,33 @@ Chips destinationChips(const MessageSummary &message)
 QRect chipsRect(const QRect &cell, const QFont &font)
 {
     return cell.adjusted(scaled(8, font), 0, -scaled(4, font), 0);
+}
+
+// Paints each status once with its count, worst first, for a cell that has no room for all chips.
+void paintStatusCounts(QPainter *painter, QRect rect, const ChainChips &chains, const QFont &font,
+                       const Tokens &tokens)
+{
+    using enum MessageStatus;
+    const QSize chip = statusChipSize(font);
+    painter->setFont(font);
+    for (const MessageStatus status :
+         {Error, Queued, Pending, Received, Transformed, Sent, Filtered}) {
+        qint64 count = 0;
+        for (const auto &chain : chains)
+            count += std::ranges::count(chain, status);
+        if (count == 0)
+            continue;
+        const int width = chip.width() + scaled(2, font)
+            + painter->fontMetrics().horizontalAdvance(grouped(count));
+        if (width > rect.width())
+            return;
+        paintStatusChip(painter, {rect.left(), rect.top() + (rect.height() - chip.height()) / 2},
+                        status, font, tokens);
+        painter->setPen(tokens[Token::Text]);
+        painter->drawText(QRect(rect.topLeft(), QSize(width, rect.height())),
+                          Qt::AlignRight | Qt::AlignVCenter, grouped(count));
+        rect.setLeft(rect.left() + width + scaled(6, font));
+    }
 }
 
 template<typename Base>
@@ -114,9 +141,12 @@ public:
                 paintStatusChip(painter, topLeft, message->connectors.front().status, option.font,
                                 tokens);
         } else {
+            const ChainChips chains = destinationChips(*message).chains;
             painter->save();
-            painter->setClipRect(option.rect, Qt::IntersectClip);
-            paintChainChips(painter, rect, destinationChips(*message).chains, option.font, tokens);
+            if (chainChipsWidth(chains, option.font) <= rect.width())
+                paintChainChips(painter, rect, chains, option.font, tokens);
+            else
+                paintStatusCounts(painter, rect, chains, option.font, tokens);
             painter->restore();
         }
     }
@@ -145,14 +175,15 @@ public:
 protected:
     void paintSection(QPainter *painter, const QRect &rect, int section) const override
     {
-        if (section == 0) {
+        const bool isFirst = visualIndex(section) == 0;
+        if (isFirst) {
             const Tokens &tokens = Tokens::of(palette());
             painter->fillRect(rect, tokens[Token::Header]);
             painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1),
                               tokens[Token::Line]);
         }
         QHeaderView::paintSection(
-            painter, section == 0 ? rect.adjusted(m_view->indentation(), 0, 0, 0) : rect, section);
+            painter, isFirst ? rect.adjusted(m_view->indentation(), 0, 0, 0) : rect, section);
     }
 
 private:
@@ -169,6 +200,7 @@ MessageTableView::MessageTableView(QWidget *parent)
     setAccessibleName(tr("Messages"));
     setItemDelegate(new RowDelegate<TextDelegate>(this));
     setHeader(new Header(this));
+    setTreePosition(-1); // The arrows are in whichever column comes first.
     setUniformRowHeights(true);
     setAlternatingRowColors(true);
     setAllColumnsShowFocus(true);
@@ -231,14 +263,32 @@ void MessageTableView::addColumnActions(QMenu *menu)
         action->setChecked(!isColumnHidden(column));
     }
     menu->addSeparator();
-    menu->addAction(tr("Reset columns"), this, [this] {
-        for (int column = 0; column < header()->count(); ++column) {
-            setColumnHidden(column, false);
-            header()->moveSection(header()->visualIndex(column), column);
-        }
-        m_hasUserWidths = false;
-        applyMetrics();
-    });
+    menu->addAction(tr("Reset columns"), this, &MessageTableView::resetColumns);
+}
+
+void MessageTableView::resetColumns()
+{
+    for (int column = 0; column < header()->count(); ++column) {
+        const Column kind = m_messages->kindOf(column);
+        setColumnHidden(column,
+                        kind == Column::Source || kind == Column::Time || kind == Column::Size);
+        header()->moveSection(header()->visualIndex(column), column);
+    }
+    // The ID follows the time and the channel.
+    header()->moveSection(m_messages->columnOf(Column::Id),
+                          m_messages->columnOf(Column::MetaData) - 1);
+    m_hasUserWidths = false;
+    applyMetrics();
+}
+
+int MessageTableView::rowsUpTo(int limit) const
+{
+    int rows = 0;
+    for (int row = 0; row < m_messages->rowCount() && rows < limit; ++row) {
+        const QModelIndex message = m_messages->index(row, 0);
+        rows += 1 + (isExpanded(message) ? m_messages->rowCount(message) : 0);
+    }
+    return std::min(rows, limit);
 }
 
 void MessageTableView::restoreColumns(const QString &key)
@@ -261,6 +311,10 @@ void MessageTableView::setModel(QAbstractItemModel *model)
         return;
     setDelegates();
     applyMetrics();
+    connect(m_messages, &MessageListModel::pageLoaded, this, [this] {
+        if (!m_hasUserWidths)
+            applyMetrics();
+    });
     connect(m_messages, &QAbstractItemModel::modelReset, this,
             [this, columns = m_messages->columnCount()]() mutable {
                 if (std::exchange(columns, m_messages->columnCount()) == m_messages->columnCount())
@@ -290,44 +344,69 @@ int MessageTableView::preferredWidth(int column) const
     };
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
-    case Column::Id: return text(grouped(888888)) + indentation();
+    case Column::Id: return text(grouped(888888));
     case Column::Received: return text(u"00-00 00:00:00.000"_s);
-    case Column::MetaData: return text(u"MMMMMMMM"_s);
+    case Column::MetaData: return std::max(title, text(u"MMMMMMMM"_s));
     case Column::Source: break;
-    case Column::Destinations:
-        return std::max(title,
-                        scaled(14 + 34 * std::min(8, int(m_channel.destinations.size())), this));
+    case Column::Destinations: {
+        int widest = 0;
+        for (int row = firstVisibleRow(), end = std::min(row + 50, m_messages->rowCount());
+             row < end; ++row) {
+            if (const MessageSummary *message = m_messages->summary(m_messages->index(row, 0)))
+                widest = std::max(widest,
+                                  chainChipsWidth(destinationChips(*message).chains, font()));
+        }
+        return std::max(
+            {title, scaled(100, this), std::min(widest + scaled(14, this), scaled(230, this))});
+    }
     case Column::Time: return std::max(title, text(u"8 888 ms"_s));
     case Column::Size: return std::max(title, text(u"888.8 MB"_s));
-    case Column::Channel: return scaled(150, this);
+    case Column::Channel: {
+        int widest = title;
+        for (const QString &name : m_messages->channelNames())
+            widest = std::max(widest, text(name));
+        return widest;
+    }
     case Column::Outcome: return std::max(title, text(outcomeLabel(MessageOutcome::Delivered)));
-    case Column::Note: return scaled(260, this);
+    case Column::Note: return std::max(scaled(200, this), viewport()->width() * 3 / 10);
     }
     return title;
 }
 
-// The metadata columns give way to the note, which stretches.
+// The note and the channel's name get their width first. The other columns give way in turn.
 void MessageTableView::applyMetrics()
 {
     if (!m_messages || m_isApplyingMetrics)
         return;
     const QScopedValueRollback guard(m_isApplyingMetrics, true);
+    std::map<int, int> widths;
     int lacking = -viewport()->width();
-    int narrowed = 0;
     for (int column = 0; column < m_messages->columnCount(); ++column) {
         if (isColumnHidden(column))
             continue;
-        lacking += preferredWidth(column);
-        narrowed += m_messages->kindOf(column) == Column::MetaData ? 1 : 0;
+        widths[column] = preferredWidth(column)
+            + (header()->visualIndex(column) == 0 ? indentation() : 0);
+        lacking += widths[column];
     }
-    for (int column = 0; column < m_messages->columnCount(); ++column) {
-        int width = preferredWidth(column);
-        if (m_messages->kindOf(column) == Column::MetaData && lacking > 0 && narrowed > 0)
-            width = std::max(width - lacking / narrowed, scaled(76, this));
-        else if (m_messages->kindOf(column) == Column::Note && isStretched(column))
-            width = scaled(100, this);
+    const std::pair<Column, int> narrowest[] = {{Column::MetaData, 76}, {Column::Destinations, 100},
+                                                {Column::Note, 200},    {Column::MetaData, 24},
+                                                {Column::Note, 100},    {Column::Channel, 80}};
+    for (const auto &[kind, least] : narrowest) {
+        const auto isOfKind = [this, wanted = kind](const auto &entry) {
+            return m_messages->kindOf(entry.first) == wanted;
+        };
+        auto remaining = int(std::ranges::count_if(widths, isOfKind));
+        for (auto &entry : widths) {
+            if (!isOfKind(entry) || lacking <= 0)
+                continue;
+            const int given = std::min(lacking / remaining--,
+                                       std::max(0, entry.second - scaled(least, this)));
+            entry.second -= given;
+            lacking -= given;
+        }
+    }
+    for (const auto &[column, width] : widths)
         header()->resizeSection(column, width);
-    }
 }
 
 MessageId MessageTableView::currentMessage() const
@@ -416,6 +495,8 @@ const ConnectorSummary *MessageTableView::chipAt(const QPoint &position) const
     if (kind != Column::Destinations)
         return nullptr;
     const Chips chips = destinationChips(*message);
+    if (chainChipsWidth(chips.chains, font()) > rect.width())
+        return nullptr; // The cell shows counts.
     const auto [chain, place] = chainChipAt(position, rect, chips.chains, font());
     return chain < 0 ? nullptr : chips.connectors[size_t(chain)][size_t(place)];
 }

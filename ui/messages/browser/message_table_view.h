@@ -49,13 +49,17 @@ public:
                                        const ConnectorSummary *connector) const;
     /// Adds an entry to `menu` that shows or hides each column.
     void addColumnActions(QMenu *menu);
+    /// Gives the columns their usual order and widths, and hides those that are rarely needed.
+    void resetColumns();
     /// Restores the columns that saveColumns() saved in QSettings under `key`. Until the user
     /// resizes one, their widths follow that of the table, so that the note stays in view.
     void restoreColumns(const QString &key);
     void saveColumns(const QString &key) const;
     /// Returns the height that shows the header and `rows` rows.
     int heightForRows(int rows) const;
-    QSize minimumSizeHint() const override { return {0, heightForRows(2)}; }
+    /// Returns the number of rows, including those of expanded messages, but at most `limit`.
+    int rowsUpTo(int limit) const;
+    QSize minimumSizeHint() const override { return {0, heightForRows(1)}; }
     int firstVisibleRow() const;
     /// Returns the last row that is visible or selected.
     int lastWantedRow() const;

@@ -9,6 +9,8 @@
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/search_scope_button.h"
+#include "ui/messages/viewer/changes_page.h"
+#include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/message_panes.h"
 #include "ui/theme/icons.h"
 
@@ -125,6 +127,7 @@ void MessagesPage::connectEditors(ChannelService &channelService,
             [=](const QString &id, MetaDataId connector, const SourceLocation &location) {
                 open(targetOf(id, connector, location));
             });
+    connect(m_browser->panes()->details()->changes(), &ChangesPage::editorRequested, this, open);
     QAction *preview = m_browser->messageActions()->action(MessageActions::Command::Preview);
     connect(preview, &QAction::triggered, this, [=, this] {
         const ChannelId id = m_browser->channelId();

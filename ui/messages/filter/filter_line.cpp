@@ -4,7 +4,6 @@
 #include "engine/base/literals.h"
 #include "engine/search/filter_words.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/small_rows.h"
 
@@ -93,7 +92,6 @@ void FilterLine::read()
     const QString before = std::exchange(m_problem, filter.problem());
     setProperty("invalid", !m_problem.isEmpty());
     setAccessibleDescription(m_problem);
-    setTextMargins(0, 0, m_words.empty() ? 0 : scaled(20, this), 0);
     style()->polish(this);
     update();
     highlight();
@@ -127,20 +125,6 @@ void FilterLine::highlight()
     }
     QInputMethodEvent event(QString(), attributes);
     QCoreApplication::sendEvent(this, &event);
-}
-
-void FilterLine::paintEvent(QPaintEvent *event)
-{
-    FilterEdit::paintEvent(event);
-    if (m_words.empty())
-        return;
-    const bool isValid = m_problem.isEmpty();
-    const QColor ink = Tokens::of(palette())[isValid ? Token::Good : Token::Error];
-    const int side = scaled(14, this);
-    const int right = width() - scaled(34, this); // Leave space for the clear button.
-    QPainter painter(this);
-    paintIcon(&painter, QRect(right - side, (height() - side) / 2, side, side),
-              isValid ? u"check"_s : u"error"_s, ink);
 }
 
 void FilterLine::complete(Ask ask)

@@ -5,8 +5,8 @@
 #include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/filter/filter_line.h"
-#include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
+#include "ui/widgets/menu_button.h"
 
 #include <QCoreApplication>
 #include <QDateTimeEdit>
@@ -14,7 +14,6 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QMenu>
-#include <QToolButton>
 
 namespace millrace::ui {
 
@@ -61,18 +60,29 @@ void addChoice(QMenu *menu, FilterLine *line, const QStringList &keys, const QSt
     });
 }
 
-QToolButton *createPicker(const QString &name, const QString &text, const QString &iconName)
+QPushButton *createPicker(const QString &name, const QString &title)
 {
-    auto *button = new QToolButton;
+    auto *button = new MenuButton;
     button->setObjectName(name);
-    button->setText(text);
-    button->setAccessibleName(text);
-    button->setIcon(icon(iconName));
-    button->setToolTip(text);
-    button->setPopupMode(QToolButton::InstantPopup);
+    button->setAccessibleName(title);
     button->setFocusPolicy(Qt::TabFocus);
-    button->setMenu(new QMenu(button));
+    button->setMenu(new QMenu(title, button));
     return button;
+}
+
+// Keeps the text of a picker at the choice that the filter has, or else at the menu's title.
+void nameTheChoice(QPushButton *button, FilterLine *line, const QStringList &keys)
+{
+    const auto update = [=] {
+        const QString terms = termsOfLine(line->text(), keys, KeyedTerms::Only);
+        const QList<QAction *> choices = button->menu()->findChildren<QAction *>();
+        const auto chosen = std::ranges::find_if(choices, [&terms](const QAction *choice) {
+            return choice->isCheckable() && choice->data().toString() == terms;
+        });
+        button->setText(chosen == choices.end() ? button->menu()->title() : (*chosen)->text());
+    };
+    QObject::connect(line, &QLineEdit::textChanged, button, update);
+    update();
 }
 
 void askForDates(FilterLine *line)
@@ -107,9 +117,9 @@ void askForDates(FilterLine *line)
 
 } // namespace
 
-QToolButton *createTimePicker(FilterLine *line)
+QPushButton *createTimePicker(FilterLine *line)
 {
-    QToolButton *button = createPicker(u"timePicker"_s, FilterPickerTr::tr("Time"), u"clock"_s);
+    QPushButton *button = createPicker(u"timePicker"_s, FilterPickerTr::tr("Time"));
     const std::pair<QString, QString> choices[] = {
         {FilterPickerTr::tr("Any time"), {}},
         {FilterPickerTr::tr("Last hour"), u"after:1h"_s},
@@ -122,13 +132,13 @@ QToolButton *createTimePicker(FilterLine *line)
     button->menu()->addSeparator();
     button->menu()->addAction(FilterPickerTr::tr("Choose dates…"), line,
                               [line] { askForDates(line); });
+    nameTheChoice(button, line, timeKeys);
     return button;
 }
 
-QToolButton *createOutcomePicker(FilterLine *line)
+QPushButton *createOutcomePicker(FilterLine *line)
 {
-    QToolButton *button = createPicker(u"outcomePicker"_s, FilterPickerTr::tr("Outcome"),
-                                       u"filter"_s);
+    QPushButton *button = createPicker(u"outcomePicker"_s, FilterPickerTr::tr("Outcome"));
     QMenu *menu = button->menu();
     addChoice(menu, line, outcomeKeys, FilterPickerTr::tr("Any outcome"), {});
     for (const MessageOutcome outcome : allMessageOutcomes) {
@@ -142,6 +152,7 @@ QToolButton *createOutcomePicker(FilterLine *line)
         addChoice(statuses, line, outcomeKeys, messageStatusLabel(status),
                   messageFilterLine({status}, std::nullopt, QString()));
     }
+    nameTheChoice(button, line, outcomeKeys);
     return button;
 }
 

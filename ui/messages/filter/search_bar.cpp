@@ -18,31 +18,24 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QShortcut>
-#include <QToolButton>
 
 namespace millrace::ui {
 
 SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
-    : QWidget(parent), m_channel(channel), m_line(new FilterLine), m_saved(new QToolButton),
-      m_savedMenu(new QMenu(this)), m_live(new QToolButton), m_progress(new QProgressBar),
-      m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
+    : QWidget(parent), m_channel(channel), m_line(new FilterLine),
+      m_savedMenu(new QMenu(tr("Saved searches"), this)),
+      m_live(new QAction(tr("Show new messages as they arrive"), this)),
+      m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
       m_problem(new ColorLabel(Token::Error)), m_saveRow(buildSaveRow())
 {
-    m_saved->setObjectName(u"savedSearches"_s);
-    m_saved->setIcon(icon(u"star"_s));
-    m_saved->setToolTip(channel.isEmpty() ? tr("Saved searches")
-                                          : tr("Saved searches for this channel"));
-    m_saved->setAccessibleName(tr("Saved searches"));
-    m_saved->setMenu(m_savedMenu);
-    m_saved->setPopupMode(QToolButton::InstantPopup);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_savedMenu->setIcon(icon(u"star"_s));
     m_savedMenu->setObjectName(u"savedMenu"_s);
     m_savedMenu->setToolTipsVisible(true);
-    m_live->setObjectName(u"liveButton"_s);
-    m_live->setText(tr("Live"));
-    m_live->setIcon(icon(u"refresh"_s));
+    m_live->setObjectName(u"messages.live"_s);
     m_live->setCheckable(true);
     m_live->setChecked(true);
-    m_live->setToolTip(tr("Show new messages as they arrive"));
     m_progress->setObjectName(u"searchProgress"_s);
     m_progress->setAccessibleName(tr("Search progress"));
     m_progress->setTextVisible(false);
@@ -54,19 +47,23 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_problem->setWordWrap(true);
 
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(8, this), scaled(3, this), scaled(4, this), scaled(3, this));
+    layout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(4, this), scaled(4, this));
     layout->setSpacing(scaled(4, this));
     auto *row = m_row = new QHBoxLayout;
-    row->setSpacing(scaled(4, this));
+    row->setSpacing(scaled(6, this));
     row->addWidget(m_line, 1);
     m_pickers = {createTimePicker(m_line), createOutcomePicker(m_line)};
-    for (QToolButton *picker : m_pickers)
+    for (QPushButton *picker : m_pickers)
         row->addWidget(picker);
-    row->addWidget(m_saved);
-    row->addWidget(m_live);
-    row->addWidget(m_progress);
-    row->addWidget(m_text);
-    row->addWidget(m_cancel);
+    auto *status = new QHBoxLayout(m_line);
+    status->setContentsMargins(0, 0, scaled(30, this), 0); // For the button that clears the text.
+    status->setSpacing(scaled(6, this));
+    status->setSizeConstraint(QLayout::SetNoConstraint);
+    status->addStretch();
+    status->addWidget(m_progress);
+    status->addWidget(m_text);
+    status->addWidget(m_cancel);
+    m_line->setMinimumSize(scaled(160, this), m_line->sizeHint().height());
     layout->addLayout(row);
     layout->addWidget(m_problem);
     layout->addWidget(m_saveRow);
@@ -76,24 +73,50 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
 
     // A saved search is usually named after its filter.
     const auto followMask = [this] {
-        m_saved->setDisabled(isMaskOn());
+        m_savedMenu->menuAction()->setDisabled(isMaskOn());
         m_saveRow->hide();
     };
     followMask();
     onMaskChanged(this, followMask);
     connect(m_savedMenu, &QMenu::aboutToShow, this, &SearchBar::fillSaved);
     connect(m_cancel, &QAbstractButton::clicked, this, &SearchBar::cancelled);
-    connect(m_live, &QToolButton::toggled, this, &SearchBar::liveChanged);
+    connect(m_live, &QAction::toggled, this, &SearchBar::liveChanged);
     connect(m_line, &FilterLine::problemChanged, this, &SearchBar::showProblem);
 }
 
-// The filter needs the room more than the labels do.
+// The filter needs the room more than the pickers do.
 void SearchBar::resizeEvent(QResizeEvent *)
 {
-    for (QToolButton *picker : m_pickers) {
-        picker->setToolButtonStyle(width() >= scaled(1000, this) ? Qt::ToolButtonTextBesideIcon
-                                                                 : Qt::ToolButtonIconOnly);
+    for (QPushButton *picker : m_pickers) {
+        picker->setVisible(width() >= scaled(1000, this));
+        picker->menu()->menuAction()->setVisible(picker->isHidden());
     }
+}
+
+QSize SearchBar::minimumSizeHint() const
+{
+    QSize size = QWidget::minimumSizeHint();
+    for (const QPushButton *picker : m_pickers)
+        size.rwidth() -= picker->isHidden() ? 0 : picker->sizeHint().width() + m_row->spacing();
+    return size;
+}
+
+void SearchBar::addToMenu(QMenu *menu) const
+{
+    for (const QPushButton *picker : m_pickers)
+        menu->addMenu(picker->menu());
+    menu->addMenu(m_savedMenu);
+    menu->addAction(m_live);
+}
+
+void SearchBar::makeRoomForStatus()
+{
+    int room = 0;
+    for (const QWidget *part : std::initializer_list<QWidget *>{m_progress, m_text, m_cancel}) {
+        if (!part->isHidden())
+            room += std::min(part->sizeHint().width(), part->maximumWidth()) + scaled(6, this);
+    }
+    m_line->setTextMargins(0, 0, room, 0);
 }
 
 void SearchBar::prependWidget(QWidget *widget)
@@ -197,6 +220,7 @@ void SearchBar::showProgress(const QString &text, int percent)
     m_progress->setValue(std::max(0, percent));
     m_progress->setVisible(percent >= 0);
     m_cancel->show();
+    makeRoomForStatus();
 }
 
 void SearchBar::showResult(const QString &text)
@@ -205,6 +229,7 @@ void SearchBar::showResult(const QString &text)
     m_cancel->hide();
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
+    makeRoomForStatus();
 }
 
 void SearchBar::showProblem(const QString &problem)

@@ -10,15 +10,16 @@ class QLabel;
 class QLineEdit;
 class QMenu;
 class QProgressBar;
-class QToolButton;
+class QPushButton;
 
 namespace millrace::ui {
 
 class FilterLine;
 class LinkButton;
 
-/// The top of the Message Browser: the filter input, saved searches, the Live toggle and search
-/// progress. It runs no queries. Filter syntax errors appear below the input. UI thread only.
+/// The top of the Message Browser: one row with the filter input, which has the count or progress
+/// inside, and its pickers. It runs no queries. Filter syntax errors appear below the input. UI
+/// thread only.
 class SearchBar : public QWidget
 {
     Q_OBJECT
@@ -30,6 +31,11 @@ public:
     /// These add a widget at either end of the filter's row, and take ownership of it.
     void prependWidget(QWidget *widget);
     void appendWidget(QWidget *widget);
+    /// Adds what has no place in the row to `menu`: Live, the saved searches, and the pickers while
+    /// the row is too narrow for them.
+    void addToMenu(QMenu *menu) const;
+    QAction *liveAction() const { return m_live; }
+    QSize minimumSizeHint() const override;
     /// Shows progress and a cancel link. `percent` is -1 if unknown.
     void showProgress(const QString &text, int percent);
     /// Replaces the progress display with `text`, which may be empty.
@@ -46,17 +52,17 @@ protected:
 
 private:
     QWidget *buildSaveRow();
+    void makeRoomForStatus();
     void fillSaved();
     void saveNamed();
     void showProblem(const QString &problem);
 
     const ChannelId m_channel;
     QHBoxLayout *m_row = nullptr;
-    QList<QToolButton *> m_pickers;
+    QList<QPushButton *> m_pickers;
     FilterLine *m_line;
-    QToolButton *m_saved;
     QMenu *m_savedMenu;
-    QToolButton *m_live;
+    QAction *m_live;
     QProgressBar *m_progress;
     QLabel *m_text;
     LinkButton *m_cancel;

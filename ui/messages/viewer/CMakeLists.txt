@@ -13,6 +13,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
     SOURCES
         attachments_page.cpp
         base64_fold.cpp
+        changes_page.cpp
         code_spans.cpp
         content_editor.cpp
         content_header.cpp
@@ -26,10 +27,12 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         field_map.cpp
         hex_view.cpp
         maps_page.cpp
+        message_changes.cpp
         message_details.cpp
         message_panes.cpp
         message_path.cpp
         name_value_tree.cpp
+        named_fields.cpp
         pane_find_bar.cpp
         pane_grid.cpp
         pane_panels.cpp
@@ -45,4 +48,6 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         stack_frames.cpp
         stage_content.cpp
         tree_page.cpp
+        value_wrap.cpp
+        x12_names.cpp
 )

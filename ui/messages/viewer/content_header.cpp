@@ -4,136 +4,42 @@
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/pane_panels.h"
+#include "ui/messages/viewer/pane_tools.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/segmented_switch.h"
 
-#include <QHBoxLayout>
+#include <QActionGroup>
 #include <QLabel>
 #include <QMenu>
-#include <QPainter>
-#include <QStyleOptionToolButton>
-#include <QStylePainter>
 #include <QToolButton>
 
 namespace millrace::ui {
 
-namespace {
-
-// The pane's number.
-class Badge : public QLabel
-{
-public:
-    explicit Badge(QWidget *parent) : QLabel(parent)
-    {
-        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    }
-    QSize sizeHint() const override
-    {
-        const int side = scaled(16, this);
-        return {side, side};
-    }
-
-protected:
-    void paintEvent(QPaintEvent *) override
-    {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(Qt::NoPen);
-        const Tokens &tokens = Tokens::of(palette());
-        painter.setBrush(tokens[Token::Accent]);
-        painter.drawRoundedRect(rect(), 3, 3);
-        painter.setPen(tokens[Token::OnAccent]);
-        painter.setFont(semibold(counterFont(font())));
-        painter.drawText(rect(), Qt::AlignCenter, text());
-    }
-};
-
-// The stage's name with a menu arrow. It is elided in a narrow pane.
-class TitleButton : public QToolButton
-{
-public:
-    using QToolButton::QToolButton;
-    QSize sizeHint() const override
-    {
-        return {fontMetrics().horizontalAdvance(text()) + scaled(28, this),
-                QToolButton::sizeHint().height()};
-    }
-    QSize minimumSizeHint() const override
-    {
-        return {scaled(56, this), QToolButton::minimumSizeHint().height()};
-    }
-
-protected:
-    void paintEvent(QPaintEvent *) override
-    {
-        QStylePainter painter(this);
-        QStyleOptionToolButton option;
-        initStyleOption(&option);
-        option.features &= ~QStyleOptionToolButton::HasMenu; // The arrow is drawn after the text.
-        QString text = std::exchange(option.text, QString());
-        const int available = width() - scaled(24, this);
-        if (fontMetrics().horizontalAdvance(text) > available) // Drop the connector's name first.
-            text = fontMetrics().elidedText(text.section(u" · "_s, -1), Qt::ElideRight, available);
-        painter.drawComplexControl(QStyle::CC_ToolButton, option);
-        const Tokens &tokens = Tokens::of(palette());
-        painter.setPen(tokens[Token::Text]);
-        const int left = scaled(4, this);
-        painter.drawText(rect().adjusted(left, 0, 0, 0),
-                         Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
-        const int side = scaled(16, this);
-        const int arrow = std::min(left + fontMetrics().horizontalAdvance(text) + scaled(4, this),
-                                   width() - side);
-        paintIcon(&painter, QRect(arrow, (height() - side) / 2, side, side), u"chevron-down"_s,
-                  tokens[Token::Text2]);
-    }
-};
-
-} // namespace
-
 ContentHeader::ContentHeader(QWidget *parent)
-    : QWidget(parent), m_badge(new Badge(this)), m_title(new TitleButton(this)),
-      m_status(new ChipLabel(this)), m_type(new ElidedLabel(this)),
-      m_views(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
-      m_maximize(new QToolButton(this))
+    : PaneHeader({}, parent), m_owner(new ElidedLabel(this)), m_status(new ChipLabel(this)),
+      m_views(new QActionGroup(this)), m_menu(createMoreButton(u"paneMenu"_s, {}))
 {
-    setFixedHeight(scaled(26, this));
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(scaled(4, this), 2, scaled(4, this), 1);
-    layout->setSpacing(scaled(4, this));
-    m_title->setPopupMode(QToolButton::InstantPopup);
-    m_title->setToolButtonStyle(Qt::ToolButtonTextOnly);
-    m_title->setFont(semibold(font()));
-    m_title->setFixedHeight(scaled(22, this));
-    m_title->setObjectName(u"stageTitle"_s);
-    m_title->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    auto *menu = new QMenu(m_title);
-    m_title->setMenu(menu);
-    connect(menu, &QMenu::aboutToShow, this, &ContentHeader::fillMenu);
-    m_type->setForegroundRole(QPalette::PlaceholderText);
+    setFixedHeight(scaled(24, this));
+    title()->setObjectName(u"stageTitle"_s);
+    title()->show();
+    m_owner->setObjectName(u"stageOwner"_s);
+    m_owner->setForegroundRole(QPalette::PlaceholderText);
+    m_owner->setContentsMargins(scaled(8, this), 0, scaled(4, this), 0);
+    m_owner->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred); // Before the description.
+    addButton(m_owner);
+    addButton(m_status);
+    m_status->setFixedSize(m_status->sizeHint());
+    m_status->hide();
+    m_type = addText();
     m_type->setObjectName(u"contentType"_s);
     m_type->setFont(secondaryFont(font()));
-    for (const auto &[iconName, name] :
-         {std::pair(u"lines"_s, tr("Text")),
-          {u"tree"_s, tr("Tree")},
-          {u"hex"_s, tr("Hex")},
-          {u"columns"_s, tr("Table: observations, HTTP headers, FHIR check or DICOM")}})
-        m_views->segment(m_views->addSegment({}, iconName, name))
-            ->setFixedSize(scaled(21, this), scaled(19, this));
-    m_maximize->setObjectName(u"maximizePane"_s);
-    m_maximize->setFixedSize(scaled(22, this), scaled(22, this));
-    m_maximize->setFocusPolicy(Qt::NoFocus); // The command has a shortcut.
-    connect(m_maximize, &QToolButton::clicked, this, &ContentHeader::maximizeRequested);
-    m_maximize->hide();
-    m_status->hide();
-    layout->addWidget(m_badge);
-    layout->addWidget(m_title);
-    layout->addWidget(m_status);
-    layout->addWidget(m_type, 1);
-    layout->addWidget(m_views);
-    layout->addWidget(m_maximize);
+    addButton(m_menu);
+    m_menu->setFixedSize(scaled(22, this), scaled(22, this));
+    connect(m_menu->menu(), &QMenu::aboutToShow, this, &ContentHeader::fillMenu);
+    for (const QString &name : {tr("Text"), tr("Tree"), tr("Hex"),
+                                tr("Table: observations, HTTP headers, FHIR check or DICOM")})
+        m_views->addAction(name)->setCheckable(true);
 }
 
 void ContentHeader::setChannel(const ChannelConfig &channel)
@@ -145,15 +51,12 @@ void ContentHeader::setChannel(const ChannelConfig &channel)
 void ContentHeader::setTitle(const QString &title)
 {
     m_ownTitle = title;
-    showOptionalParts();
     showTitle();
 }
 
 void ContentHeader::setNumber(int number)
 {
     m_number = number;
-    m_badge->setText(QString::number(number));
-    m_badge->setToolTip(tr("Pane %1 (Ctrl+%1)").arg(number));
     showTitle();
 }
 
@@ -165,21 +68,20 @@ void ContentHeader::setStage(StageKey stage)
 
 void ContentHeader::showTitle()
 {
-    // In a narrow place, the path above names the connector, and the description needs the room.
-    const bool isShort = m_keepsToPlace && width() < scaled(420, this);
-    const QString number = m_stage.connector == sourceMetaDataId ? QString()
-                                                                 : u"D%1 "_s.arg(m_stage.connector);
-    m_title->setText(isShort ? number + contentLabel(m_stage.type) : title());
-    if (!m_ownTitle.isEmpty()) {
-        m_title->setToolTip({});
-        m_title->setAccessibleName(m_ownTitle);
-        return;
-    }
-    m_title->setToolTip(tr("%1: choose other content").arg(title()));
-    m_title->setAccessibleName(tr("Content of pane %1: %2").arg(m_number).arg(title()));
+    const bool isStage = m_ownTitle.isEmpty();
+    const ConnectorConfig *config = m_channel ? m_channel->connector(m_stage.connector) : nullptr;
+    title()->setText(isStage ? u"%1 %2"_s.arg(m_number).arg(contentLabel(m_stage.type))
+                             : m_ownTitle);
+    title()->setToolTip(isStage ? tr("Pane %1 (Ctrl+%1)").arg(m_number) : QString());
+    m_owner->setText(m_stage == StageKey()
+                         ? tr("as received")
+                         : connectorLabel(m_stage.connector, config ? config->name : QString()));
+    m_owner->setVisible(isStage);
+    m_menu->setToolTip(tr("%1: views and other content").arg(fullTitle()));
+    m_menu->setAccessibleName(m_menu->toolTip());
 }
 
-QString ContentHeader::title() const
+QString ContentHeader::fullTitle() const
 {
     return m_channel ? stageTitle(*m_channel, m_stage) : m_ownTitle;
 }
@@ -220,29 +122,6 @@ void ContentHeader::showDescription()
     m_type->setToolTip(parts.join(u" · "_s));
 }
 
-void ContentHeader::setMaximized(bool isMaximized)
-{
-    m_maximize->setIcon(icon(isMaximized ? u"restore"_s : u"maximize"_s, Token::Text2));
-    m_maximize->setToolTip(isMaximized ? tr("Show all panes") : tr("Maximize pane"));
-    m_maximize->setAccessibleName(m_maximize->toolTip());
-    m_canMaximize = true;
-    showOptionalParts();
-}
-
-// The keyboard and a double click do without these.
-void ContentHeader::showOptionalParts()
-{
-    const bool isWide = width() >= scaled(260, this);
-    m_badge->setVisible(isWide && m_ownTitle.isEmpty());
-    m_maximize->setVisible(isWide && m_canMaximize);
-}
-
-void ContentHeader::resizeEvent(QResizeEvent *)
-{
-    showTitle();
-    showOptionalParts();
-}
-
 void ContentHeader::mouseDoubleClickEvent(QMouseEvent *)
 {
     Q_EMIT maximizeRequested();
@@ -250,14 +129,24 @@ void ContentHeader::mouseDoubleClickEvent(QMouseEvent *)
 
 void ContentHeader::fillMenu()
 {
-    QMenu *menu = m_title->menu();
+    QMenu *menu = m_menu->menu();
     menu->clear();
-    const auto addSave = [this, menu] {
-        menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)
-            ->setEnabled(m_isSavable);
-    };
-    if (!m_channel)
-        return addSave();
+    menu->addActions(m_views->actions());
+    if (m_channel)
+        addStages();
+    menu->addSeparator();
+    menu->addActions(actions());
+    menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)
+        ->setEnabled(m_isSavable);
+    if (m_isMaximized) {
+        menu->addAction(*m_isMaximized ? tr("Show all panes") : tr("Maximize pane"), this,
+                        &ContentHeader::maximizeRequested);
+    }
+}
+
+void ContentHeader::addStages()
+{
+    QMenu *menu = m_menu->menu();
     std::vector<MetaDataId> connectors{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel->destinations)
         connectors.push_back(destination.metaDataId);
@@ -276,9 +165,6 @@ void ContentHeader::fillMenu()
             action->setChecked(key == m_stage);
         }
     }
-    menu->addSeparator();
-    menu->addActions(actions());
-    addSave();
 }
 
 } // namespace millrace::ui

@@ -4,53 +4,54 @@
 #include "engine/model/channel_config.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/theme/tokens.h"
-
-#include <QWidget>
+#include "ui/widgets/pane_header.h"
 
 #include <optional>
 
-class QLabel;
+class QActionGroup;
 class QToolButton;
 
 namespace millrace::ui {
 
 class ChipLabel;
-class SegmentedSwitch;
 
-/// The title bar of a ContentPane: pane number, stage menu, a description of the content and the
-/// view switch. Its QWidget::actions() appear in the stage menu.
+/// The title bar of a ContentPane: the pane's number and stage, the connector that this belongs to,
+/// a description of the content, and a menu with the views, other stages and its
+/// QWidget::actions().
 ///
 /// It only displays values and emits the user's choices, so nothing can fail. UI thread only.
-class ContentHeader : public QWidget
+class ContentHeader : public PaneHeader
 {
     Q_OBJECT
 
 public:
     explicit ContentHeader(QWidget *parent = nullptr);
 
-    /// Sets the channel whose connectors the stage menu lists.
+    /// Sets the channel whose connectors the menu lists.
     void setChannel(const ChannelConfig &channel);
     /// Names content that belongs to no channel. The header then has no number and no stages.
     void setTitle(const QString &title);
     void setNumber(int number);
     void setStage(StageKey stage);
     /// Returns the stage's title, such as "D2 Lab · Sent".
-    QString title() const;
+    QString fullTitle() const;
+
     /// Sets the data type label.
     void setType(const QString &text, const QString &toolTip = {});
     /// Shows the result of a check before the detail. Text2 is the usual color.
     void setVerdict(const QString &text, Token color);
     /// Shows an address or a status message instead of the data type, after the chip of `status`.
     void setDetail(const QString &text, std::optional<MessageStatus> status = {});
-    /// Shows a button that emits maximizeRequested(), with the icon for the current state.
-    void setMaximized(bool isMaximized);
+    /// Adds a menu entry that emits maximizeRequested(), with the text for the current state.
+    void setMaximized(bool isMaximized) { m_isMaximized = isMaximized; }
     /// Limits the menu to the stages that belong into the pane with this number; see paneOf().
     void keepToPlace() { m_keepsToPlace = true; }
     /// Sets whether the menu lets the user save the content.
     void setSavable(bool isSavable) { m_isSavable = isSavable; }
-    QToolButton *titleButton() const { return m_title; }
-    /// Returns the view switch. Its segments are in the order of ContentPane::View.
-    SegmentedSwitch *views() const { return m_views; }
+
+    QToolButton *menuButton() const { return m_menu; }
+    /// Returns the menu entries of the views, in the order of ContentPane::View.
+    QActionGroup *views() const { return m_views; }
 
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
@@ -59,13 +60,12 @@ Q_SIGNALS:
 
 protected:
     void mouseDoubleClickEvent(QMouseEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void showDescription();
     void showTitle();
-    void showOptionalParts();
     void fillMenu();
+    void addStages();
 
     std::optional<ChannelConfig> m_channel;
     QString m_ownTitle;
@@ -73,17 +73,16 @@ private:
     int m_number = 1;
     bool m_keepsToPlace = false;
     bool m_isSavable = false;
-    bool m_canMaximize = false;
+    std::optional<bool> m_isMaximized;
     QString m_typeText;
     QString m_typeToolTip;
     QString m_detail;
     QString m_verdict;
-    QLabel *m_badge;
-    QToolButton *m_title;
+    QLabel *m_owner;
     ChipLabel *m_status;
-    QLabel *m_type;
-    SegmentedSwitch *m_views;
-    QToolButton *m_maximize;
+    QLabel *m_type = nullptr;
+    QActionGroup *m_views;
+    QToolButton *m_menu;
 };
 
 } // namespace millrace::ui

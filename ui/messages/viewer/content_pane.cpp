@@ -14,13 +14,13 @@
 #include "ui/messages/viewer/save_content.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/color_label.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
+#include <QActionGroup>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
@@ -39,13 +39,20 @@ namespace {
 
 constexpr qsizetype initialDisplayBytes = 1 << 20;
 
-DisplayText shownText(const FoldedContent &content, TextKind kind, Indent indent,
+DisplayText shownText(const FoldedContent &content, const TextFormat &format, Indent indent,
                       const PatientMask *mask)
 {
-    DisplayText text = displayText(content, kind, indent);
+    DisplayText text = displayText(content, format, indent);
     if (mask)
-        mask->hide(text, kind);
+        mask->hide(text, format.kind);
     return text;
+}
+
+void colorAsError(QLabel *label)
+{
+    QPalette ink; // Only this role is set: all others follow the application.
+    ink.setColor(QPalette::WindowText, Tokens::of(label->parentWidget()->palette())[Token::Error]);
+    label->setPalette(ink);
 }
 
 } // namespace
@@ -54,7 +61,7 @@ ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new Content
 {
     setFrameShape(NoFrame);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 1, 0); // For the line that paintEvent() draws.
+    layout->setContentsMargins(0, 1, 1, 0); // For the lines that paintEvent() draws.
     layout->setSpacing(0);
     buildNotice();
     buildBody();
@@ -111,11 +118,11 @@ void ContentPane::buildBody()
         action->setCheckable(true);
         m_header->addAction(action);
     }
-    m_responseError = new ColorLabel(Token::Error, this);
-    m_responseError->setTextFormat(Qt::PlainText);
-    m_responseError->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_responseError->setContentsMargins(scaled(12, this), scaled(2, this), 0, scaled(2, this));
+    m_responseError = new ElidedLabel(this);
+    m_responseError->setForegroundRole(QPalette::WindowText);
+    m_responseError->setContentsMargins(scaled(4, this), 0, scaled(4, this), 0);
     m_responseError->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    colorAsError(m_responseError);
     m_bar = new MessageBar(this);
     m_bar->setRole(MessageBar::Role::Content);
     m_pages = new QStackedWidget(this);
@@ -138,12 +145,14 @@ void ContentPane::buildBody()
     connect(m_storageLink, &QAbstractButton::clicked, this, &ContentPane::storageRequested);
     connect(m_header, &ContentHeader::stageChosen, this, &ContentPane::stageChosen);
     connect(m_header, &ContentHeader::saveRequested, this, [this] { saveAs(); });
-    connect(m_header->views(), &SegmentedSwitch::currentChanged, this,
-            [this](int index) { setView(View(index)); });
+    connect(m_header->views(), &QActionGroup::triggered, this, [this](QAction *chosen) {
+        setView(View(m_header->views()->actions().indexOf(chosen)));
+    });
     connect(m_header, &ContentHeader::maximizeRequested, this, &ContentPane::maximizeRequested);
     connect(m_showsSettings, &QAction::toggled, m_settings, &QWidget::setVisible);
-    connect(m_showsXml, &QAction::toggled, this,
-            [this](bool isXml) { showBytes(isXml ? m_sentXml : m_payload, {}); });
+    connect(m_showsXml, &QAction::toggled, this, [this](bool isXml) {
+        isXml ? showBytes(m_sentXml, {}) : showBytes(m_payload.data, m_payload.dataType);
+    });
     connect(m_text, &ContentText::caretMoved, this, &ContentPane::caretMoved);
     connect(m_text, &ContentText::foldChosen, this, &ContentPane::offerFold);
     connect(m_tree, &QTreeView::clicked, this, [this](const QModelIndex &index) {
@@ -189,6 +198,8 @@ void ContentPane::setPlace(int number)
 void ContentPane::setMaximized(Maximized maximized)
 {
     m_header->setMaximized(maximized == Maximized::Yes);
+    m_text->setLineNumbers(maximized == Maximized::Yes ? ContentText::LineNumbers::Shown
+                                                       : ContentText::LineNumbers::Hidden);
 }
 
 void ContentPane::setStage(StageKey stage)
@@ -196,13 +207,13 @@ void ContentPane::setStage(StageKey stage)
     m_stage = stage;
     m_header->setStage(stage);
     for (QWidget *named : std::initializer_list<QWidget *>{m_text, m_tree, m_hex, this})
-        named->setAccessibleName(m_header->title());
+        named->setAccessibleName(m_header->fullTitle());
 }
 
 void ContentPane::setPage(QWidget *page)
 {
     m_pages->setCurrentWidget(page);
-    m_header->views()->setVisible(page != m_noticePage || canShow(View::Table));
+    m_header->views()->setEnabled(page != m_noticePage || canShow(View::Table));
     m_header->setSavable(!m_bytes.isEmpty());
 }
 
@@ -314,11 +325,17 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
         showResponse(*stage.response);
     const QByteArray &data = stage.content->data;
     m_sentXml = sent ? data : QByteArray();
-    m_payload = sent ? sent->payload : QByteArray();
+    m_payload = sent ? sentMessage(sent->payload + sent->sqlValues, stage.earlier) : Content();
     const bool hasPayload = sent && !sent->payloadName.isEmpty();
+    QString sameness;
+    if (stage.earlier && stage.earlier->data == (hasPayload ? m_payload.data : data))
+        sameness = m_stage.type == ContentType::Sent ? tr("same as Encoded") : tr("same as Raw");
     if (sent)
-        showSent(std::move(*sent));
-    showBytes(hasPayload && !m_showsXml->isChecked() ? m_payload : data, stage.content->dataType);
+        showSent(std::move(*sent), sameness.isEmpty() ? QStringList() : QStringList{sameness});
+    else if (!sameness.isEmpty())
+        m_header->setDetail(sameness);
+    const Content shown = hasPayload && !m_showsXml->isChecked() ? m_payload : *stage.content;
+    showBytes(shown.data, shown.dataType);
 }
 
 void ContentPane::showResponse(const Response &response)
@@ -334,13 +351,12 @@ void ContentPane::showResponse(const Response &response)
 }
 
 // A subject, file name or query can also identify the patient.
-void ContentPane::showSent(SentProperties sent)
+void ContentPane::showSent(SentProperties sent, QStringList details)
 {
-    QStringList addresses;
     for (const SentProperty &address : sent.addresses)
-        addresses += address.name + u": "_s
+        details += address.name + u": "_s
             + hidden(m_channelNames.value(address.value, address.value));
-    m_header->setDetail(addresses.join(u", "_s));
+    m_header->setDetail(details.join(u", "_s));
     for (SentProperty &property : sent.all)
         property.value = hidden(property.value);
     m_settings->setProperties(sent.all);
@@ -362,12 +378,9 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
                  && authoring::textKindOf(bytes, {}) != TextKind::Xml)
         || authoring::hasDicomPreamble(bytes);
     m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
-    m_format = m_isText ? authoring::textKindOf(bytes, dataType) : TextKind::Plain;
-    // The channel's data type may have changed since the message was stored.
-    const bool hasSettings = m_messageType && m_messageType->name == dataType;
-    m_format.dataType = hasSettings ? *m_messageType : DataTypeConfig{dataType, {}};
-    if (m_stage.type == ContentType::Encoded || m_stage.type == ContentType::ProcessedResponse)
-        m_format.direction = ContentDirection::Outbound;
+    m_format = formatOf({m_isText ? bytes : QByteArray(), dataType}, m_messageType, m_stage.type);
+    if (!m_isText)
+        m_format.kind = TextKind::Plain;
     const QString shown = m_format.kind == TextKind::Hl7 && dataType.isEmpty() ? u"HL7V2"_s
                                                                                : dataType;
     m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"), byteCount(bytes.size()));
@@ -402,14 +415,12 @@ ContentPane::View ContentPane::usualView() const
 
 void ContentPane::updateView()
 {
-    SegmentedSwitch *views = m_header->views();
+    const QList<QAction *> views = m_header->views()->actions();
     for (const View each : {View::Text, View::Tree, View::Hex, View::Table})
-        views->segment(int(each))->setEnabled(canShow(each));
+        views[int(each)]->setVisible(canShow(each));
     const View view = m_chosenView && canShow(*m_chosenView) ? *m_chosenView : usualView();
-    {
-        const QSignalBlocker blocker(views);
-        views->setCurrent(int(view));
-    }
+    m_view = view;
+    views[int(view)]->setChecked(true);
     if (view != View::Table && m_bytes.isEmpty())
         return showEmpty();
     if (view != View::Table && m_mask && !m_isText)
@@ -504,9 +515,8 @@ void ContentPane::showText()
     runInlineOrAsync(
         this, std::max(m_shown, json.size()),
         [shown, json, format = m_format, indent = m_indent, mask = m_mask] {
-            return std::pair(
-                PreparedText::of(shownText(shown, format.kind, indent, mask.get()), format),
-                FhirCheck::of(json));
+            return std::pair(PreparedText::of(shownText(shown, format, indent, mask.get()), format),
+                             FhirCheck::of(json));
         },
         [this, isLater, generation = ++m_textGeneration](
             const std::pair<PreparedText, std::optional<FhirCheck>> &prepared) {
@@ -666,11 +676,6 @@ void ContentPane::setView(View view)
         updateView();
 }
 
-ContentPane::View ContentPane::view() const
-{
-    return View(m_header->views()->current());
-}
-
 void ContentPane::setIndent(Indent indent)
 {
     if (std::exchange(m_indent, indent) != indent && !m_bytes.isEmpty() && m_isText)
@@ -687,7 +692,7 @@ void ContentPane::focusContent()
     QWidget *page = m_pages->currentWidget();
     page->setFocus(Qt::ShortcutFocusReason);
     if (page == m_noticePage)
-        m_header->titleButton()->setFocus(Qt::ShortcutFocusReason);
+        m_header->menuButton()->setFocus(Qt::ShortcutFocusReason);
 }
 
 void ContentPane::showContextMenu(const QPoint &globalPosition)
@@ -723,15 +728,20 @@ void ContentPane::saveAs(const QString &fileName)
     saveContent(isDicomFile ? authoring::dicomFileOf(m_bytes) : m_bytes, path, *m_bar);
 }
 
+void ContentPane::changeEvent(QEvent *event)
+{
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange && m_responseError)
+        colorAsError(m_responseError);
+}
+
 void ContentPane::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const Tokens &tokens = Tokens::of(palette());
-    const QRect header = m_header->geometry();
-    painter.fillRect(QRect(header.left(), header.bottom(), header.width(), 1), tokens[Token::Line]);
-    const bool isActive = m_active == Active::Yes;
-    painter.fillRect(QRect(0, 0, width(), isActive ? 2 : 1),
-                     tokens[isActive ? Token::Accent : Token::Line]);
+    painter.fillRect(rect(), tokens[Token::Base]);
+    painter.fillRect(QRect(0, 0, width(), 1),
+                     tokens[m_active == Active::Yes ? Token::Accent : Token::Line]);
     painter.fillRect(QRect(width() - 1, 0, 1, height()), tokens[Token::Line]);
 }
 

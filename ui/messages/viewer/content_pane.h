@@ -60,7 +60,8 @@ public:
     void setActive(Active active);
     /// Like setNumber(), but the pane then offers only the stages of that place; see paneOf().
     void setPlace(int number);
-    /// Shows the state on a button that emits maximizeRequested(). There is none before this call.
+    /// Shows the state in a menu entry that emits maximizeRequested(). There is none before this
+    /// call. A pane that could be maximized, but is not, has no room for line numbers.
     void setMaximized(Maximized maximized);
     void setStage(StageKey stage);
     StageKey stage() const { return m_stage; }
@@ -73,7 +74,7 @@ public:
     void setLineEnds(ContentText::LineEnds lineEnds);
     /// Chooses the view for this and later contents, where they can be shown in it.
     void setView(View view);
-    View view() const;
+    View view() const { return m_view; }
 
     /// Highlights an HL7 field in the text and in the tree, if visible. nullopt clears the
     /// highlight.
@@ -117,6 +118,7 @@ Q_SIGNALS:
 
 protected:
     void paintEvent(QPaintEvent *event) override;
+    void changeEvent(QEvent *event) override;
 
 private:
     void buildNotice();
@@ -128,7 +130,7 @@ private:
     void updateView();
     void clearTables();
     void fillTables();
-    void showSent(SentProperties sent);
+    void showSent(SentProperties sent, QStringList details);
     void clearDetails();
     void showRuleLinks(const std::vector<SourceLocation> &rules);
     QString hidden(const QString &text) const;
@@ -149,7 +151,7 @@ private:
     Active m_active = Active::No;
     QByteArray m_bytes;
     QByteArray m_sentXml; ///< The complete Sent content.
-    QByteArray m_payload; ///< The payload within m_sentXml.
+    Content m_payload; ///< The payload within m_sentXml, followed by any SQL values.
     QHash<ChannelId, QString> m_channelNames;
     QString m_dataType;
     TextFormat m_format;
@@ -170,6 +172,7 @@ private:
     bool m_hasObservations = false;
     std::optional<authoring::HttpHead> m_httpHead;
     std::optional<FhirCheck> m_fhir;
+    View m_view = View::Text;
     std::optional<View> m_chosenView; ///< Unset while the user wants usualView().
     // These identify stale background results for the stage, bytes, text and hits.
     int m_contentGeneration = 0;

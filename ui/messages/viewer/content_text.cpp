@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/messages/viewer/value_wrap.h"
+#include "ui/messages/viewer/x12_names.h"
 #include "ui/theme/fonts.h"
 
 #include <QApplication>
@@ -38,18 +40,61 @@ private:
     ContentText *m_text;
 };
 
-// Adds line spacing beyond the font's own height.
+// Adds line spacing beyond the font's own height, and wraps lines between their values.
 class SpacedLayout : public QPlainTextDocumentLayout
 {
 public:
     using QPlainTextDocumentLayout::QPlainTextDocumentLayout;
+
     double gap = 0;
+    TextKind kind = TextKind::Plain;
+    QString delimiters;
+
     QRectF blockBoundingRect(const QTextBlock &block) const override
     {
+        // The base class has no hook for wrapping, but every layout is followed by this call. Its
+        // own rows can be told from those of wrap() because they are not indented.
+        ensureBlockLayout(block);
+        const QTextLayout *rows = block.isValid() ? block.layout() : nullptr;
+        if (rows && rows->lineCount() > 1 && rows->lineAt(1).x() == rows->lineAt(0).x())
+            wrap(block);
         QRectF rect = QPlainTextDocumentLayout::blockBoundingRect(block);
         if (!rect.isEmpty())
             rect.setHeight(rect.height() + gap);
         return rect;
+    }
+
+private:
+    void wrap(QTextBlock block) const
+    {
+        QTextLayout *rows = block.layout();
+        const QString text = block.text();
+        const double left = rows->lineAt(0).x();
+        const double width = rows->lineAt(0).width();
+        const double column = QFontMetricsF(document()->defaultFont()).horizontalAdvance(u' ');
+        const auto spaces = std::ranges::find_if_not(text, [](QChar c) { return c == u' '; })
+            - text.begin();
+        const double hanging = std::max(1.0, std::min(double(spaces + 2) * column, width / 2));
+        double top = 0;
+        rows->beginLayout();
+        for (QTextLine row = rows->createLine(); row.isValid(); row = rows->createLine()) {
+            const double indent = row.lineNumber() > 0 ? hanging : 0;
+            row.setLeadingIncluded(true);
+            row.setLineWidth(width - indent);
+            const int limit = row.textStart() + row.textLength();
+            const int end = limit < text.size()
+                ? wrapPosition(text, row.textStart(), limit, kind, delimiters)
+                : limit;
+            if (end < limit)
+                row.setLineWidth(row.cursorToX(end) - row.cursorToX(row.textStart()) + column / 2);
+            row.setPosition({left + indent, top});
+            top += row.height() + gap;
+        }
+        rows->endLayout();
+        const bool hasOtherCount = block.lineCount() != rows->lineCount();
+        block.setLineCount(rows->lineCount());
+        if (hasOtherCount)
+            Q_EMIT const_cast<SpacedLayout *>(this)->documentSizeChanged(documentSize());
     }
 };
 
@@ -85,6 +130,7 @@ QString lineEndMark(LineEnd end)
     case LineEnd::CrLf: return u"CRLF"_s;
     case LineEnd::Broken: return u"↩"_s;
     case LineEnd::Layout:
+    case LineEnd::Segment:
     case LineEnd::None: break;
     }
     return {};
@@ -100,6 +146,7 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
     setReadOnly(true);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setLineWrapMode(NoWrap);
+    setWordWrapMode(QTextOption::WrapAnywhere);
     setUndoRedoEnabled(false);
     setFrameShape(NoFrame);
     setTabChangesFocus(true);
@@ -115,6 +162,10 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
         else
             m_gutter->update(0, rect.y(), m_gutter->width(), rect.height());
         highlightVisibleLines();
+    });
+    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
+        verticalScrollBar()->setValue(verticalScrollBar()->sliderPosition());
+        Q_EMIT scrolled();
     });
     connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (m_isFilling)
@@ -137,8 +188,12 @@ void ContentText::setContent(PreparedText text)
     m_format = std::move(text.format);
     m_fields = std::move(text.fields);
     m_states = std::move(text.states);
-    m_delimiters = Hl7Delimiters::of(
-        QStringView(m_content.text).first(std::min<qsizetype>(m_content.text.size(), 65536)));
+    auto *wrapping = static_cast<SpacedLayout *>(document()->documentLayout());
+    wrapping->kind = kind();
+    wrapping->delimiters = valueDelimiters(m_content, m_format);
+    m_delimiters = kind() == TextKind::Records
+        ? Hl7Delimiters{wrapping->delimiters}
+        : Hl7Delimiters::of(QStringView(m_content.text).left(65536));
     m_highlighted.assign(m_content.ends.size(), false);
     m_numbers.clear();
     m_numbers.reserve(m_content.ends.size());
@@ -154,17 +209,12 @@ void ContentText::setContent(PreparedText text)
     m_differences.clear();
     m_hits.clear();
     m_toBeSeen.reset();
-    m_hasScrolledToDifference = false;
     m_isFilling = true;
     setPlainText({});
-    // Structured content has no words, and breaking at spaces would strand its indentation.
-    setWordWrapMode(kind() == TextKind::Plain ? QTextOption::WrapAtWordBoundaryOrAnywhere
-                                              : QTextOption::WrapAnywhere);
     m_nextSlice = 0;
     appendSlice();
     m_isFilling = false;
-    setViewportMargins(gutterWidth(), 0, 0, 0);
-    m_gutter->resize(gutterWidth(), m_gutter->height());
+    setLineNumbers(m_lineNumbers);
     verticalScrollBar()->setValue(0);
     horizontalScrollBar()->setValue(0);
     updateSelections();
@@ -201,6 +251,13 @@ void ContentText::setLineEnds(LineEnds lineEnds)
 {
     m_lineEnds = lineEnds;
     viewport()->update();
+}
+
+void ContentText::setLineNumbers(LineNumbers numbers)
+{
+    m_lineNumbers = numbers;
+    setViewportMargins(gutterWidth(), 0, 0, 0);
+    m_gutter->resize(gutterWidth(), m_gutter->height());
 }
 
 void ContentText::setWrap(Wrap wrap)
@@ -263,6 +320,23 @@ void ContentText::bringIntoView(int position)
             std::max(0, horizontalScrollBar()->value() + at.left() - viewport()->width() / 3));
 }
 
+int ContentText::topPosition() const
+{
+    const QTextBlock block = firstVisibleBlock();
+    const int row = verticalScrollBar()->value() - block.firstLineNumber();
+    const bool isWrapped = row > 0 && row < block.layout()->lineCount();
+    return block.position() + (isWrapped ? block.layout()->lineAt(row).textStart() : 0);
+}
+
+void ContentText::scrollToTop(int position)
+{
+    const QTextBlock block = document()->findBlock(
+        std::min(position, document()->characterCount() - 1));
+    blockBoundingRect(block); // Lays it out.
+    const QTextLine row = block.layout()->lineForTextPosition(position - block.position());
+    verticalScrollBar()->setValue(block.firstLineNumber() + row.lineNumber());
+}
+
 void ContentText::showRange(int start, int end)
 {
     QTextCursor cursor(document());
@@ -304,7 +378,12 @@ void ContentText::highlightVisibleLines()
             continue;
         m_highlighted[number] = true;
         std::vector<SyntaxSpan> spans;
-        authoring::syntaxSpans(block.text(), kind(), m_states[number], m_delimiters, &spans);
+        // Records are colored like HL7 v2. Only those of EDI begin with a name.
+        const bool isRecord = kind() == TextKind::Records;
+        const bool isUnnamed = isRecord && m_format.dataType.name != ediTypeName;
+        authoring::syntaxSpans(block.text(), isRecord ? TextKind::Hl7 : kind(),
+                               isUnnamed ? LineState::Continued : m_states[number], m_delimiters,
+                               &spans);
         QList<QTextLayout::FormatRange> formats;
         formats.reserve(qsizetype(spans.size()));
         for (const SyntaxSpan &span : spans) {
@@ -357,6 +436,8 @@ QMimeData *ContentText::createMimeDataFromSelection() const
 
 int ContentText::gutterWidth() const
 {
+    if (m_lineNumbers == LineNumbers::Hidden)
+        return 0;
     int last = 1;
     for (size_t i = m_numbers.size(); i-- > 0;) {
         if (m_numbers[i] > 0) {
@@ -413,8 +494,7 @@ void ContentText::paintEvent(QPaintEvent *event)
     painter.setFont(font());
     paintDifferences(painter, Layer::AboveText);
     paintHits(painter, Layer::AboveText);
-    if (m_lineEnds == LineEnds::Shown)
-        paintLineEnds(painter);
+    paintLineEnds(painter);
     paintFolds(painter);
     if (hasMark())
         paintMark(painter);
@@ -434,6 +514,17 @@ void ContentText::paintFolds(QPainter &painter)
     }
 }
 
+QString ContentText::segmentNameOf(const QTextBlock &block) const
+{
+    const auto number = size_t(block.blockNumber());
+    if (kind() != TextKind::Records || m_format.dataType.name != ediTypeName
+        || number >= m_numbers.size() || m_numbers[number] == 0)
+        return {};
+    const QString start = block.text().left(4);
+    return x12SegmentName(start.left(start.size() > 2 && start[2].isLetterOrNumber() ? 3 : 2));
+}
+
+// Paints what stands behind the lines: their endings, and the names of X12 segments that fit.
 void ContentText::paintLineEnds(QPainter &painter)
 {
     const Tokens &tokens = Tokens::of(palette());
@@ -446,14 +537,19 @@ void ContentText::paintLineEnds(QPainter &painter)
         if (rect.top() > viewport()->height())
             return;
         const auto number = size_t(block.blockNumber());
-        const QString mark = number < m_content.ends.size() ? lineEndMark(m_content.ends[number])
-                                                            : QString();
-        if (mark.isEmpty() || block.layout()->lineCount() == 0)
+        const QString mark = m_lineEnds == LineEnds::Shown && number < m_content.ends.size()
+            ? lineEndMark(m_content.ends[number])
+            : QString();
+        const QString name = segmentNameOf(block);
+        if ((mark.isEmpty() && name.isEmpty()) || block.layout()->lineCount() == 0)
             continue;
         const QTextLine last = block.layout()->lineAt(block.layout()->lineCount() - 1);
-        const double x = rect.left() + last.naturalTextWidth() + document()->documentMargin() + 2;
-        painter.drawText(QRectF(x, rect.top() + last.y(), 60, last.height()),
-                         Qt::AlignLeft | Qt::AlignVCenter, mark);
+        QRectF rest(rect.left() + last.x() + last.naturalTextWidth() + 2, rect.top() + last.y(), 0,
+                    last.height());
+        rest.setRight(viewport()->width() - document()->documentMargin());
+        painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, mark);
+        if (painter.fontMetrics().horizontalAdvance(mark + u"   "_s + name) <= rest.width())
+            painter.drawText(rest, Qt::AlignRight | Qt::AlignVCenter, name);
     }
 }
 
@@ -535,12 +631,11 @@ void ContentText::setHits(std::vector<TextRange> hits)
     viewport()->update();
 }
 
-void ContentText::showFirstDifference()
+void ContentText::showDifference(int position)
 {
-    if (m_differences.empty() || std::exchange(m_hasScrolledToDifference, true) || !m_hits.empty()
-        || hasMark())
+    if (!m_hits.empty() || hasMark())
         return;
-    m_toBeSeen = m_differences.front();
+    m_toBeSeen = TextRange{position, position};
     bringPendingIntoView();
 }
 
@@ -580,7 +675,7 @@ void ContentText::applyFont()
 
 double ContentText::lineGap() const
 {
-    return std::max(0, scaled(19, QApplication::font()) - fontMetrics().height());
+    return std::max(0, scaled(17, QApplication::font()) - fontMetrics().height());
 }
 
 bool ContentText::viewportEvent(QEvent *event)
@@ -593,11 +688,13 @@ bool ContentText::viewportEvent(QEvent *event)
                                                        fontMetrics().maxWidth(), 0);
     const FieldRange *range = character.contains(help->pos()) ? fields().at(under.position())
                                                               : nullptr;
-    const QString description = range ? elementAt(*range).description() : QString();
+    const QString description = range ? elementAt(*range).description()
+                                      : segmentNameOf(under.block());
     if (description.isEmpty())
         QToolTip::hideText();
     else
-        QToolTip::showText(help->globalPos(), range->name() + u"  "_s + description, viewport());
+        QToolTip::showText(help->globalPos(),
+                           range ? range->name() + u"  "_s + description : description, viewport());
     return true;
 }
 

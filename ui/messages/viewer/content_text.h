@@ -39,6 +39,8 @@ public:
     enum class LineEnds { Hidden, Shown };
     /// Whether lines continue on the next row instead of extending beyond the right edge.
     enum class Wrap { Off, On };
+    /// Whether each line has its number beside it.
+    enum class LineNumbers { Hidden, Shown };
     /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked).
     enum class FieldMark { Own, Linked };
 
@@ -51,7 +53,9 @@ public:
     const TextFormat &format() const { return m_format; }
     TextKind kind() const { return m_format.kind; }
     void setLineEnds(LineEnds lineEnds);
-    /// Wrapping is off by default. It stays fast because DisplayText limits the length of a line.
+    void setLineNumbers(LineNumbers numbers);
+    /// Wrapping is off by default. Lines wrap as wrapPosition() says, with a hanging indent. It
+    /// stays fast because DisplayText limits the length of a line.
     void setWrap(Wrap wrap);
     /// Returns false while slices of a large text remain to be inserted.
     bool isComplete() const { return m_nextSlice >= m_content.text.size(); }
@@ -68,15 +72,20 @@ public:
     bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
     /// Underlines fields that differ from another pane. The ranges must be sorted.
     void setDifferences(std::vector<TextRange> differences);
-    /// Scrolls to the first difference, once per text, unless a hit or a marked field is to be
-    /// seen.
-    void showFirstDifference();
+    /// Scrolls to the position of a difference, unless a hit or a marked field is to be seen.
+    void showDifference(int position);
     const std::vector<TextRange> &differences() const { return m_differences; }
     /// Outlines search hits and scrolls to the first. The ranges must be sorted.
     void setHits(std::vector<TextRange> hits);
     const std::vector<TextRange> &hits() const { return m_hits; }
     /// Selects a range, clamped to the end of the text, and scrolls to it.
     void showRange(int start, int end);
+    /// Scrolls, if necessary, to show `position` without moving the caret.
+    void bringIntoView(int position);
+    /// Returns the position at which the first visible row begins.
+    int topPosition() const;
+    /// Scrolls so that the row of `position` comes first, as far as the text's length allows.
+    void scrollToTop(int position);
 
     /// Returns the width of the line number area in pixels.
     int gutterWidth() const;
@@ -88,6 +97,8 @@ Q_SIGNALS:
     void foldChosen(int fold);
     /// The caret moved for a reason other than setContent().
     void caretMoved();
+    /// The user has scrolled vertically, with the wheel or the scroll bar.
+    void scrolled();
 
 protected:
     QMimeData *createMimeDataFromSelection() const override;
@@ -105,6 +116,7 @@ private:
     void applyFont();
     double lineGap() const;
     void paintLineEnds(QPainter &painter);
+    QString segmentNameOf(const QTextBlock &block) const;
     void paintMark(QPainter &painter);
     void paintFolds(QPainter &painter);
     int foldAt(int position) const; ///< Returns -1 if there is none.
@@ -113,8 +125,6 @@ private:
     void paintHits(QPainter &painter, Layer layer);
     /// Returns the viewport rectangles of the visible ones among the sorted `ranges`.
     std::vector<QRectF> visibleRects(const std::vector<TextRange> &ranges) const;
-    /// Scrolls to `position` without moving the caret.
-    void bringIntoView(int position);
     void bringPendingIntoView();
     /// Returns a viewport rectangle for each visible row of `block` that `range` covers.
     std::vector<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
@@ -123,6 +133,7 @@ private:
     TextFormat m_format;
     Hl7Delimiters m_delimiters;
     LineEnds m_lineEnds = LineEnds::Hidden;
+    LineNumbers m_lineNumbers = LineNumbers::Shown;
     std::vector<LineState> m_states;
     std::vector<int> m_numbers; ///< The line number of each block; 0 for a continuation.
     std::vector<bool> m_highlighted;
@@ -134,7 +145,6 @@ private:
     std::vector<TextRange> m_differences;
     std::vector<TextRange> m_hits;
     std::optional<TextRange> m_toBeSeen; ///< Scrolled to once its slice is inserted.
-    bool m_hasScrolledToDifference = false;
     bool m_isFilling = false;
     QWidget *m_gutter;
 };

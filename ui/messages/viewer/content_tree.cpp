@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
+#include "ui/messages/viewer/x12_names.h"
 
 #include <algorithm>
 #include <map>
@@ -170,7 +171,9 @@ ContentNodes outlineNodes(const DisplayText &text, const TextFormat &format)
         node.name = part.name;
         if (outline.nodes[size_t(part.parent)].isArray)
             node.name = u"[%1]"_s.arg(nodes[part.parent].children.size() + 1);
-        node.label = attributes.join(u' ');
+        const bool isSegment = format.kind == TextKind::Records
+            && format.dataType.name == ediTypeName && part.parent == 0;
+        node.label = isSegment ? x12SegmentName(part.name) : attributes.join(u' ');
         node.value = format.kind == TextKind::Xml ? part.value.trimmed() : part.value;
         node.start = source.positionOf(part.start);
         node.end = source.positionOf(part.end);

@@ -6,6 +6,7 @@
 #include <QStringDecoder>
 
 #include <algorithm>
+#include <cstdint>
 
 namespace millrace::ui {
 
@@ -34,6 +35,41 @@ void appendLine(DisplayText &out, QStringView line, LineEnd end)
     if (end != LineEnd::None)
         out.text += QLatin1Char('\n');
     out.ends.push_back(end);
+}
+
+// Appends the lines of `source`. `lineFeed` is what a line feed stands for, and `last` ends the
+// last line.
+void appendLines(DisplayText &out, const QString &source, LineEnd lineFeed, LineEnd last)
+{
+    qsizetype start = 0;
+    for (qsizetype i = 0; i < source.size(); ++i) {
+        const QChar c = source[i];
+        if (c != QLatin1Char('\r') && c != QLatin1Char('\n'))
+            continue;
+        const bool both = c == QLatin1Char('\r') && i + 1 < source.size()
+            && source[i + 1] == QLatin1Char('\n');
+        const LineEnd end = c == QLatin1Char('\n') ? lineFeed : both ? LineEnd::CrLf : LineEnd::Cr;
+        appendLine(out, QStringView(source).sliced(start, i - start), end);
+        i += both ? 1 : 0;
+        start = i + 1;
+    }
+    appendLine(out, QStringView(source).sliced(start), last);
+}
+
+// Returns the offsets of the segments that begin in the line of the segment before them.
+std::vector<qsizetype> inlineSegmentStarts(QByteArrayView utf8, const TextFormat &format)
+{
+    std::vector<qsizetype> starts;
+    std::optional<qsizetype> previous;
+    for (const OutlineNode &node : authoring::outline(utf8.toByteArray(), format, SIZE_MAX).nodes) {
+        if (node.parent != 0 || node.start <= previous.value_or(-1))
+            continue;
+        const QByteArrayView before = utf8.first(node.start).sliced(previous.value_or(0));
+        if (previous && !before.contains('\n') && !before.contains('\r'))
+            starts.push_back(node.start);
+        previous = node.start;
+    }
+    return starts;
 }
 
 } // namespace
@@ -88,34 +124,31 @@ QByteArrayView startOfText(QByteArrayView data, qsizetype limit)
     return data.first(limit);
 }
 
-DisplayText displayText(QByteArrayView utf8, TextKind kind, Indent indent)
+DisplayText displayText(QByteArrayView utf8, const TextFormat &format, Indent indent)
 {
-    const bool laidOut = indent == Indent::On && (kind == TextKind::Xml || kind == TextKind::Json);
-    const auto indented = kind == TextKind::Xml ? authoring::indentXml : authoring::indentJson;
-    const QString source = laidOut ? QString::fromUtf8(indented(utf8)) : QString::fromUtf8(utf8);
     DisplayText out;
-    out.text.reserve(source.size() + source.size() / longestLine + 1);
-    qsizetype start = 0;
-    for (qsizetype i = 0; i < source.size(); ++i) {
-        const QChar c = source[i];
-        if (c != QLatin1Char('\r') && c != QLatin1Char('\n'))
-            continue;
-        const bool both = c == QLatin1Char('\r') && i + 1 < source.size()
-            && source[i + 1] == QLatin1Char('\n');
-        LineEnd end = c == QLatin1Char('\n') ? LineEnd::Lf : both ? LineEnd::CrLf : LineEnd::Cr;
-        if (laidOut && end == LineEnd::Lf)
-            end = LineEnd::Layout;
-        appendLine(out, QStringView(source).sliced(start, i - start), end);
-        i += both ? 1 : 0;
-        start = i + 1;
+    out.text.reserve(utf8.size() + utf8.size() / longestLine + 1);
+    if (indent == Indent::On && (format.kind == TextKind::Xml || format.kind == TextKind::Json)) {
+        const auto indented = format.kind == TextKind::Xml ? authoring::indentXml
+                                                           : authoring::indentJson;
+        appendLines(out, QString::fromUtf8(indented(utf8)), LineEnd::Layout, LineEnd::None);
+        return out;
     }
-    appendLine(out, QStringView(source).sliced(start), LineEnd::None);
+    qsizetype done = 0;
+    if (indent == Indent::On && format.kind == TextKind::Records) {
+        for (const qsizetype start : inlineSegmentStarts(utf8, format)) {
+            appendLines(out, QString::fromUtf8(utf8.first(start).sliced(done)), LineEnd::Lf,
+                        LineEnd::Segment);
+            done = start;
+        }
+    }
+    appendLines(out, QString::fromUtf8(utf8.sliced(done)), LineEnd::Lf, LineEnd::None);
     return out;
 }
 
-DisplayText displayText(const FoldedContent &content, TextKind kind, Indent indent)
+DisplayText displayText(const FoldedContent &content, const TextFormat &format, Indent indent)
 {
-    DisplayText out = displayText(QByteArrayView(content.bytes), kind, indent);
+    DisplayText out = displayText(QByteArrayView(content.bytes), format, indent);
     qsizetype from = 0;
     for (const FoldedRun &run : content.runs) {
         const qsizetype at = out.text.indexOf(run.placeholder, from);
@@ -135,6 +168,7 @@ QLatin1String originalLineEnd(LineEnd end)
     case LineEnd::Lf:
     case LineEnd::Layout: return QLatin1String("\n");
     case LineEnd::Broken:
+    case LineEnd::Segment:
     case LineEnd::None: break;
     }
     return {};

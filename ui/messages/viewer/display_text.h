@@ -10,7 +10,7 @@
 
 namespace millrace::ui {
 
-/// Whether XML and JSON are indented.
+/// Whether XML and JSON are indented, and each segment of X12 and the like gets its own line.
 enum class Indent { Off, On };
 
 /// How a displayed line ends in the content.
@@ -21,6 +21,7 @@ enum class LineEnd : char {
     CrLf,
     Broken, ///< The line continues; it was wrapped because it is too long to draw.
     Layout, ///< A line feed in indented text.
+    Segment, ///< The next segment follows without a line ending.
 };
 
 /// The placeholder of a folded Base64 run.
@@ -65,9 +66,9 @@ bool isReadableText(QByteArrayView data);
 QByteArrayView startOfText(QByteArrayView data, qsizetype limit);
 
 /// Lays out `utf8`. Invalid sequences become U+FFFD.
-DisplayText displayText(QByteArrayView utf8, TextKind kind, Indent indent);
+DisplayText displayText(QByteArrayView utf8, const TextFormat &format, Indent indent);
 /// Lays out folded content and records the positions of its placeholders.
-DisplayText displayText(const FoldedContent &content, TextKind kind, Indent indent);
+DisplayText displayText(const FoldedContent &content, const TextFormat &format, Indent indent);
 /// Returns the characters that `end` represents.
 QLatin1String originalLineEnd(LineEnd end);
 /// Returns [start, end), which must be within the text, with the original line endings and with

@@ -2,6 +2,8 @@
 #include "ui/messages/viewer/field_differences.h"
 #include "engine/authoring/field_comparison.h"
 
+#include <span>
+
 namespace millrace::ui {
 
 namespace {
@@ -25,17 +27,6 @@ FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &
             values.insert(range.path, valueAt(text, kind, range));
     }
     return values;
-}
-
-std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text,
-                                        TextKind kind, const FieldMap &fields)
-{
-    std::vector<TextRange> ranges;
-    for (const FieldRange &range : fields.ranges()) {
-        if (valueAt(text, kind, range) != reference.value(range.path))
-            ranges.push_back({range.start, range.end});
-    }
-    return ranges;
 }
 
 std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
@@ -63,24 +54,38 @@ std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &tex
     return changed;
 }
 
-std::vector<std::vector<TextRange>> differencesFromFirst(const std::vector<ComparedText> &texts)
+std::vector<ComparedPane> comparePanes(const std::vector<ComparedText> &texts)
 {
-    std::vector<std::vector<TextRange>> found(texts.size());
-    if (texts.empty() || !texts.front().fields || texts.front().text.text.isEmpty())
-        return found;
-    const ComparedText &first = texts.front();
-    const FieldValues reference = fieldValues(first.text, first.format.kind, *first.fields);
-    for (size_t i = 1; i < texts.size(); ++i) {
-        const ComparedText &other = texts[i];
-        if (!other.fields)
+    std::vector<ComparedPane> panes;
+    for (const ComparedText &each : texts)
+        panes.push_back({NamedFields(each.text, each.format)});
+    if (panes.empty() || panes.front().fields.all().empty())
+        return panes;
+    ComparedPane &first = panes.front();
+    const NamedFields *owner = nullptr;
+    const NamedFields::Field *firstChange = nullptr;
+    for (ComparedPane &pane : std::span(panes).subspan(1)) {
+        if (pane.fields.all().empty() || !pane.fields.isComparableTo(first.fields))
             continue;
-        if (!first.fields->ranges().empty())
-            found[i] = fieldDifferences(reference, other.text, other.format.kind, *other.fields);
-        else if (other.format.kind == first.format.kind && other.text.text != first.text.text)
-            found[i] =
-                changedRanges({first.text, other.text}, {first.format, other.format})[1].ranges;
+        const auto changes = authoring::changedFields(first.fields.all(), pane.fields.all());
+        first.differences.clear();
+        for (const auto &[before, after] : changes) {
+            if (before)
+                first.differences.push_back({before->range.start, before->range.end});
+            if (after)
+                pane.differences.push_back({after->range.start, after->range.end});
+        }
+        if (!changes.empty()) {
+            owner = changes.front().after ? &pane.fields : &first.fields;
+            firstChange = changes.front().after ? changes.front().after : changes.front().before;
+        }
     }
-    return found;
+    for (ComparedPane &pane : panes) {
+        std::ranges::sort(pane.differences, {}, &TextRange::start);
+        if (const auto *field = owner ? pane.fields.counterpart(*owner, *firstChange) : nullptr)
+            pane.firstChange = field->range.start;
+    }
+    return panes;
 }
 
 } // namespace millrace::ui

@@ -6,6 +6,7 @@
 /// The functions are thread-safe and cannot fail.
 
 #include "ui/messages/viewer/field_map.h"
+#include "ui/messages/viewer/named_fields.h"
 
 #include <QHash>
 
@@ -28,10 +29,6 @@ struct TextRange
 using FieldValues = QHash<FieldPath, QString>;
 /// Returns the decoded values of `fields`, which must have been built from `text`.
 FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &fields);
-/// Returns the sorted ranges of the fields in `text` whose values differ from `reference`.
-std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text,
-                                        TextKind kind, const FieldMap &fields);
-
 /// The fields of a displayed text that differ from those of another one.
 struct ChangedRanges
 {
@@ -42,15 +39,22 @@ struct ChangedRanges
 std::array<ChangedRanges, 2> changedRanges(const std::array<DisplayText, 2> &texts,
                                            const std::array<TextFormat, 2> &formats);
 
-/// One input of differencesFromFirst().
+/// The text of one pane.
 struct ComparedText
 {
-    DisplayText text;
+    DisplayText text; ///< An empty one takes no part.
     TextFormat format = {};
-    std::shared_ptr<const FieldMap> fields; ///< Null excludes the text.
 };
-/// Returns each text's differences from the first. HL7 v2 is compared across ER7 and XML,
-/// and any other format only with itself.
-std::vector<std::vector<TextRange>> differencesFromFirst(const std::vector<ComparedText> &texts);
+
+/// What comparePanes() has found in one pane.
+struct ComparedPane
+{
+    NamedFields fields;
+    std::vector<TextRange> differences = {}; ///< Sorted.
+    std::optional<int> firstChange = {}; ///< The position of the same field in each pane.
+};
+
+/// Compares each text with the first, and the first with the last that is comparable to it.
+std::vector<ComparedPane> comparePanes(const std::vector<ComparedText> &texts);
 
 } // namespace millrace::ui

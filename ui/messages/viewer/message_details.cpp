@@ -5,23 +5,26 @@
 #include "engine/model/code_template.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/changes_page.h"
 #include "ui/messages/viewer/maps_page.h"
 #include "ui/messages/viewer/name_value_tree.h"
+#include "ui/messages/viewer/pane_tools.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/stack_frames.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/text_tab_bar.h"
 
 #include <QApplication>
 #include <QClipboard>
 #include <QHeaderView>
+#include <QMenu>
 #include <QPainter>
 #include <QStackedWidget>
 #include <QTabBar>
@@ -82,38 +85,48 @@ QString errorOfResponse(const ConnectorMessage &connector)
 } // namespace
 
 MessageDetails::MessageDetails(QWidget *parent)
-    : QWidget(parent), m_tabs(new TextTabBar(this)), m_maximize(new QToolButton(this)),
-      m_pages(new QStackedWidget(this)), m_tree(new TreePage), m_maps(new MapsPage),
+    : QWidget(parent), m_tabs(new TextTabBar(this)), m_pages(new QStackedWidget(this)),
+      m_changes(new ChangesPage), m_tree(new TreePage), m_maps(new MapsPage),
       m_errors(new QTextBrowser), m_attachments(new AttachmentsPage),
       m_info(createNameValueTree(2, tr("IDs, times and attempts"), this))
 {
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setContentsMargins(0, 1, 0, 0); // For the line that paintEvent() draws.
     layout->setSpacing(0);
-    auto *header = new QHBoxLayout;
-    header->setContentsMargins(scaled(2, this), 1, scaled(4, this), 1);
-    header->addWidget(m_tabs, 1);
-    header->addWidget(m_maximize);
-    layout->addLayout(header);
+    auto *header = new PaneHeader({});
+    header->setFixedHeight(scaled(24, this));
+    header->addTabs(m_tabs);
+    QToolButton *more = createMoreButton(u"detailsMenu"_s, tr("More details"));
+    header->addButton(more);
+    more->setFixedSize(scaled(22, this), scaled(22, this));
+    layout->addWidget(header);
     m_pages->setMinimumSize(1, 1); // The hidden pages must not squeeze the tabs.
-    m_maximize->setObjectName(u"maximizeDetails"_s);
-    m_maximize->setFixedSize(scaled(22, this), scaled(22, this));
-    m_maximize->setFocusPolicy(Qt::NoFocus); // The command has a shortcut.
-    setMaximized(false);
-    connect(m_maximize, &QToolButton::clicked, this, &MessageDetails::maximizeRequested);
     connect(m_tabs, &QTabBar::tabBarDoubleClicked, this, &MessageDetails::maximizeRequested);
     layout->addWidget(m_pages, 1);
     m_tabs->setObjectName(u"detailTabs"_s);
     for (const QString &name :
-         {tr("Errors"), tr("Maps"), tr("Attachments"), tr("Tree"), tr("Info")})
+         {tr("Changes"), tr("Errors"), tr("Maps"), tr("Attachments"), tr("Tree"), tr("Info")})
         m_tabs->setTabToolTip(m_tabs->addTab(name), name);
+    for (const Page rare : {Page::Tree, Page::Info}) {
+        m_tabs->setTabVisible(int(rare), false);
+        more->menu()->addAction(m_tabs->tabText(int(rare)), this, [this, rare] { setPage(rare); });
+    }
+    m_maximize = more->menu()->addAction(QString(), this, &MessageDetails::maximizeRequested);
+    setMaximized(false);
     m_tabs->setUsesScrollButtons(false);
-    m_tabs->setDrawBase(false);
-    m_tabs->setExpanding(false);
     m_tabs->setAccessibleName(tr("Message details"));
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int page) {
+        for (const Page rare : {Page::Tree, Page::Info})
+            m_tabs->setTabVisible(int(rare), page == int(rare));
         m_pages->setCurrentIndex(page);
         Q_EMIT pageChanged();
+    });
+    connect(m_changes, &ChangesPage::compared, this, [this] {
+        const MessageChanges &changes = m_changes->changes();
+        m_tabs->setTabText(int(Page::Changes),
+                           changes.state == MessageChanges::State::Compared
+                               ? tr("Changes %1").arg(grouped(qint64(changes.count)))
+                               : tr("Changes"));
     });
 
     m_errors->setObjectName(u"errors"_s);
@@ -135,10 +148,9 @@ MessageDetails::MessageDetails(QWidget *parent)
     m_info->setHeaderHidden(true);
     m_info->header()->resizeSection(0, scaled(130, this));
 
-    for (QWidget *page :
-         std::initializer_list<QWidget *>{m_errors, m_maps, m_attachments, m_tree, m_info})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_changes, m_errors, m_maps,
+                                                          m_attachments, m_tree, m_info})
         m_pages->addWidget(page);
-    setPage(Page::Maps);
     setMessage(nullptr);
 }
 
@@ -183,9 +195,7 @@ MessageDetails::Page MessageDetails::page() const
 
 void MessageDetails::setMaximized(bool isMaximized)
 {
-    m_maximize->setIcon(icon(isMaximized ? u"restore"_s : u"maximize"_s, Token::Text2));
-    m_maximize->setToolTip(isMaximized ? tr("Show all panes") : tr("Maximize pane"));
-    m_maximize->setAccessibleName(m_maximize->toolTip());
+    m_maximize->setText(isMaximized ? tr("Show all panes") : tr("Maximize pane"));
 }
 
 void MessageDetails::focusContent()
@@ -329,7 +339,6 @@ void MessageDetails::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.fillRect(rect(), palette().color(QPalette::Window));
-    painter.fillRect(QRect(0, m_pages->y() - 1, width(), 1), Tokens::of(palette())[Token::Line]);
     painter.fillRect(QRect(0, 0, width(), 1), Tokens::of(palette())[Token::Line]);
 }
 

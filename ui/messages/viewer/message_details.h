@@ -13,18 +13,18 @@
 class QStackedWidget;
 class QTabBar;
 class QTextBrowser;
-class QToolButton;
 class QTreeWidget;
 
 namespace millrace::ui {
 
 class AttachmentsPage;
+class ChangesPage;
 class MapsPage;
 class PatientMask;
 class TreePage;
 
-/// The tabs in the sixth place of the content panes: the message's errors, attachments, IDs and
-/// times, the active pane's tree, and its connector's maps.
+/// The tabs in the sixth place of the content panes: the message's changes, errors, attachments,
+/// IDs and times, the active pane's tree, and its connector's maps. Tree and Info open from a menu.
 ///
 /// It displays the values it is given and cannot fail. Very long error texts are truncated. UI
 /// thread only.
@@ -34,7 +34,7 @@ class MessageDetails : public QWidget
 
 public:
     /// The tabs, in order.
-    enum class Page { Errors, Maps, Attachments, Tree, Info };
+    enum class Page { Changes, Errors, Maps, Attachments, Tree, Info };
 
     explicit MessageDetails(QWidget *parent = nullptr);
 
@@ -45,10 +45,11 @@ public:
     void setConnector(MetaDataId connector);
     void setPage(Page page);
     Page page() const;
-    /// Shows the state on the button that emits maximizeRequested().
+    /// Shows the state in the menu entry that emits maximizeRequested().
     void setMaximized(bool isMaximized);
     void focusContent();
     int errorCount() const { return m_errorCount; }
+    ChangesPage *changes() const { return m_changes; }
     TreePage *tree() const { return m_tree; }
     QTreeWidget *maps() const;
     QTextBrowser *errors() const { return m_errors; }
@@ -78,8 +79,9 @@ private:
     std::vector<std::pair<MetaDataId, SourceLocation>> m_scriptLinks; ///< Indexed by link number.
     QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;
-    QToolButton *m_maximize;
+    QAction *m_maximize = nullptr;
     QStackedWidget *m_pages;
+    ChangesPage *m_changes;
     TreePage *m_tree;
     MapsPage *m_maps;
     QTextBrowser *m_errors;

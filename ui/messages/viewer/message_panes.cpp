@@ -5,6 +5,7 @@
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/changes_page.h"
 #include "ui/messages/viewer/content_tree.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/message_path.h"
@@ -23,30 +24,16 @@
 #include <QShortcut>
 #include <QTextBlock>
 #include <QTimer>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <array>
-#include <set>
 
 namespace millrace::ui {
 
 namespace {
 
-constexpr int stateVersion = 4;
+constexpr int stateVersion = 5;
 constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
-
-qsizetype contentSize(const Message &message)
-{
-    qsizetype bytes = 0;
-    for (const ConnectorMessage &connector : message.connectorMessages) {
-        for (const std::optional<Content> *content :
-             {&connector.raw, &connector.processedRaw, &connector.transformed, &connector.encoded,
-              &connector.sent})
-            bytes += *content ? (*content)->data.size() : 0;
-    }
-    return bytes;
-}
 
 } // namespace
 
@@ -66,7 +53,6 @@ MessagePanes::MessagePanes(QWidget *parent)
     }
     lineLayout->addWidget(m_path, 1);
     lineLayout->addWidget(m_findBar);
-    layout->addWidget(m_tools);
     layout->addWidget(line);
     layout->addWidget(m_grid, 1);
     for (const ContentType type : {ContentType::Raw, ContentType::Transformed, ContentType::Encoded,
@@ -106,7 +92,7 @@ void MessagePanes::addCommands()
         m_findBar->open(isShort ? cursor.selectedText().section(QChar::ParagraphSeparator, 0, 0)
                                 : QString());
     });
-    m_tools->addTool(createIconButton(find));
+
     m_maximize = createCommand("messages.maximizePane", tr("Maximize pane"), {}, Qt::Key_F4,
                                tr("Show only the active pane"), this);
     m_maximize->setCheckable(true);
@@ -119,7 +105,7 @@ void MessagePanes::addCommands()
         m_maximize->setChecked(!isShown);
     });
     m_tools->viewMenu()->addSeparator();
-    m_tools->viewMenu()->addActions({m_maximize, details});
+    m_tools->viewMenu()->addActions({find, m_maximize, details});
     addActions({find, details});
     addActions(m_findBar->hitActions());
     addAction(m_maximize);
@@ -188,7 +174,7 @@ void MessagePanes::revealErrors()
     }
     const ConnectorMessage *shown = findConnector(*m_message, destination());
     if (!m_isDestinationChosen && !failed->isSource() && !(shown && hasFailed(*shown)))
-        setStages(stagesWith(failed->metaDataId));
+        follow(failed->metaDataId);
 }
 
 void MessagePanes::connectTools()
@@ -206,6 +192,7 @@ void MessagePanes::connectTools()
         pane(m_active)->focusContent();
         setSearch({});
     });
+    connect(m_details->changes(), &ChangesPage::fieldChosen, this, &MessagePanes::showField);
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
     connect(m_details, &MessageDetails::scriptRequested, this, &MessagePanes::scriptRequested);
     connect(m_details->attachments(), &AttachmentsPage::contentRequested, this,
@@ -255,13 +242,9 @@ void MessagePanes::applyChannel(const ChannelConfig &channel)
     if (!isAnother && destination() != sourceMetaDataId && std::ranges::all_of(stages(), isValid))
         return;
     m_isDestinationChosen = false;
-    const MetaDataId first = channel.destinations.empty() ? sourceMetaDataId
-                                                          : channel.destinations.front().metaDataId;
-    setStages({{sourceMetaDataId, ContentType::Raw},
-               {sourceMetaDataId, ContentType::Transformed},
-               {sourceMetaDataId, ContentType::Encoded},
-               {first, ContentType::Sent},
-               {first, ContentType::Response}});
+    m_chosenStages.clear();
+    follow(channel.destinations.empty() ? sourceMetaDataId
+                                        : channel.destinations.front().metaDataId);
 }
 
 // A message keeps the connectors that have been removed from its channel.
@@ -338,8 +321,13 @@ void MessagePanes::updateMask()
 void MessagePanes::showMessage()
 {
     m_details->setMessage(m_message && !m_awaitsMask ? &*m_message : nullptr, m_mask);
-    for (ContentPane *pane : m_panes)
-        fillPane(pane);
+    for (const StageKey stage : stagesFor(destination())) {
+        pane(paneOf(stage.type))->setStage(stage);
+        fillPane(pane(paneOf(stage.type)));
+    }
+    m_details->setConnector(pane(m_active)->stage().connector);
+    m_opensAtFirstChange = true;
+    updateChanges();
     // The field stays selected so that the user can compare it across messages.
     updateLinks();
     updateDifferences();
@@ -388,29 +376,47 @@ void MessagePanes::addPane(ContentType type)
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
     connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
     connect(pane, &ContentPane::caretMoved, this, [this, pane] { caretMoved(pane); });
+    connect(pane->text(), &ContentText::scrolled, this, [this, pane] {
+        alignPanes(pane, pane->text()->topPosition(), &ContentText::scrollToTop);
+    });
     pane->setSearch(m_search);
     connect(pane, &ContentPane::hitsChanged, this, &MessagePanes::updateHits);
     m_panes.push_back(pane);
     m_grid->addCell(pane);
 }
 
-void MessagePanes::setStages(const std::vector<StageKey> &stages)
+std::vector<StageKey> MessagePanes::stagesFor(MetaDataId destination) const
 {
-    for (const StageKey stage : stages) {
+    std::vector<StageKey> stages = stagesFollowing(message(), m_channel, destination);
+    for (const auto &[number, stage] : m_chosenStages)
+        stages[size_t(number - 1)] = stage;
+    return stages;
+}
+
+void MessagePanes::follow(MetaDataId destination)
+{
+    const bool isAnother = destination != this->destination();
+    for (const StageKey stage : stagesFor(destination)) {
         ContentPane *place = pane(paneOf(stage.type));
         if (place->stage() == stage)
             continue;
         place->setStage(stage);
         fillPane(place);
+        m_opensAtFirstChange = true;
     }
-    std::set<MetaDataId> connectors;
-    for (const ContentPane *pane : m_panes)
-        connectors.insert(pane->stage().connector);
-    m_path->setShownConnectors(connectors);
+    m_path->setShownConnector(destination);
+    if (isAnother)
+        updateChanges();
     setActive(m_active);
     updateLinks();
     updateDifferences();
     updateHits();
+}
+
+void MessagePanes::updateChanges()
+{
+    m_details->changes()->setMessage(m_awaitsMask ? nullptr : message(), m_channel, destination(),
+                                     m_mask);
 }
 
 std::vector<StageKey> MessagePanes::stages() const
@@ -424,20 +430,9 @@ std::vector<StageKey> MessagePanes::stages() const
 void MessagePanes::showStage(StageKey stage)
 {
     if (stage.type == ContentType::Sent)
-        setDestination(stage.connector);
-    else
-        setStages({stage});
-}
-
-// Returns the stages with `destination` in place of the current one.
-std::vector<StageKey> MessagePanes::stagesWith(MetaDataId destination) const
-{
-    std::vector<StageKey> all = stages();
-    for (StageKey &stage : all) {
-        if (stage.connector != sourceMetaDataId || stage.type == ContentType::Sent)
-            stage.connector = destination;
-    }
-    return all;
+        return setDestination(stage.connector);
+    m_chosenStages[paneOf(stage.type)] = stage;
+    follow(destination());
 }
 
 void MessagePanes::setDestination(MetaDataId destination)
@@ -445,25 +440,30 @@ void MessagePanes::setDestination(MetaDataId destination)
     if (destination == sourceMetaDataId || !hasConnector(destination))
         return;
     m_isDestinationChosen = true;
-    setStages(stagesWith(destination));
+    // A stage such as Processed response stays chosen, but becomes that of the new destination.
+    std::erase_if(m_chosenStages, [](const auto &chosen) {
+        const ContentType type = chosen.second.type;
+        return type == ContentType::Transformed || type == ContentType::Encoded
+            || type == ContentType::Response;
+    });
+    for (auto &[number, stage] : m_chosenStages) {
+        if (stage.connector != sourceMetaDataId)
+            stage.connector = destination;
+    }
+    follow(destination);
 }
 
-// A destination without steps has nothing of its own to show as Transformed and Encoded.
 void MessagePanes::showConnector(MetaDataId connector)
 {
-    const ConnectorConfig *config = m_channel.connector(connector);
-    const MetaDataId transformer = config && config->transformer.hasEnabledStep()
-        ? connector
-        : sourceMetaDataId;
-    std::vector<StageKey> stages{{sourceMetaDataId, ContentType::Raw},
-                                 {transformer, ContentType::Transformed},
-                                 {transformer, ContentType::Encoded}};
-    if (connector != sourceMetaDataId) {
-        m_isDestinationChosen = true;
-        stages.push_back({connector, ContentType::Sent});
-        stages.push_back({connector, ContentType::Response});
+    m_chosenStages.clear();
+    if (connector == sourceMetaDataId) {
+        for (const ContentType type : {ContentType::Transformed, ContentType::Encoded})
+            m_chosenStages[paneOf(type)] = {connector, type};
+        follow(destination());
+        m_path->setShownConnector(connector);
+    } else {
+        setDestination(connector);
     }
-    setStages(stages);
     m_details->setConnector(connector);
 }
 
@@ -531,6 +531,9 @@ void MessagePanes::caretMoved(ContentPane *moved)
         setActive(int(std::find(m_panes.begin(), m_panes.end(), moved) - m_panes.begin()) + 1);
     const FieldRange *place = moved->text()->fieldAtCaret();
     m_field = place ? std::optional(place->path) : std::nullopt;
+    m_opensAtFirstChange = false;
+    if (!place && m_tools->isOn(PaneTools::Toggle::Selection))
+        alignPanes(moved, moved->text()->textCursor().position(), &ContentText::bringIntoView);
     updateLinks();
     updateHits();
     m_details->tree()->showPosition(moved->text()->textCursor().position());
@@ -574,38 +577,75 @@ void MessagePanes::updateLinks()
     Q_EMIT statusTextChanged();
 }
 
-// Compares each pane with pane 1, except for responses, which are different messages.
+// Compares each pane with pane 1, except for the response, which is another message.
 void MessagePanes::updateDifferences()
 {
-    const auto isTheMessage = [](const ContentPane *pane) {
-        const ContentType type = pane->stage().type;
-        return type != ContentType::Response && type != ContentType::ResponseTransformed
-            && type != ContentType::ProcessedResponse;
-    };
     std::vector<ComparedText> texts(m_panes.size());
+    std::vector<std::shared_ptr<const FieldMap>> versions;
     qsizetype size = 0;
-    for (size_t i = 0; i < m_panes.size() && m_tools->isOn(PaneTools::Toggle::Differences); ++i) {
+    for (size_t i = 0; i < m_panes.size(); ++i) {
         const ContentText *text = m_panes[i]->text();
-        if (!isTheMessage(m_panes[i]) || text->fields().ranges().size() > maxComparedFields)
+        versions.push_back(text->sharedFields());
+        if (int(i) + 1 == paneOf(ContentType::Response)
+            || text->fields().ranges().size() > maxComparedFields)
             continue;
-        texts[i] = {text->content(), text->format(), text->sharedFields()};
+        texts[i] = {text->content(), text->format()};
         size += text->content().text.size();
     }
+    m_compared.reset();
     runInlineOrAsync(
-        this, size, [texts] { return differencesFromFirst(texts); },
-        [this, texts, generation = ++m_differencesGeneration](
-            const std::vector<std::vector<TextRange>> &differences) {
+        this, size,
+        [texts, size] {
+            return size > maxInlineBytes
+                ? shareWithAsyncDelete(comparePanes(texts))
+                : std::make_shared<const std::vector<ComparedPane>>(comparePanes(texts));
+        },
+        [this, versions, generation = ++m_differencesGeneration](
+            const std::shared_ptr<const std::vector<ComparedPane>> &compared) {
             if (generation != m_differencesGeneration)
                 return;
-            for (size_t i = 0; i < std::min(m_panes.size(), texts.size()); ++i) {
-                // A text that arrived meanwhile gets its own comparison.
-                if (ContentText *text = m_panes[i]->text();
-                    !texts[i].fields || texts[i].fields == text->sharedFields()) {
-                    text->setDifferences(differences[i]);
-                    text->showFirstDifference();
-                }
+            m_compared = compared;
+            const bool areMarked = m_tools->isOn(PaneTools::Toggle::Differences);
+            for (size_t i = 0; i < compared->size(); ++i) {
+                const ComparedPane &found = (*compared)[i];
+                ContentText *text = m_panes[i]->text();
+                if (versions[i] != text->sharedFields())
+                    continue; // A text that arrived meanwhile gets its own comparison.
+                text->setDifferences(areMarked ? found.differences : std::vector<TextRange>());
+                if (areMarked && m_opensAtFirstChange && found.firstChange)
+                    text->showDifference(*found.firstChange);
             }
         });
+}
+
+// Scrolls the other panes to the field that `leader` has at `position`.
+void MessagePanes::alignPanes(const ContentPane *leader, int position,
+                              void (ContentText::*scroll)(int))
+{
+    m_opensAtFirstChange = false;
+    if (!m_compared)
+        return;
+    const NamedFields &fields = (*m_compared)[size_t(paneOf(leader->stage().type) - 1)].fields;
+    const NamedFields::Field *field = fields.from(position);
+    for (size_t i = 0; field && i < m_panes.size(); ++i) {
+        const NamedFields::Field *same = (*m_compared)[i].fields.counterpart(fields, *field);
+        if (same && m_panes[i] != leader)
+            std::invoke(scroll, m_panes[i]->text(), position == 0 ? 0 : same->range.outerStart);
+    }
+}
+
+void MessagePanes::showField(const FieldPath &path)
+{
+    for (size_t i = m_compared ? m_compared->size() : 0; i-- > 0;) {
+        const NamedFields::Field *field = (*m_compared)[i].fields.find(path);
+        if (!field)
+            continue;
+        const int start = field->range.start;
+        m_field = m_panes[i]->text()->fields().find(path) ? std::optional(path) : std::nullopt;
+        updateLinks();
+        m_panes[i]->text()->bringIntoView(start);
+        return alignPanes(m_panes[i], start, &ContentText::bringIntoView);
+    }
 }
 
 void MessagePanes::setSearch(const ContentSearch &search)
@@ -682,9 +722,7 @@ QByteArray MessagePanes::saveState() const
 {
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
-    out << stateVersion;
-    for (const ContentPane *pane : m_panes)
-        out << int(pane->stage().connector) << int(pane->stage().type);
+    out << stateVersion << int(destination());
     for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
         out << m_tools->isOn(PaneTools::Toggle(toggle));
     out << m_pageBeforeErrors.value_or(int(m_details->page()));
@@ -695,14 +733,8 @@ void MessagePanes::restoreState(const QByteArray &state)
 {
     QDataStream in(state);
     int version = 0;
-    in >> version;
-    std::vector<StageKey> stages;
-    for (int number = 1; number <= paneCount(); ++number) {
-        int connector = 0, type = 0;
-        in >> connector >> type;
-        if (hasConnector(connector) && std::ranges::count(stagesOf(connector), ContentType(type)))
-            stages.push_back({connector, ContentType(type)});
-    }
+    int followed = 0;
+    in >> version >> followed;
     std::array<bool, PaneTools::toggleCount> toggles{};
     for (bool &isOn : toggles)
         in >> isOn;
@@ -710,7 +742,8 @@ void MessagePanes::restoreState(const QByteArray &state)
     in >> page;
     if (version != stateVersion || in.status() != QDataStream::Ok)
         return;
-    setStages(stages);
+    if (followed != sourceMetaDataId && hasConnector(followed))
+        follow(followed);
     for (size_t i = 0; i < toggles.size(); ++i)
         m_tools->setOn(PaneTools::Toggle(i), toggles[i]);
     m_details->setPage(MessageDetails::Page(std::clamp(page, 0, int(MessageDetails::Page::Info))));

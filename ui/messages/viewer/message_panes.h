@@ -7,6 +7,7 @@
 #include "ui/messages/viewer/pane_tools.h"
 
 #include <QWidget>
+#include <map>
 
 class QTimer;
 
@@ -18,8 +19,8 @@ class PaneFindBar;
 class PaneGrid;
 
 /// The viewer of the Message Browser: the path of one message above five ContentPanes and the
-/// MessageDetails, each in a fixed place, and a toolbar that the owner may move elsewhere. It keeps
-/// field highlights, differences, search hits and patient masking consistent across the panes. Its
+/// MessageDetails, each in a fixed place. The panes follow one destination and scroll together. It
+/// keeps field highlights, differences, search hits and patient masking consistent across them. Its
 /// QWidget::actions() are commands for the page.
 ///
 /// It loads nothing itself; the owner reports load errors through clear(). Panes are numbered from
@@ -59,9 +60,10 @@ public:
     void clear(const QString &notice);
 
     std::vector<StageKey> stages() const;
-    /// Shows `stage` in the pane that has its place.
+    /// Shows `stage` in the pane that has its place, in place of what follows from destination().
     void showStage(StageKey stage);
-    /// Selects the destination whose Sent and Response are shown. revealErrors() respects this.
+    /// Selects the destination to follow; see stagesFollowing().
+    /// revealErrors() respects this.
     void setDestination(MetaDataId destination);
     /// Returns sourceMetaDataId if the channel has no destinations.
     MetaDataId destination() const { return pane(paneOf(ContentType::Sent))->stage().connector; }
@@ -84,10 +86,10 @@ public:
     /// Describes the caret position and the field there.
     QString statusText() const { return m_statusText; }
 
-    /// Returns the stages and toggles for restoreState().
+    /// Returns the destination and toggles for restoreState().
     QByteArray saveState() const;
-    /// Restores a saved state. Does nothing if it is malformed. Stages of connectors that no longer
-    /// exist are skipped.
+    /// Restores a saved state. Does nothing if it is malformed. A destination that no longer
+    /// exists is skipped.
     void restoreState(const QByteArray &state);
 
 Q_SIGNALS:
@@ -111,8 +113,8 @@ private:
     void addCommands();
     void applyChannel(const ChannelConfig &channel);
     bool hasConnector(MetaDataId connector) const;
-    void setStages(const std::vector<StageKey> &stages);
-    std::vector<StageKey> stagesWith(MetaDataId destination) const;
+    std::vector<StageKey> stagesFor(MetaDataId destination) const;
+    void follow(MetaDataId destination);
     void showConnector(MetaDataId connector);
     void applyOptions(ContentPane *pane) const;
     void focusDetails();
@@ -126,6 +128,9 @@ private:
     void caretMoved(ContentPane *pane);
     void updateLinks();
     void updateDifferences();
+    void updateChanges();
+    void alignPanes(const ContentPane *leader, int position, void (ContentText::*scroll)(int));
+    void showField(const FieldPath &path);
     void updateHits();
     void goToHit(int step);
     void updateTree();
@@ -141,6 +146,9 @@ private:
     int m_active = 1;
     bool m_areDetailsActive = false; ///< Maximizing applies to them instead of the active pane.
     bool m_isDestinationChosen = false;
+    std::map<int, StageKey> m_chosenStages; ///< By pane; see showStage().
+    std::shared_ptr<const std::vector<ComparedPane>> m_compared; ///< Null while it is being made.
+    bool m_opensAtFirstChange = true; ///< Until the user scrolls or moves a caret.
     Conversions m_conversions;
     std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
     QString m_fieldName;

@@ -2,14 +2,17 @@
 #include "ui/messages/viewer/message_path.h"
 
 #include "ui/core/message_text.h"
+#include "ui/messages/viewer/pane_tools.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/text.h"
 
 #include <QMenu>
 #include <QPainter>
 #include <QToolButton>
+#include <numeric>
 
 namespace millrace::ui {
 
@@ -22,6 +25,14 @@ constexpr int pathGap = 4;
 QString stepText(const PathStep &step)
 {
     return step.state.isEmpty() ? step.label : step.label + u" · "_s + step.state;
+}
+
+int severityOf(const PathStep &step)
+{
+    using enum MessageStatus;
+    if (step.status == Error)
+        return step.isResolved ? 0 : 2;
+    return step.status == Queued || step.status == Pending || step.status == Received ? 1 : 0;
 }
 
 } // namespace
@@ -59,8 +70,8 @@ protected:
         painter.setRenderHint(QPainter::Antialiasing);
         const Tokens &tokens = Tokens::of(palette());
         const int radius = height() / 2;
-        painter.setPen(tokens[underMouse() ? Token::Control : Token::Line]);
-        painter.setBrush(tokens[m_isShown ? Token::Selection : Token::Base]);
+        painter.setPen(underMouse() ? QPen(tokens[Token::Control]) : QPen(Qt::NoPen));
+        painter.setBrush(m_isShown ? QBrush(tokens[Token::Selection]) : QBrush());
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
         if (m_step.status) {
             const int top = (height() - statusChipSize(font()).height()) / 2;
@@ -70,7 +81,7 @@ protected:
         painter.setFont(font());
         painter.setPen(tokens[m_step.status == MessageStatus::Error ? Token::Error : Token::Text]);
         painter.drawText(label, Qt::AlignVCenter | Qt::TextSingleLine,
-                         fontMetrics().elidedText(m_step.label, Qt::ElideRight, label.width()));
+                         fontMetrics().elidedText(m_step.label, Qt::ElideMiddle, label.width()));
         if (hasFocus())
             paintFocusRing(&painter, rect(), tokens[Token::Accent], radius);
     }
@@ -85,18 +96,15 @@ private:
     bool m_isShown = false;
 };
 
-MessagePath::MessagePath(QWidget *parent) : QWidget(parent), m_more(new QToolButton(this))
+MessagePath::MessagePath(QWidget *parent)
+    : QWidget(parent), m_more(createMoreButton(u"wholePath"_s, tr("Show the whole path")))
 {
     setObjectName(u"messagePath"_s);
     setAccessibleName(tr("Path of the message"));
     setFixedHeight(scaled(30, this));
-    m_more->setObjectName(u"wholePath"_s);
-    m_more->setIcon(icon(u"more"_s));
-    m_more->setToolTip(tr("Show the whole path"));
-    m_more->setAccessibleName(m_more->toolTip());
-    m_more->setFocusPolicy(Qt::TabFocus);
-    m_more->setPopupMode(QToolButton::InstantPopup);
-    m_more->setMenu(new QMenu(m_more));
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    m_more->setParent(this);
     m_more->hide();
     connect(m_more->menu(), &QMenu::aboutToShow, this, &MessagePath::fillMenu);
 }
@@ -111,8 +119,10 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
     for (size_t at = 0; message && at < message->connectorMessages.size(); ++at) {
         const ConnectorMessage &connector = message->connectorMessages[at];
         QString label = connectorLabel(connector.metaDataId, connector.connectorName);
-        if (connector.isSource() && !channelName.isEmpty())
-            label.prepend(channelName + u": "_s);
+        if (connector.isSource()) {
+            label = (channelName.isEmpty() ? tr("Message") : channelName) + u' '
+                + grouped(message->messageId);
+        }
         if (connector.resolvedBy)
             label += u" · "_s + outcomeLabel(MessageOutcome::Resolved);
         m_connectors.push_back({label,
@@ -120,7 +130,8 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
                                 messageStatusLabel(connector.status),
                                 {},
                                 connector.metaDataId,
-                                at < 2});
+                                at < 2,
+                                bool(connector.resolvedBy)});
     }
     rebuild();
 }
@@ -131,9 +142,9 @@ void MessagePath::setLinks(const PathLinks &links)
     rebuild();
 }
 
-void MessagePath::setShownConnectors(const std::set<MetaDataId> &connectors)
+void MessagePath::setShownConnector(MetaDataId connector)
 {
-    if (std::exchange(m_shown, connectors) != connectors)
+    if (std::exchange(m_shown, connector) != connector)
         rebuild();
 }
 
@@ -155,51 +166,70 @@ void MessagePath::rebuild()
             setTabOrder(at > 0 ? static_cast<QWidget *>(m_buttons[at - 1]) : m_more, m_buttons[at]);
         }
         const PathStep &step = m_steps[at];
-        m_buttons[at]->setStep(step, step.connector && m_shown.contains(*step.connector));
+        m_buttons[at]->setStep(step, step.connector == m_shown);
     }
     arrange();
 }
 
-// Shortens the labels first, and then leaves out steps at both ends.
+// The worst step comes first, then the source with the message's ID and the connector that is
+// shown, and then the others by their severity.
+std::vector<size_t> MessagePath::stepsByImportance() const
+{
+    const auto worst = std::ranges::max_element(m_steps, {}, severityOf);
+    const auto rank = [&](size_t at) {
+        const PathStep &step = m_steps[at];
+        return std::tuple(&step == &*worst && severityOf(step) > 0,
+                          step.connector == sourceMetaDataId, step.connector == m_shown,
+                          severityOf(step));
+    };
+    std::vector<size_t> order(m_steps.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, std::greater(), rank);
+    return order;
+}
+
+// Leaves out the least important steps. Labels are shortened only to keep the first three.
 void MessagePath::arrange()
 {
     const int margin = scaled(8, this);
     const int side = scaled(22, this);
     const int top = (height() - side) / 2;
-    int longestLabel = scaled(280, this);
+    int longestLabel = scaled(340, this);
     const auto gapBefore = [this](size_t at) {
-        return scaled(m_steps[at].followsPrevious ? pathArrowWidth : 2 * pathGap, this);
+        return scaled(m_steps[at].followsPrevious ? pathArrowWidth : pathGap, this);
     };
-    const auto widthOf = [&](size_t first, size_t end) {
-        int sum = 2 * margin;
-        for (size_t at = first; at < end; ++at)
-            sum += (at > first ? gapBefore(at) : 0) + m_buttons[at]->widthFor(longestLabel);
-        return sum;
+    const std::vector<size_t> order = stepsByImportance();
+    const auto countThatFits = [&](int room) {
+        size_t count = 0;
+        for (; count < order.size(); ++count) {
+            room -= gapBefore(order[count]) + m_buttons[order[count]]->widthFor(longestLabel);
+            if (room < 0)
+                break;
+        }
+        return count;
     };
-    size_t first = 0;
-    size_t end = m_steps.size();
-    while (widthOf(first, end) > width() && longestLabel > scaled(90, this))
-        longestLabel -= scaled(10, this);
-    const bool isCut = end > 0 && widthOf(first, end) > width();
-    size_t kept = 0;
-    for (size_t at = 0; at < end; ++at) {
-        if (m_steps[at].connector && m_shown.contains(*m_steps[at].connector))
-            kept = at;
+    size_t count = countThatFits(width());
+    const auto essential = std::min<size_t>(3, order.size());
+    for (; count < order.size(); longestLabel -= scaled(10, this)) {
+        count = std::max<size_t>(1, countThatFits(width() - side - scaled(pathGap, this)));
+        if (count >= essential || longestLabel <= scaled(70, this))
+            break;
     }
-    while (isCut && end - first > 1 && widthOf(first, end) > width() - side - scaled(pathGap, this))
-        end > kept + 1 ? --end : ++first;
 
+    std::vector<bool> isKept(m_buttons.size());
+    for (size_t at = 0; at < count; ++at)
+        isKept[order[at]] = true;
     int x = margin;
     for (size_t at = 0; at < m_buttons.size(); ++at) {
-        m_buttons[at]->setVisible(at >= first && at < end);
-        if (m_buttons[at]->isHidden())
+        m_buttons[at]->setVisible(isKept[at]);
+        if (!isKept[at])
             continue;
-        x += at > first ? gapBefore(at) : 0;
+        x += x > margin ? gapBefore(at) : 0;
         m_buttons[at]->setGeometry(x, top, m_buttons[at]->widthFor(longestLabel), side);
         x += m_buttons[at]->width();
     }
     m_more->setGeometry(x + scaled(pathGap, this), top, side, side);
-    m_more->setVisible(isCut);
+    m_more->setVisible(count < order.size());
     update();
 }
 

@@ -7,7 +7,6 @@
 #include <QWidget>
 
 #include <map>
-#include <set>
 
 class QToolButton;
 
@@ -22,6 +21,7 @@ struct PathStep
     NavigationTarget target = {}; ///< What a click opens, unless `connector` is set.
     std::optional<MetaDataId> connector = {}; ///< Set for a connector of the message itself.
     bool followsPrevious = true; ///< False for a step beside the previous one.
+    bool isResolved = false; ///< Whether its failure needs no more attention.
 };
 
 /// The parts of a message's path that lie outside its channel.
@@ -32,8 +32,8 @@ struct PathLinks
 };
 
 /// Shows the path of a message as one line of buttons with statuses: where it came from, its source
-/// and destinations, and where those sent it. What does not fit is in a menu. Its height is fixed,
-/// and nothing can fail. UI thread only.
+/// and destinations, and where those sent it. What does not fit is in a menu, but never the step
+/// with the worst status. Its height is fixed, and nothing can fail. UI thread only.
 class MessagePath : public QWidget
 {
     Q_OBJECT
@@ -45,8 +45,8 @@ public:
     /// same message as before.
     void setMessage(const Message *message, const QString &channelName);
     void setLinks(const PathLinks &links);
-    /// Highlights the connectors whose stages are shown, and keeps the last of them in view.
-    void setShownConnectors(const std::set<MetaDataId> &connectors);
+    /// Highlights the connector that the panes follow, and keeps it in view.
+    void setShownConnector(MetaDataId connector);
     const std::vector<PathStep> &steps() const { return m_steps; }
 
 Q_SIGNALS:
@@ -61,6 +61,7 @@ private:
     class Button;
 
     void rebuild();
+    std::vector<size_t> stepsByImportance() const;
     void arrange();
     void choose(size_t index);
     void fillMenu();
@@ -69,7 +70,7 @@ private:
     std::vector<PathStep> m_connectors;
     PathLinks m_links;
     std::vector<PathStep> m_steps;
-    std::set<MetaDataId> m_shown;
+    MetaDataId m_shown = sourceMetaDataId;
     std::vector<Button *> m_buttons; ///< Reused, so that the focus stays. May outnumber the steps.
     QToolButton *m_more;
 };

@@ -2,11 +2,9 @@
 #include "ui/messages/viewer/pane_tools.h"
 
 #include "engine/base/literals.h"
-#include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QToolButton>
 
@@ -33,11 +31,21 @@ QToolButton *createIconButton(QAction *action)
     return button;
 }
 
-PaneTools::PaneTools(QWidget *parent)
-    : QWidget(parent), m_tools(new QHBoxLayout(this)), m_viewMenu(new QMenu(this))
+QToolButton *createMoreButton(const QString &objectName, const QString &toolTip)
 {
-    m_tools->setContentsMargins(scaled(4, this), scaled(3, this), scaled(8, this), scaled(3, this));
-    m_tools->setSpacing(scaled(2, this));
+    auto *button = new QToolButton;
+    button->setObjectName(objectName);
+    button->setIcon(icon(u"more"_s));
+    button->setToolTip(toolTip);
+    button->setAccessibleName(toolTip);
+    button->setPopupMode(QToolButton::InstantPopup);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setMenu(new QMenu(button));
+    return button;
+}
+
+PaneTools::PaneTools(QWidget *parent) : QObject(parent), m_viewMenu(new QMenu(tr("View"), parent))
+{
     const auto add = [this](Toggle toggle, const char *id, const QString &text,
                             const QString &toolTip, const QString &iconName = {},
                             const QKeySequence &key = {}) {
@@ -54,17 +62,6 @@ PaneTools::PaneTools(QWidget *parent)
              tr("Underline fields that differ from pane 1")),
          add(Toggle::Selection, "messages.selection", tr("Linked selection"),
              tr("Highlight the field at the cursor in all panes"))});
-    auto *view = new QToolButton;
-    view->setObjectName(u"layoutButton"_s);
-    view->setText(tr("View"));
-    view->setIcon(icon(u"columns"_s));
-    view->setToolTip(tr("Choose how the stages and the table are shown"));
-    view->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    view->setPopupMode(QToolButton::InstantPopup);
-    view->setFocusPolicy(Qt::TabFocus);
-    view->setMenu(m_viewMenu);
-    m_tools->addWidget(view);
-    m_tools->addStretch();
     for (const Toggle toggle :
          {Toggle::Selection, Toggle::Differences, Toggle::Indent, Toggle::Wrap})
         setOn(toggle, true);
@@ -86,11 +83,6 @@ bool PaneTools::isOn(Toggle toggle) const
 void PaneTools::setOn(Toggle toggle, bool isOn)
 {
     action(toggle)->setChecked(isOn);
-}
-
-void PaneTools::addTool(QWidget *tool)
-{
-    m_tools->addWidget(tool);
 }
 
 } // namespace millrace::ui

@@ -5,7 +5,6 @@
 
 #include <array>
 
-class QHBoxLayout;
 class QMenu;
 class QToolButton;
 
@@ -18,9 +17,12 @@ QAction *createCommand(const char *id, const QString &text, const QString &iconN
 /// Creates a button that shows the icon of `action`.
 QToolButton *createIconButton(QAction *action);
 
-/// The toolbar of the content panes: the View menu with the display options. It only
-/// displays state and emits signals, so nothing can fail. UI thread only.
-class PaneTools : public QWidget
+/// Creates a button with three dots that opens its menu, which starts empty.
+QToolButton *createMoreButton(const QString &objectName, const QString &toolTip);
+
+/// The display options of the content panes, and their View menu. It only holds state and emits
+/// signals, so nothing can fail. UI thread only.
+class PaneTools : public QObject
 {
     Q_OBJECT
 
@@ -29,15 +31,13 @@ public:
     enum class Toggle { Selection, Differences, LineEnds, Indent, Wrap };
     static constexpr int toggleCount = int(Toggle::Wrap) + 1;
 
-    explicit PaneTools(QWidget *parent = nullptr);
+    explicit PaneTools(QWidget *parent);
 
     bool isOn(Toggle toggle) const;
     void setOn(Toggle toggle, bool isOn);
     QAction *action(Toggle toggle) const { return m_toggles[size_t(toggle)]; }
-    /// Returns the View menu, which holds the display options that have no button.
+    /// Returns the View menu, which the owner of the panes puts into one of its own.
     QMenu *viewMenu() const { return m_viewMenu; }
-    /// Adds `tool` on the right and takes ownership of it.
-    void addTool(QWidget *tool);
 
 Q_SIGNALS:
     void toggled(millrace::ui::PaneTools::Toggle toggle, bool isOn);
@@ -46,7 +46,6 @@ private:
     QAction *addToggle(Toggle toggle, QAction *action);
 
     std::array<QAction *, toggleCount> m_toggles{};
-    QHBoxLayout *m_tools;
     QMenu *m_viewMenu;
 };
 

@@ -3,15 +3,22 @@
 
 #include "engine/base/blob.h"
 #include "engine/base/durable_file.h"
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/write_file.h"
 #include "ui/messages/viewer/base64_fold.h"
+#include "ui/messages/viewer/pdf_view.h"
+#include "ui/messages/viewer/picture_view.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QMimeDatabase>
+#include <QVBoxLayout>
 #include <QtConcurrentRun>
 
 namespace millrace::ui {
@@ -47,6 +54,30 @@ void streamToFile(QPromise<QString> &promise, const Blob &content, const QString
     promise.addResult(state ? QString() : state.error().message);
 }
 
+void viewEmbedded(const QByteArray &file, QWidget *parent)
+{
+    auto *dialog = new QDialog(parent);
+    dialog->setObjectName(u"embeddedDocument"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(SaveContentTr::tr("Embedded document"));
+    auto *layout = new QVBoxLayout(dialog);
+    if (isPdf(file)) {
+        auto *pdf = new PdfView;
+        layout->addWidget(pdf, 1);
+        pdf->setContent(file);
+    } else {
+        auto *picture = new PictureView;
+        layout->addWidget(picture, 1);
+        picture->setImage(file);
+    }
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    layout->addWidget(buttons);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    onMaskChanged(dialog, [dialog] { dialog->close(); }); // A document cannot be masked.
+    dialog->resize(parent->window()->size() * 0.9);
+    dialog->show();
+}
+
 } // namespace
 
 void saveContent(const QByteArray &bytes, const QString &path, MessageBar &bar)
@@ -69,6 +100,10 @@ void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::functio
 {
     const QByteArray decoded = decodedRun({{}, base64});
     std::vector<MessageBar::Link> links;
+    if (isPdf(decoded) || isImage(decoded)) {
+        links.push_back({SaveContentTr::tr("Open"),
+                         [&bar, decoded] { viewEmbedded(decoded, bar.parentWidget()); }});
+    }
     if (!decoded.isEmpty()) {
         links.push_back({SaveContentTr::tr("Save decoded…"), [&bar, decoded] {
                              const QString path = QFileDialog::getSaveFileName(

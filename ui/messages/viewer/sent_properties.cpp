@@ -50,6 +50,7 @@ std::optional<SentProperties> readSentProperties(const QByteArray &xml,
     if (payload) {
         sent.payloadName = QString::fromUtf8(type->payloadKey);
         sent.payload = payload->text;
+        sent.sqlValues = authoring::sentSqlValues(*root);
     }
     if (isKnown && type->summary) {
         const QByteArray label = type->summaryLabel.toUtf8();

@@ -26,6 +26,7 @@ struct SentProperties
     std::vector<SentProperty> all; ///< All non-blank properties but the payload, in order.
     QString payloadName; ///< The payload's element; empty if there is none.
     QByteArray payload;
+    QByteArray sqlValues; ///< See authoring::sentSqlValues().
 };
 
 /// Parses Sent content, taking the payload and the address from the matching element of `types`. If

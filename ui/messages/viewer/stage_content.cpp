@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/x12_names.h"
 #include "ui/theme/status_chip.h"
 
 #include <QCoreApplication>
@@ -152,7 +153,8 @@ std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message,
     case ContentType::Transformed:
         return message.status == MessageStatus::Error && !message.encoded ? transformer.inbound
                                                                           : transformer.outbound;
-    case ContentType::Encoded: return transformer.outbound;
+    case ContentType::Encoded:
+    case ContentType::Sent: return transformer.outbound;
     case ContentType::Response: return response ? std::optional(response->inbound) : std::nullopt;
     case ContentType::ResponseTransformed:
         return !response ? std::nullopt
@@ -169,6 +171,58 @@ std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message,
 QString StageContent::maskedReason(const PatientMask *mask) const
 {
     return mask ? reason.chopped(quotedError.size()) + mask->hidden(quotedError) : reason;
+}
+
+std::vector<StageKey> stagesFollowing(const Message *message, const ChannelConfig &channel,
+                                      MetaDataId destination)
+{
+    const ConnectorConfig *config = channel.connector(destination);
+    const ConnectorMessage *stored = message ? findConnector(*message, destination) : nullptr;
+    const bool isReached = stored || !message;
+    const bool transforms = (stored && stored->transformed)
+        || (isReached && config && config->transformer.hasEnabledStep());
+    return {{sourceMetaDataId, ContentType::Raw},
+            {transforms ? destination : sourceMetaDataId, ContentType::Transformed},
+            {isReached ? destination : sourceMetaDataId, ContentType::Encoded},
+            {destination, ContentType::Sent},
+            {destination, ContentType::Response}};
+}
+
+TextFormat formatOf(const Content &content, const std::optional<DataTypeConfig> &configured,
+                    ContentType stage)
+{
+    TextFormat format = authoring::textKindOf(content.data, content.dataType);
+    format.dataType = configured && configured->name == content.dataType
+        ? *configured
+        : DataTypeConfig{content.dataType, {}};
+    if (format.kind == TextKind::Plain && content.data.startsWith("ISA*")) { // Such as a 999 reply.
+        format.kind = TextKind::Records;
+        format.dataType = {ediTypeName, {}};
+    }
+    if (stage == ContentType::Encoded || stage == ContentType::Sent
+        || stage == ContentType::ProcessedResponse)
+        format.direction = ContentDirection::Outbound;
+    return format;
+}
+
+Content sentMessage(const QByteArray &payload, const std::optional<Content> &encoded)
+{
+    const bool isRecords = encoded && !encoded->data.isEmpty()
+        && payload.startsWith(encoded->data.left(16))
+        && authoring::textKindOf(payload, encoded->dataType) == TextKind::Records;
+    return {payload, isRecords ? encoded->dataType : QString()};
+}
+
+qsizetype contentSize(const Message &message)
+{
+    qsizetype bytes = 0;
+    for (const ConnectorMessage &connector : message.connectorMessages) {
+        for (const std::optional<Content> *content :
+             {&connector.raw, &connector.processedRaw, &connector.transformed, &connector.encoded,
+              &connector.sent})
+            bytes += *content ? (*content)->data.size() : 0;
+    }
+    return bytes;
 }
 
 StageKey storedAs(StageKey stage)
@@ -260,6 +314,11 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.content->dataType = actualResponseType(stage);
         stage.hasPixelAttachments = std::ranges::any_of(message.attachments, holdsPixelData);
         stage.isSerialized = isSerialized(key.type);
+        const ConnectorMessage *source = findConnector(message, sourceMetaDataId);
+        if (key.type == ContentType::Sent)
+            stage.earlier = connector->encoded;
+        else if (key.type == ContentType::Encoded && source)
+            stage.earlier = source->raw;
         if (config)
             stage.dataType = dataTypeOf(*connector, *config, key.type);
         return stage;

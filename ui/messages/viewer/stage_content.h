@@ -6,6 +6,7 @@
 /// are thread-safe.
 
 #include "engine/authoring/http_head.h"
+#include "engine/authoring/outline.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
@@ -38,6 +39,8 @@ struct StageContent
     QString quotedError = {}; ///< The end of `reason` that quotes an error, if any.
     std::optional<authoring::HttpHead> httpHead = {};
     bool hasPixelAttachments = false; ///< Whether DICOM pixel data was taken out of the message.
+    /// The message as it was before: the source's Raw for Encoded, and Encoded for Sent.
+    std::optional<Content> earlier = {};
 
     /// Returns `reason` without patient data. `mask` may be null.
     QString maskedReason(const PatientMask *mask) const;
@@ -46,6 +49,23 @@ struct StageContent
 /// Returns the content at `key`. If it is missing, the result's `reason` is inferred from the
 /// message and the channel's current settings.
 StageContent stageContent(const Message &message, const ChannelConfig &channel, StageKey key);
+
+/// Returns the five stages that show what `destination` did with `message`, which may be null. The
+/// source's stand in for those that the destination does not make, or that it never reached.
+std::vector<StageKey> stagesFollowing(const Message *message, const ChannelConfig &channel,
+                                      MetaDataId destination);
+
+/// Returns the format of `content`. The delimiters are those of `configured`, unless the channel's
+/// data type has changed since the message was stored.
+TextFormat formatOf(const Content &content, const std::optional<DataTypeConfig> &configured,
+                    ContentType stage);
+
+/// Returns the payload of Sent content. It has no data type, but gets that of `encoded` where it
+/// begins alike and cannot be recognized otherwise, such as delimited text.
+Content sentMessage(const QByteArray &payload, const std::optional<Content> &encoded);
+
+/// Returns the number of bytes in all stages of `message` before the responses.
+qsizetype contentSize(const Message &message);
 
 /// Returns the stage under which the store keeps `stage`. A destination's Raw is stored as the
 /// source's Encoded.

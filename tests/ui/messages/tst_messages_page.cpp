@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the Messages page in the main window: its room, its list, and the steps behind changes.
+#include "tests/support/test_main.h"
+#include "tests/ui/adt_channel.h"
+#include "tests/ui/screens.h"
+#include "tests/ui/window_fixture.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/changes_page.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QScrollBar>
+#include <QTextBlock>
+#include <QTreeWidget>
+
+namespace tst_messages_page {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+QByteArray resultMessage(int observations)
+{
+    QByteArray message = "MSH|^~\\&|LAB|H|EHR|H|20260302094107||ORU^R01^ORU_R01|M7512|P|2.5\r"
+                         "PID|1||000123^^^H^MR||Sampleson^Robin||19440211|F|||1 Long Road^^Town\r"
+                         "PV1|1|I|WARD1^103^A\rORC|RE|O1|F1\rOBR|1|O1|F1|BMP^Basic panel\r";
+    for (int number = 1; number <= observations; ++number)
+        message += "OBX|" + QByteArray::number(number) + "|NM|2345-7^Glucose||5.4|mmol/L\r";
+    return message + "NTE|1||Fasting\r";
+}
+
+// Returns the ADT channel with JavaScript steps in its first destination.
+QByteArray channelWith(const QString &folder, const QByteArrayList &scripts)
+{
+    const QByteArray element = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep";
+    QByteArray steps;
+    for (qsizetype at = 0; at < scripts.size(); ++at) {
+        steps += '<' + element + "><name>s</name><sequenceNumber>" + QByteArray::number(at)
+            + "</sequenceNumber><enabled>true</enabled><script>" + scripts[at] + "</script></"
+            + element + '>';
+    }
+    QByteArray xml = adtChannel(folder);
+    const qsizetype name = xml.indexOf("<name>") + 6;
+    xml.replace(name, xml.indexOf("</name>") - name, "Laboratory Results to the EHR1");
+    return xml.insert(xml.indexOf("</elements>", xml.indexOf("<name>to file")), steps);
+}
+
+const QByteArray upperCaseUnits = "for each (var obx in msg.OBX) {\n"
+                                  "    obx['OBX.6']['OBX.6.1'] = 'MMOL';\n}";
+
+class tst_MessagesPage : public QObject
+{
+    Q_OBJECT
+
+    void start(const QByteArrayList &scripts, QSize size = {1280, 720},
+               const QString &language = u"en"_s)
+    {
+        m_window = std::make_unique<ExampleWindow>(size, language);
+        m_id = m_window->import(channelWith(m_folder.path(), scripts));
+        QVERIFY(await(m_window->engine().deployment().apply(ChannelAction::Deploy, m_id)));
+    }
+
+    void send(const QByteArray &content, int times = 1)
+    {
+        for (RawMessage message; times-- > 0;) {
+            message.content = content;
+            QVERIFY(await(m_window->engine().messages().send(m_id, message)));
+        }
+    }
+
+    MessageBrowser *open(const NavigationTarget &target)
+    {
+        (*m_window)->navigateTo(target);
+        return waitForIdle() ? m_window->page()->findChild<MessageBrowser *>() : nullptr;
+    }
+
+    static QStringList changes(const MessageBrowser *browser)
+    {
+        const QTreeWidget *table = browser->panes()->details()->changes()->table();
+        QStringList rows;
+        for (int row = 0; row < table->topLevelItemCount(); ++row) {
+            const QTreeWidgetItem *item = table->topLevelItem(row);
+            rows += item->text(ChangesPage::Field).section(u' ', 0, 0) + u": "_s
+                + item->text(ChangesPage::By);
+        }
+        return rows;
+    }
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<ExampleWindow> m_window;
+    ChannelId m_id;
+
+private Q_SLOTS:
+    void initTestCase() { useTheme(); }
+    void cleanup() { m_window.reset(); }
+
+    void stagesHaveRoom_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<QString>("language");
+        QTest::newRow("1280") << QSize(1280, 720) << u"en"_s;
+        QTest::newRow("1280-de") << QSize(1280, 720) << u"de"_s;
+        QTest::newRow("1920") << QSize(1920, 1080) << u"en"_s;
+    }
+
+    void stagesHaveRoom()
+    {
+        QFETCH(QSize, size);
+        QFETCH(QString, language);
+        start({upperCaseUnits}, size, language);
+        send(resultMessage(6), 6);
+        for (const NavigationTarget &target :
+             {targetForSearch(u"ORU"_s), targetForMessages(m_id)}) {
+            const MessageBrowser *browser = open(target);
+            const QString name = u"messages-%1-%2"_s.arg(target.subject.isEmpty() ? u"all" : u"one",
+                                                         QLatin1String(QTest::currentDataTag()));
+            keepScreen(**m_window, name);
+            QCOMPARE((*m_window)->size(), size);
+            const MessageTableView *table = browser->table();
+            QCOMPARE(table->model()->rowCount(), 6);
+            QCOMPARE(table->height(), table->heightForRows(6));
+            QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
+            QVERIFY(table->columnWidth(table->model()->columnCount() - 1) > 300); // The note.
+            QVERIFY(m_window->find("filterLine")->width() > 400);
+            for (int number = 1; number <= 4; ++number) { // A file has no response to measure.
+                const ContentText *text = browser->panes()->pane(number)->text();
+                const QTextDocument *document = text->document();
+                QTextBlock line = document->lastBlock().previous(); // It does not wrap.
+                const double pitch = document->documentLayout()->blockBoundingRect(line).height();
+                const QSizeF room = QSizeF(text->viewport()->size())
+                    - QSizeF(2, 1) * document->documentMargin();
+                const int columns = int(room.width()
+                                        / QFontMetricsF(text->font()).horizontalAdvance(u'0'));
+                const int lines = int(room.height() / pitch);
+                qInfo("%s, pane %d: %d columns, %d lines", qPrintable(name), number, columns,
+                      lines);
+                QVERIFY(columns >= 50 && lines >= 9);
+            }
+            QVERIFY(browser->panes()->pane(5)->height() >= browser->panes()->pane(4)->height());
+
+            const QRect list = table->geometry();
+            QVERIFY(m_window->click(m_window->find("reprocess")));
+            keepScreen(**m_window, name + u"-job"_s);
+            QVERIFY(m_window->find("jobPanel") && !browser->panes()->isVisible());
+            QCOMPARE(table->geometry(), list);
+            QVERIFY(browser->height() <= m_window->page()->height());
+            QVERIFY(m_window->press(Qt::Key_Escape) && browser->panes()->isVisible());
+        }
+    }
+
+    void changesNameTheirSteps_data()
+    {
+        QTest::addColumn<int>("observations");
+        QTest::addColumn<QStringList>("units");
+        QTest::newRow("none") << 0 << QStringList();
+        QTest::newRow("several") << 2
+                                 << QStringList{u"OBX-6: Step 2, line 2"_s,
+                                                u"OBX[2]-6: Step 2, line 2"_s};
+    }
+
+    void changesNameTheirSteps()
+    {
+        QFETCH(int, observations);
+        QFETCH(QStringList, units);
+        start({"msg['MSH']['MSH.3']['MSH.3.1'] = 'X';", upperCaseUnits,
+               "delete msg['NTE']; msg.appendChild(new XML('&lt;ZID/>'));"
+               "msg['ZID']['ZID.1']['ZID.1.1'] = 'new';",
+               "msg['PV1']['PV1.2']['PV1.2.1'] = UUIDGenerator.getUUID();"});
+        send(resultMessage(observations));
+        const MessageBrowser *browser = open(targetForMessages(m_id));
+        // The replay gives PV1-2 another value, so it proves nothing about that field.
+        const QStringList first{u"MSH-3: Source step 1, line 2; Step 1, line 1"_s,
+                                u"PID-5.1: Source step 1, line 1"_s, u"PV1-2: Transformer"_s};
+        const QStringList last{u"ZID-1: Step 3, line 1"_s, u"NTE-1: Step 3"_s, u"NTE-3: Step 3"_s};
+        QCOMPARE(changes(browser), first + units + last);
+        QCOMPARE(browser->table()->model()->rowCount(), 1); // The replay has stored nothing.
+
+        QTreeWidget *table = browser->panes()->details()->changes()->table();
+        const QModelIndex link = table->model()->index(3 + observations, ChangesPage::By);
+        table->scrollTo(link);
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(link).center());
+        QVERIFY(waitForIdle());
+        const NavigationTarget opened = m_window->page()->location();
+        QVERIFY(opened.at<StepPlace>() && opened.at<StepPlace>()->connector == 1);
+        QCOMPARE(opened.at<StepPlace>()->step, u"2"_s);
+    }
+
+    void changedChannelNamesNoStep()
+    {
+        start({upperCaseUnits});
+        send(resultMessage(1));
+        m_window->import(channelWith(m_folder.path(), {"var first;", upperCaseUnits}));
+        QVERIFY(await(m_window->engine().deployment().apply(ChannelAction::Deploy, m_id)));
+        QCOMPARE(changes(open(targetForMessages(m_id))),
+                 (QStringList{u"MSH-3: Source transformer"_s, u"PID-5.1: Source transformer"_s,
+                              u"OBX-6: Transformer"_s}));
+    }
+
+    void listCountAndPanesAgree_data()
+    {
+        QTest::addColumn<bool>("isOfAll");
+        QTest::newRow("one channel") << false;
+        QTest::newRow("all channels") << true;
+    }
+
+    void listCountAndPanesAgree()
+    {
+        QFETCH(bool, isOfAll);
+        start({"throw 'no';"});
+        send(resultMessage(1), 3);
+        const QString filter = u"outcome:failed"_s;
+        const MessageBrowser *browser = open(
+            isOfAll ? targetForSearch(filter)
+                    : NavigationTarget{PageId::Messages, m_id, MessagesPlace{filter}});
+        const auto count = [this] { return m_window->find<QLabel>("searchResult")->text(); };
+        QCOMPARE(count(), u"3 found"_s);
+        QCOMPARE(browser->shownMessage(), 3);
+
+        QVERIFY(m_window->run(u"messages.resolve"_s));
+        QTest::keyClicks(QApplication::focusWidget(), u"faxed"_s);
+        QVERIFY(waitForIdle() && m_window->press(Qt::Key_Return));
+        QCOMPARE(count(), u"2 found"_s);
+        QCOMPARE(browser->table()->height(), browser->table()->heightForRows(2));
+        QCOMPARE(browser->panes()->pane(1)->notice(), u"Message 3 is no longer in the list."_s);
+
+        send(resultMessage(1), 2);
+        QVERIFY(waitForIdle());
+        QCOMPARE(count(), u"4 found"_s);
+        QVERIFY(!browser->panes()->message());
+    }
+};
+
+MILLRACE_GUI_TEST(tst_MessagesPage)
+
+} // namespace tst_messages_page
+
+#include "tst_messages_page.moc"
