@@ -392,6 +392,13 @@ std::pair<QString, Token> PreviewPane::status() const
                                                                  : messageStatusLabel(one.status));
         hasError |= one.status == MessageStatus::Error;
     }
+    // For example, a file name that still contains a variable is sent, but is no success.
+    for (const ConnectorMessage &one : shown->connectorMessages) {
+        if (!hasError && !one.warnings.isEmpty()) {
+            statuses << mask.name(one.warnings.front());
+            return {statuses.join(u" · "_s), Token::Warning};
+        }
+    }
     return {statuses.join(u" · "_s), hasError ? Token::Error : Token::Good};
 }
 
