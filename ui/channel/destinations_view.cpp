@@ -5,6 +5,7 @@
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
 #include "ui/channel/sent_preview.h"
+#include "ui/code/script_editor.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_form.h"
@@ -140,7 +141,8 @@ void DestinationsView::enablePreview(Previews &previews)
 }
 
 // The table shows its rows, but more than six only while they take less than a third of the page.
-// The preview gets what the form can spare, up to two fifths of the rest.
+// The preview gets what the form can spare, up to two fifths of the rest. A script can spare
+// nothing.
 void DestinationsView::shareHeight()
 {
     int rows = std::max(1, m_model->rowCount());
@@ -154,7 +156,8 @@ void DestinationsView::shareHeight()
     if (!m_sent)
         return m_rows->setSizes({table, std::max(1, rest)});
     const int form = std::max(scaled(minFormHeight, this), m_pane->form()->heightForWidth(width()));
-    const int spare = std::min(rest - form, rest * 2 / 5);
+    const bool hasScript = m_pane->findChild<ScriptEditor *>();
+    const int spare = hasScript ? 0 : std::min(rest - form, rest * 2 / 5);
     const int sent = std::min(std::max(spare, m_sent->minimumHeight()), m_sent->maximumHeight());
     m_rows->setSizes({table, std::max(1, rest - sent), sent});
 }

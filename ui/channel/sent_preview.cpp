@@ -34,8 +34,10 @@ public:
         : QSyntaxHighlighter(view.document()), m_view(view)
     {}
 
+    void setNotice() { m_isNotice = true; }
     void setRequest(int headLines, const PreparedText &content)
     {
+        m_isNotice = false;
         m_headLines = headLines;
         m_kind = content.format.kind;
         m_states = content.states;
@@ -46,6 +48,8 @@ protected:
     void highlightBlock(const QString &line) override
     {
         const Tokens &tokens = Tokens::of(m_view.palette());
+        if (m_isNotice)
+            return setFormat(0, int(line.size()), tokens[Token::Text2]);
         const int number = currentBlock().blockNumber() - m_headLines;
         if (number < 0)
             return setFormat(0, int(line.indexOf(": "_L1)) + 1, tokens[Token::Text2]);
@@ -59,6 +63,7 @@ protected:
 
 private:
     QPlainTextEdit &m_view;
+    bool m_isNotice = false;
     int m_headLines = 0;
     TextKind m_kind = TextKind::Plain;
     std::vector<LineState> m_states;
@@ -162,7 +167,7 @@ SentPreview::SentPreview(Previews &previews, const ChannelId &channel, const Cha
     m_text->setTabChangesFocus(true);
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(editorFont());
-    m_text->setWordWrapMode(QTextOption::WrapAnywhere);
+    m_text->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->document()->setDocumentMargin(scaled(6, this));
     auto *layout = new QVBoxLayout(this);
@@ -219,8 +224,8 @@ void SentPreview::updateViewing()
 
 void SentPreview::showNotice(const QString &text)
 {
-    m_text->clear();
-    m_text->setPlaceholderText(text);
+    m_highlighter->setNotice();
+    m_text->setPlainText(text);
 }
 
 void SentPreview::showRemark(const QString &text, Token color)
@@ -265,12 +270,13 @@ void SentPreview::showResult()
         if (prepared.request.runsScript)
             return showNotice(tr("The script of this destination decides what is sent."));
         QStringList lines = headLines(prepared.request, m_channels, mask);
+        if (lines.isEmpty() && prepared.request.content.isEmpty())
+            return showNotice(tr("The content is empty."));
         if (!lines.isEmpty())
             lines << QString();
         m_highlighter->setRequest(int(lines.size()), prepared.content);
         lines << prepared.content.text.text;
         const int position = m_text->verticalScrollBar()->value();
-        m_text->setPlaceholderText(tr("The content is empty."));
         m_text->setPlainText(lines.join(u'\n'));
         m_text->verticalScrollBar()->setValue(position);
     };

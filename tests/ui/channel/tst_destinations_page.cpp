@@ -1,0 +1,429 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the Summary and Destinations pages in a main window of 1280×720.
+
+#include "engine/authoring/connector_types.h"
+#include "engine/settings/property_values.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/cut_texts.h"
+#include "tests/ui/preview_channel.h"
+#include "tests/ui/screens.h"
+#include "tests/ui/window_fixture.h"
+#include "ui/channel/destination_table.h"
+#include "ui/channel/destination_table_model.h"
+#include "ui/channel/destinations_view.h"
+#include "ui/channel/storage_table_model.h"
+#include "ui/document/step_text.h"
+#include "ui/widgets/mask_switch.h"
+
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QTableWidget>
+
+namespace tst_destinations_page {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+using Column = DestinationTableModel::Column;
+
+class TestDestinationsPage : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::optional<ExampleWindow> m_window;
+
+    ExampleWindow &window() { return *m_window; }
+    std::shared_ptr<ChannelDocument> document()
+    {
+        return window()->documents().open(window().id());
+    }
+    DestinationTable *table() { return window().find<DestinationTable>("destinationTable"); }
+    QString request() { return window().find<QPlainTextEdit>("sentRequest")->toPlainText(); }
+    bool edit(const ChannelDocument::Change &change)
+    {
+        return document()->edit(u"Edit"_s, change).ok() && waitForIdle();
+    }
+    static const ConnectorTypeInfo &typeNamed(const QString &name)
+    {
+        return *std::ranges::find(authoring::connectorTypes(), name,
+                                  &ConnectorTypeInfo::transportName);
+    }
+    // Replaces the example's steps and destinations. The first new one is shown.
+    bool start(const QString &type, const QStringList &names = {u"Lab"_s},
+               const QString &language = u"en"_s, QSize size = {1280, 720})
+    {
+        m_window.emplace(size, language);
+        if (qEnvironmentVariable("MILLRACE_THEME") == u"dark")
+            window().run(u"view.theme.dark"_s);
+        MetaDataId first = 0;
+        return window().open(u"channel"_s) && edit([&](PropertyTree &tree) {
+                   connectorElement(tree, sourceMetaDataId)
+                       ->find("transformer/elements")
+                       ->children.clear();
+                   insertSteps(tree, {}, {0}, {scriptStep("Map", R"(
+                channelMap.put('family', msg['PID']['PID.5']['PID.5.1'].toString());
+                channelMap.put('nothing', null);
+                channelMap.put('extra', {'X-Ward': 'East', 'X-Api-Key': 's3cret'});)")});
+                   setMessageTemplate(tree, {}, TemplateSide::Inbound, admission("Sampleson"));
+                   tree.find("destinationConnectors")->children.clear();
+                   for (const QString &name : names) {
+                       const MetaDataId id = addDestination(tree, name, typeNamed(type));
+                       first = first ? first : id;
+                   }
+               })
+            && window().open(u"channel"_s, {u"destinations"_s, QString::number(first)});
+    }
+    // Applies "key=value" to the first destination. "key=name:value" adds a row to a table.
+    bool configure(const QStringList &settings)
+    {
+        const MetaDataId id = document()->channel().destinations.front().metaDataId;
+        return edit([&](PropertyTree &tree) {
+            PropertyTree &properties = *connectorElement(tree, id)->child("properties");
+            for (const QString &setting : settings) {
+                const QByteArray key = setting.section(u'=', 0, 0).toUtf8();
+                const QByteArray value = setting.section(u'=', 1).toUtf8();
+                if (key != "headers" && key != "parameters") {
+                    properties.set(key, value);
+                    continue;
+                }
+                PropertyTree entry{"entry", {}, {}, {}};
+                entry.set("string", value.split(':')[0]);
+                entry.set("list/string", value.split(':')[1]);
+                properties.find(key)->children.push_back(entry);
+            }
+        });
+    }
+    bool isInSight(const QString &name)
+    {
+        const QWidget *widget = window().find(qPrintable(name));
+        for (const QWidget *outer = widget; outer; outer = outer->parentWidget()) {
+            if (!outer->rect().contains(QRect(widget->mapTo(outer, QPoint()), widget->size())))
+                return false;
+        }
+        return widget;
+    }
+    QStringList names()
+    {
+        QStringList names;
+        for (const ConnectorConfig &destination : document()->channel().destinations)
+            names << destination.name + (destination.enabled ? QString() : u" off"_s);
+        return names;
+    }
+    void click(int row, Qt::KeyboardModifiers modifiers, Column column = Column::Type)
+    {
+        const QRect cell = table()->visualRect(table()->model()->index(row, column));
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, modifiers,
+                          column == Column::Chain ? table()->tickRect(row).center()
+                                                  : cell.topLeft() + QPoint(10, cell.height() / 2));
+    }
+    // Types as a keyboard does: an open list gets the keys first.
+    static void type(const QString &text, Qt::Key last)
+    {
+        const auto target = [] {
+            QWidget *popup = QApplication::activePopupWidget();
+            return popup ? popup : QApplication::focusWidget();
+        };
+        for (const QChar character : text)
+            QTest::keyClicks(target(), character);
+        QVERIFY(waitForIdle() && QApplication::activePopupWidget());
+        keepScreen(*QApplication::activePopupWidget(), u"variables"_s);
+        QTest::keyClick(target(), last);
+        QVERIFY(waitForIdle() && !QApplication::activePopupWidget());
+    }
+
+private Q_SLOTS:
+    void cleanup() { m_window.reset(); }
+
+    void sixDestinationsFitWithTheirSettings_data()
+    {
+        QTest::addColumn<QString>("type");
+        QTest::addColumn<QStringList>("settings");
+        QTest::addColumn<QString>("language");
+        for (const QString &language : {u"en"_s, u"de"_s}) {
+            const auto row = [&language](const QString &type, const QStringList &settings) {
+                QTest::newRow(qPrintable(type + u' ' + language)) << type << settings << language;
+            };
+            row(u"HTTP Sender"_s, {u"host=https://fhir.test/r4/Patient"_s, u"content=${family}"_s});
+            row(u"TCP Sender"_s,
+                {u"remoteAddress=lab.test"_s, u"remotePort=6661"_s,
+                 u"template=${message.encodedData}"_s});
+            row(u"File Writer"_s,
+                {u"host=/tmp"_s, u"outputPattern=a.hl7"_s, u"template=${family}"_s});
+            row(u"Database Writer"_s,
+                {u"driver=org.sqlite.JDBC"_s, u"url=jdbc:sqlite:/tmp/a.db"_s,
+                 u"query=INSERT INTO patients VALUES (${family})"_s});
+        }
+    }
+    void sixDestinationsFitWithTheirSettings()
+    {
+        QFETCH(QString, type);
+        QFETCH(QStringList, settings);
+        QFETCH(QString, language);
+        QStringList six;
+        for (int number = 1; number <= 6; ++number)
+            six << u"Laboratory results, building %1"_s.arg(number);
+        QVERIFY(start(type, six, language));
+        settings << u"destinationConnectorProperties/queueEnabled=true"_s
+                 << u"destinationConnectorProperties/retryIntervalMillis=5000"_s;
+        QVERIFY(configure(settings));
+        keepScreen(*window(), u"six-%1-%2"_s.arg(type, language));
+        QVERIFY(isInSight(u"destinationTable"_s) && isInSight(u"sentRequest"_s));
+        QCOMPARE(table()->visualRect(table()->model()->index(5, 0)).bottom(),
+                 table()->viewport()->rect().bottom());
+        QCOMPARE(table()->horizontalHeader()->length(), table()->viewport()->width());
+        QVERIFY(table()->columnWidth(Column::Name)
+                > table()->fontMetrics().horizontalAdvance(six[0]) + 16);
+        for (const QString &setting : std::as_const(settings))
+            QVERIFY2(isInSight(u"field.properties/"_s + setting.section(u'=', 0, 0)),
+                     qPrintable(setting));
+        const auto *area =
+            window().page()->findChild<ConnectorPane *>()->findChild<QScrollArea *>();
+        const QWidget *content = window().find(
+            qPrintable(u"field.properties/"_s + QString::fromUtf8(typeNamed(type).payloadKey)));
+        qInfo("page %dx%d, table %d, form %d, content %dx%d, request %d", window().page()->width(),
+              window().page()->height(), table()->height(), area->height(), content->width(),
+              content->height(), window().find("sentRequest")->height());
+        QCOMPARE(area->verticalScrollBar()->maximum(), 0);
+        QVERIFY(request().contains(u"Sampleson"_s));
+    }
+
+    void everyConnectorHasTwoColumns_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::newRow("en") << "en";
+        QTest::newRow("de") << "de";
+    }
+    void everyConnectorHasTwoColumns()
+    {
+        QFETCH(QString, language);
+        QVERIFY(start(u"TCP Sender"_s, {u"Lab"_s}, language));
+        const MetaDataId destination = document()->channel().destinations.front().metaDataId;
+        QStringList flaws;
+        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+            const bool isSource = type.mode == ConnectorMode::Source;
+            QVERIFY(window().open(u"channel"_s, {isSource ? u"source"_s : u"destinations"_s}));
+            QVERIFY(edit([&](PropertyTree &tree) {
+                setConnectorType(tree, isSource ? sourceMetaDataId : destination, type, nullptr);
+            }));
+            keepScreen(*window(), u"form-%1-%2"_s.arg(type.transportName, language));
+            const QWidget *form = window().find("connectorType")->parentWidget()->parentWidget();
+            for (QAbstractButton *more :
+                 form->findChildren<QAbstractButton *>(QRegularExpression(u"^more\\."_s)))
+                more->setChecked(true);
+            QVERIFY(waitForIdle());
+            const QWidget *right = window().find(
+                isSource ? "field.properties/sourceConnectorProperties/processBatch"
+                         : "field.properties/destinationConnectorProperties/queueEnabled");
+            if (right->mapTo(form, QPoint()).x() < form->width() / 3)
+                flaws << type.transportName + u" has one column"_s;
+            if (form->width() > form->parentWidget()->width())
+                flaws << type.transportName + u" scrolls sideways"_s;
+            flaws << cutTexts(*form);
+        }
+        QVERIFY2(flaws.isEmpty(), qPrintable(flaws.join(u"; "_s)));
+    }
+
+    void showsTheWholeRequest_data()
+    {
+        QTest::addColumn<QString>("type");
+        QTest::addColumn<QStringList>("settings");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char *name, const char *type, const QString &settings,
+                            const QString &expected) {
+            QTest::newRow(name) << QString::fromUtf8(type) << settings.split(u'|') << expected;
+        };
+        row("HTTP", "HTTP Sender",
+            u"host=http://a.test/in|parameters=name:${family} R|headers=X-Name:${family}|"
+            "headers=Authorization:Bearer s3cret|content=Hello"_s,
+            u"POST http://a.test/in?name=Sampleson+R\nX-Name: Sampleson\nAuthorization: ********\n"
+            "User-Agent: Millrace\nContent-Type: text/plain; charset=UTF-8\n\nHello"_s);
+        row("GET with a map", "HTTP Sender",
+            u"host=http://a.test/${family}|method=get|content=unused|useHeadersVariable=true|"
+            "headersVariable=extra"_s,
+            u"GET http://a.test/Sampleson\nX-Ward: East\nX-Api-Key: ********\nUser-Agent: Millrace\n\n"_s);
+        row("SOAP", "Web Service Sender",
+            u"wsdlUrl=http://a.test/?wsdl|locationURI=http://a.test/ws|soapAction=add|"
+            "headers=X-Name:${family}|envelope=<a/>"_s,
+            u"POST http://a.test/ws\nX-Name: Sampleson\nSOAP action: add\n\n<a/>"_s);
+        row("SQL", "Database Writer",
+            u"driver=org.sqlite.JDBC|url=jdbc:sqlite:a.db|password=s3cret|"
+            "query=INSERT INTO t VALUES (${family}, ${nothing})"_s,
+            u"To: jdbc:sqlite:a.db\n?1: 'Sampleson'\n?2: NULL\n\nINSERT INTO t VALUES (?, ?)"_s);
+        row("file", "File Writer", u"host=/out|outputPattern=${family}.txt|template=Hello"_s,
+            u"File: /out/Sampleson.txt\n\nHello"_s);
+        row("mail", "SMTP Sender",
+            u"smtpHost=mail.test|to=a@b.test|from=c@d.test|bcc=e@f.test|subject=${family}|body=Hello"_s,
+            u"SMTP host: mail.test:25\nTo: a@b.test\nFrom: c@d.test\nBcc: e@f.test\nSubject: Sampleson\n\nHello"_s);
+    }
+    void showsTheWholeRequest()
+    {
+        QFETCH(QString, type);
+        QFETCH(QStringList, settings);
+        QFETCH(QString, expected);
+        QVERIFY(start(type, {u"Lab"_s}, u"en"_s,
+                      keepsScreens() ? QSize(1920, 1080) : QSize(1280, 720)));
+        QVERIFY(configure(settings));
+        keepScreen(*window(), u"request-"_s + type);
+        QCOMPARE(request(), expected);
+        setMasking(Masking::On);
+        const QString hidden = waitForIdle() ? request() : QString();
+        setMasking(Masking::Off);
+        QVERIFY2(!hidden.isEmpty() && !hidden.contains(u"Sampleson"_s), qPrintable(hidden));
+    }
+
+    void warnsOfAnUnsetVariable()
+    {
+        QVERIFY(start(u"File Writer"_s));
+        QVERIFY(configure({u"host=/out"_s, u"outputPattern=${famly}.txt"_s, u"template=Hello"_s}));
+        QVERIFY(window().find<QLabel>("sentRemark")->text().startsWith(u"${famly} has no value"_s));
+        const QString id = QString::number(document()->channel().destinations.front().metaDataId);
+        QVERIFY(window().open(u"steps"_s, {id, u"transformer"_s}));
+        QVERIFY(std::ranges::any_of(window().page()->findChildren<QLabel *>(), [](QLabel *label) {
+            return label->isVisible() && label->text().contains(u"${famly} has no value"_s);
+        }));
+        QVERIFY(window().open(u"channel"_s, {u"destinations"_s, id}));
+        QVERIFY(configure({u"outputPattern=${family}.txt"_s}));
+        QCOMPARE(window().find<QLabel>("sentRemark")->text(), u"for this sample"_s);
+    }
+
+    void templatesOfferVariables()
+    {
+        QVERIFY(start(u"HTTP Sender"_s));
+        ConnectorPane *pane = window().page()->findChild<ConnectorPane *>();
+        const auto value = [this](const char *key) {
+            return document()->channel().destinations.front().properties.value(key);
+        };
+        QVERIFY(pane->goTo("host"));
+        type(u"http://a/${fam"_s, Qt::Key_Return);
+        QCOMPARE(value("host"), "http://a/${family}");
+        QVERIFY(pane->goTo("content") && window().press(Qt::Key_A, Qt::ControlModifier));
+        type(u"${encoded"_s, Qt::Key_Tab);
+        type(u" ${"_s, Qt::Key_Escape);
+        QCOMPARE(value("content"), "${message.encodedData} ${");
+        QVERIFY(pane->goTo("headers") && waitForIdle());
+        QVERIFY(window().click(window().find("field.properties/headers.add")));
+        type(u"${fam"_s, Qt::Key_Return);
+        QVERIFY(window().press(Qt::Key_Return));
+        QCOMPARE(value("headers/entry/string"), "${family}");
+    }
+
+    void commandsActOnAllSelectedRows()
+    {
+        QVERIFY(start(u"TCP Sender"_s, {u"A"_s, u"Lab 1"_s, u"Port 6661"_s, u"D"_s}));
+        const QStringList before = names();
+        const PropertyTree unchanged = document()->tree();
+        const auto after = [this](const QString &command) {
+            const int steps = document()->undoStack()->index();
+            const bool isOneStep = window().run(u"page."_s + command)
+                && document()->undoStack()->index() == steps + 1;
+            return isOneStep ? names().join(u',') : QString();
+        };
+        click(1, {});
+        click(3, Qt::ShiftModifier, Column::On);
+        click(3, Qt::ControlModifier, Column::Chain);
+        QVERIFY(document()->tree() == unchanged);
+        QCOMPARE(after(u"disableDestination"_s), u"A,Lab 1 off,Port 6661 off,D"_s);
+        QCOMPARE(after(u"enableDestination"_s), before.join(u','));
+        QCOMPARE(after(u"moveDestinationDown"_s), u"A,D,Lab 1,Port 6661"_s);
+        QCOMPARE(after(u"moveDestinationUp"_s), before.join(u','));
+        QCOMPARE(after(u"duplicateDestination"_s), u"A,Lab 1,Lab 2,Port 6661,Port 6661 2,D"_s);
+        QCOMPARE(after(u"duplicateDestination"_s),
+                 u"A,Lab 1,Lab 2,Lab 3,Port 6661,Port 6661 2,Port 6661 3,D"_s);
+        QCOMPARE(after(u"deleteDestination"_s), u"A,Lab 1,Lab 2,Port 6661,Port 6661 2,D"_s);
+        QCOMPARE(table()->selectionModel()->selectedRows().size(), 1);
+
+        click(1, {});
+        click(3, Qt::ControlModifier);
+        const QPoint from = table()->visualRect(table()->model()->index(3, Column::Type)).center();
+        QTest::mousePress(table()->viewport(), Qt::LeftButton, {}, from);
+        QTest::mouseMove(table()->viewport(), {from.x(), 1});
+        QTest::mouseRelease(table()->viewport(), Qt::LeftButton, {}, {from.x(), 1});
+        QCOMPARE(names().join(u','), u"Lab 1,Port 6661,A,Lab 2,Port 6661 2,D"_s);
+        click(2, {}, Column::On);
+        QCOMPARE(names().at(2), u"A off"_s);
+    }
+
+    void theTableShowsTheConditionOfAFilter()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
+        rule.set("field", "msg['MSH']['MSH.9']['MSH.9.1'].toString()");
+        rule.set("condition", "EQUALS");
+        rule.set("values/string", "'ORU'");
+        PropertyTree script = scriptStep("Inpatient", "return true;", StepPart::Filter);
+        script.set("operator", "OR");
+        PropertyTree off = script;
+        off.set("enabled", "false");
+        const MetaDataId id = document()->channel().destinations.front().metaDataId;
+        QVERIFY(edit([&](PropertyTree &tree) {
+            insertSteps(tree, {id, StepPart::Filter}, {0}, {rule, script, off});
+        }));
+        QCOMPARE(table()->model()->index(0, Column::Filter).data().toString(),
+                 stepSummary(rule, document()->channel()) + u" or Inpatient"_s);
+    }
+
+    void aFileReaderSaysThatItRepeatsFiles()
+    {
+        QVERIFY(start(u"TCP Sender"_s) && window().open(u"channel"_s, {u"source"_s}));
+        QVERIFY(edit([](PropertyTree &tree) {
+            setConnectorType(tree, sourceMetaDataId, typeNamed(u"File Reader"_s), nullptr);
+            tree.set("sourceConnector/properties/host", QDir::tempPath().toUtf8());
+        }));
+        const char *notice = "problem.properties/afterProcessingAction";
+        QVERIFY(isInSight(QLatin1String(notice)));
+        QVERIFY(window().find(notice)->accessibleName().contains(u"again at every poll"_s));
+        QVERIFY(window().find("saveAndDeploy")->isEnabled());
+        QVERIFY(edit([](PropertyTree &tree) {
+            tree.set("sourceConnector/properties/afterProcessingAction", "DELETE");
+        }));
+        QVERIFY(!window().find(notice));
+    }
+
+    void aNewChannelShowsItsSlider_data() { everyConnectorHasTwoColumns_data(); }
+    void aNewChannelShowsItsSlider()
+    {
+        QFETCH(QString, language);
+        m_window.emplace(QSize(1280, 720), language);
+        QVERIFY(window().run(u"file.newChannel"_s) && window().click(window().find("template3")));
+        QVERIFY(window().press(Qt::Key_Return));
+        keepScreen(*window(), u"new-channel-"_s + language);
+        QCOMPARE(QApplication::focusWidget()->objectName(), u"field.name"_s);
+        for (const QString &name : {u"storageSlider"_s, u"storageSentence"_s, u"field.name"_s})
+            QVERIFY2(isInSight(name), qPrintable(name));
+        QVERIFY(window().page()->statusText().isEmpty());
+        auto *details = window().find<QAbstractButton>("storageDetails");
+        details->setChecked(false);
+        keepScreen(*window(), u"new-channel-folded-"_s + language);
+        const QHeaderView *header = window().find<QTableView>("storageTable")->horizontalHeader();
+        QCOMPARE(header->count() - header->hiddenSectionCount(), int(allStorageModes.size()));
+    }
+
+    void theSentenceFollowsTheOptions()
+    {
+        ChannelConfig channel;
+        channel.storageMode = StorageMode::Production;
+        QCOMPARE(StorageTableModel::sentence(channel),
+                 u"Keeps each message as it was received, sent and answered, so you can queue, "
+                 "recover after a crash and reprocess."_s);
+        channel.removeContentOnCompletion = true;
+        channel.document.set("properties/encryptData", "true");
+        QCOMPARE(
+            StorageTableModel::sentence(channel),
+            u"Keeps each message as it was received, sent and answered (encrypted) until it is "
+            "completed, so you can queue, recover after a crash and reprocess failed messages."_s);
+        channel.removeOnlyFilteredOnCompletion = true;
+        QVERIFY(StorageTableModel::sentence(channel).contains(u"unless it is filtered"_s));
+    }
+};
+
+MILLRACE_GUI_TEST(TestDestinationsPage)
+
+} // namespace tst_destinations_page
+
+#include "tst_destinations_page.moc"
