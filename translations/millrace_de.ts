@@ -12,17 +12,22 @@
         <translation>Code wurde seit der Bereitstellung geändert: %1.</translation>
     </message>
     <message>
-        <source>≠ code</source>
-        <comment>code templates and scripts are others since it was deployed</comment>
-        <translation>≠ Code</translation>
-    </message>
-    <message>
         <source>Saved revision %1 is not the deployed revision %2.</source>
         <translation>Die gespeicherte Revision %1 ist nicht die bereitgestellte Revision %2.</translation>
     </message>
     <message>
         <source>Deploy (F9) to use it.</source>
         <translation>Bereitstellen (F9) übernimmt die Änderung.</translation>
+    </message>
+    <message>
+        <source>code edited</source>
+        <comment>since the channel was deployed</comment>
+        <translation>Code geändert</translation>
+    </message>
+    <message>
+        <source>edited</source>
+        <comment>since the channel was deployed</comment>
+        <translation>geändert</translation>
     </message>
 </context>
 <context>
@@ -7533,6 +7538,10 @@
         <source>Discard them and delete</source>
         <translation>Verwerfen und löschen</translation>
     </message>
+    <message>
+        <source>Importing file %1 of %2…</source>
+        <translation>Datei %1 von %2 wird importiert…</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -9316,8 +9325,12 @@
         <translation>Seit dem Start des Brokers ist keine Nachricht eingegangen.</translation>
     </message>
     <message>
-        <source>Step %1 of 10</source>
-        <translation>Schritt %1 von 10</translation>
+        <source>Not delivered: %1</source>
+        <translation>Nicht zugestellt: %1</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
     </message>
 </context>
 <context>
@@ -9975,6 +9988,50 @@
         <source>Details</source>
         <translation>Details</translation>
     </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Channels</source>
+        <translation>Kanäle</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>Logged in as</source>
+        <translation>Angemeldet als</translation>
+    </message>
+    <message>
+        <source>Process ID</source>
+        <translation>Prozess-ID</translation>
+    </message>
+    <message>
+        <source>Searched by</source>
+        <translation>Gesucht nach</translation>
+    </message>
+    <message>
+        <source>Attachment</source>
+        <translation>Anhang</translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Konnektor</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::EventsPage</name>
@@ -10093,6 +10150,14 @@
     <message>
         <source>An existing file is replaced.</source>
         <translation>Eine vorhandene Datei wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>My views</source>
+        <translation>Meine Aufrufe</translation>
+    </message>
+    <message>
+        <source>Also list your own views and searches. An export always has them.</source>
+        <translation>Auch eigene Aufrufe und Suchen auflisten. Ein Export enthält sie immer.</translation>
     </message>
 </context>
 <context>
@@ -12335,7 +12400,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>&amp;Outline</source>
-        <translation>Gliederun&amp;g</translation>
+        <translation>Glieder&amp;ung</translation>
     </message>
     <message>
         <source>Show or hide the list of sections beside a page</source>
@@ -17077,6 +17142,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Memory for the large messages that all listeners are receiving and processing. Beyond it, senders wait. A message counts four times its size. Changes apply at once.</source>
         <translation>Speicher für die großen Nachrichten, die alle Listener gerade empfangen und verarbeiten. Darüber hinaus warten die Absender. Eine Nachricht zählt mit dem Vierfachen ihrer Größe. Änderungen gelten sofort.</translation>
+    </message>
+    <message>
+        <source>No setting matches the search.</source>
+        <translation>Keine Einstellung passt zur Suche.</translation>
+    </message>
+    <message>
+        <source>Search settings</source>
+        <translation>Einstellungen durchsuchen</translation>
     </message>
 </context>
 <context>

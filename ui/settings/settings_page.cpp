@@ -13,6 +13,8 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/filter_edit.h"
+#include "ui/widgets/focus_target.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/tag_chips.h"
@@ -29,6 +31,7 @@
 #include <QPushButton>
 #include <QScopedValueRollback>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QSpinBox>
 #include <QUndoCommand>
 #include <QVBoxLayout>
@@ -92,22 +95,27 @@ SettingsPage::SettingsPage(MessageService &messageService,
     form->setBackgroundRole(QPalette::Base);
     form->setAutoFillBackground(true);
     auto *sections = new QVBoxLayout(form);
-    sections->setContentsMargins(scaled(24, this), scaled(16, this), scaled(24, this),
-                                 scaled(24, this));
+    sections->setContentsMargins(scaled(24, this), 0, scaled(24, this), scaled(24, this));
     sections->setSpacing(scaled(8, this));
     makeEnvironmentSection(sections);
     makeWorkspaceSection(sections);
     makeNewChannelSection(sections);
     makeScriptSection(sections);
-    addSection(sections, tr("Script editor"), tr("Changes apply at once, to all workspaces."));
-    sections->addWidget(new EditorSettingsForm(this));
+    addSection(sections, tr("Changes apply at once, to all workspaces."))
+        ->addWidget(new EditorSettingsForm(this));
     makePrunerSection(sections);
-    addSection(sections, tr("Search index"),
+    addSection(sections,
                tr("An index finds a text or a custom metadata value quickly among millions of "
-                  "messages. It needs disk space and processor time. Changes apply at once."));
-    sections->addWidget(new SearchIndexPanel(storageService, this));
+                  "messages. It needs disk space and processor time. Changes apply at once."))
+        ->addWidget(new SearchIndexPanel(storageService, this));
     makeEmailSection(sections);
     makeBackupSection(sections, storageService);
+    m_currentSection = m_sections.front()->objectName();
+    m_noMatch = new QLabel(tr("No setting matches the search."), form);
+    m_noMatch->setObjectName(u"settingsNoMatch"_s);
+    m_noMatch->setContentsMargins(0, scaled(16, this), 0, 0);
+    m_noMatch->hide();
+    sections->addWidget(m_noMatch);
     sections->addStretch();
     form->setMaximumWidth(scaled(760, this));
 
@@ -121,7 +129,15 @@ SettingsPage::SettingsPage(MessageService &messageService,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(new SaveBar(tr("These settings apply to the whole workspace."), this));
+    auto *saveBar = new SaveBar(tr("These settings apply to the whole workspace."), this);
+    m_search = new FilterEdit(u"search"_s, tr("Search settings"), saveBar);
+    m_search->setObjectName(u"settingsSearch"_s);
+    m_search->setFixedWidth(scaled(260, this));
+    static_cast<QBoxLayout *>(saveBar->layout())->insertWidget(0, m_search);
+    connect(m_search, &QLineEdit::textChanged, this, &SettingsPage::showMatches);
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::valueChanged, this,
+            &SettingsPage::noteTopSection);
+    layout->addWidget(saveBar);
     layout->addWidget(m_bar);
     layout->addWidget(m_scroll, 1);
 
@@ -143,7 +159,7 @@ SettingsPage::~SettingsPage()
 
 NavigationTarget SettingsPage::location() const
 {
-    return {PageId::Settings};
+    return {PageId::Settings, {}, ItemPlace{m_currentSection}};
 }
 
 QJsonObject SettingsPage::recoveryState() const
@@ -182,16 +198,27 @@ void SettingsPage::recover(const QJsonObject &state)
 
 void SettingsPage::goTo(const NavigationTarget &location)
 {
-    QWidget *field = location.item().isEmpty() ? nullptr : findChild<QWidget *>(location.item());
-    if (!field) {
-        m_deployAtStart->setFocus(Qt::OtherFocusReason);
+    QWidget *place = location.item().isEmpty() ? nullptr : findChild<QWidget *>(location.item());
+    const auto section = std::ranges::find_if(
+        m_sections, [place](const QWidget *each) { return each->isAncestorOf(place); });
+    if (section == m_sections.end()) {
+        m_search->setFocus(Qt::OtherFocusReason);
         return;
     }
-    field->setFocus(Qt::OtherFocusReason);
+    m_search->clear();
+    m_currentSection = (*section)->objectName();
+    const bool isSection = place == *section;
+    if (QWidget *field = isSection ? focusTarget(place) : place)
+        field->setFocus(Qt::OtherFocusReason);
+    const auto scroll = [this, place, isSection] {
+        const QScopedValueRollback jumping(m_isJumping, true);
+        if (isSection)
+            m_scroll->verticalScrollBar()->setValue(place->y());
+        else
+            m_scroll->ensureWidgetVisible(place, 0, m_scroll->height() / 3);
+    };
     // A new page has its size only after the pending layout requests.
-    QMetaObject::invokeMethod(
-        field, [this, field] { m_scroll->ensureWidgetVisible(field, 0, m_scroll->height() / 3); },
-        Qt::QueuedConnection);
+    QMetaObject::invokeMethod(place, scroll, Qt::QueuedConnection);
 }
 
 std::vector<SettingsPage::Field> SettingsPage::fields() const
@@ -227,19 +254,71 @@ bool SettingsPage::isModified() const
     return !m_undo->isClean();
 }
 
-void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const QString &help)
+std::vector<SettingsPage::Section> SettingsPage::sections()
 {
-    if (layout->count() > 0)
-        layout->addSpacing(scaled(16, this));
-    auto *heading = new QLabel(title, this);
+    return {{u"section.environment"_s, tr("Environment")},
+            {u"section.deployment"_s, tr("Deployment")},
+            {u"section.newChannels"_s, tr("New channels")},
+            {u"section.scripts"_s, tr("Scripts")},
+            {u"section.scriptEditor"_s, tr("Script editor")},
+            {u"section.dataPruner"_s, tr("Data Pruner")},
+            {u"section.searchIndex"_s, tr("Search index")},
+            {u"section.email"_s, tr("Email")},
+            {u"section.backup"_s, tr("Backup")},
+            {u"section.export"_s, tr("Export")}};
+}
+
+// Appends the next of sections(), and returns the layout for its fields.
+QVBoxLayout *SettingsPage::addSection(QVBoxLayout *page, const QString &help)
+{
+    const Section section = sections().at(size_t(m_sections.size()));
+    auto *box = new QWidget(page->parentWidget());
+    box->setObjectName(section.name);
+    m_sections << box;
+    page->addWidget(box);
+    auto *layout = new QVBoxLayout(box);
+    layout->setContentsMargins(0, scaled(16, this), 0, 0);
+    layout->setSpacing(scaled(8, this));
+    auto *heading = new QLabel(section.title, box);
     heading->setObjectName(sectionHeading);
     heading->setFont(semibold(font()));
     layout->addWidget(heading);
-    if (help.isEmpty())
-        return;
-    auto *text = new ColorLabel(help, Token::Text2, this);
-    text->setWordWrap(true);
-    layout->addWidget(text);
+    if (!help.isEmpty()) {
+        auto *text = new ColorLabel(help, Token::Text2, box);
+        text->setWordWrap(true);
+        layout->addWidget(text);
+    }
+    return layout;
+}
+
+// Shows the sections in whose labels, explanations and tooltips all words occur.
+void SettingsPage::showMatches()
+{
+    const QStringList words = m_search->text().split(u' ', Qt::SkipEmptyParts);
+    for (QWidget *section : std::as_const(m_sections)) {
+        QStringList texts;
+        for (const QWidget *part : section->findChildren<QWidget *>()) {
+            if (qobject_cast<const QLabel *>(part) || qobject_cast<const QAbstractButton *>(part))
+                texts << part->property("text").toString();
+            texts << part->accessibleName() << part->toolTip();
+        }
+        section->setVisible(std::ranges::all_of(words, [&texts](const QString &word) {
+            return !texts.filter(word, Qt::CaseInsensitive).isEmpty();
+        }));
+    }
+    m_noMatch->setVisible(std::ranges::all_of(m_sections, &QWidget::isHidden));
+}
+
+// Lets the contents follow the user's scrolling.
+void SettingsPage::noteTopSection()
+{
+    const int top = m_scroll->verticalScrollBar()->value() + scaled(24, this);
+    const auto section = std::ranges::find_if(m_sections, [top](const QWidget *each) {
+        return !each->isHidden() && each->geometry().bottom() > top;
+    });
+    if (!m_isJumping && section != m_sections.end()
+        && std::exchange(m_currentSection, (*section)->objectName()) != (*section)->objectName())
+        Q_EMIT statusTextChanged(); // Unlike moved(), it adds nothing to the history.
 }
 
 QFormLayout *SettingsPage::addForm(QVBoxLayout *layout)
@@ -289,10 +368,10 @@ QLineEdit *SettingsPage::addLine(QFormLayout *form, const QString &name, const Q
     return line;
 }
 
-void SettingsPage::makeEnvironmentSection(QVBoxLayout *layout)
+void SettingsPage::makeEnvironmentSection(QVBoxLayout *page)
 {
-    addSection(layout, tr("Environment"),
-               tr("A name and color at the top of the window tell this workspace from others."));
+    QVBoxLayout *layout = addSection(
+        page, tr("A name and color at the top of the window tell this workspace from others."));
     QFormLayout *form = addForm(layout);
     QLineEdit *name = addLine(form, u"environmentName"_s, tr("Environment name"));
     name->setPlaceholderText(tr("Such as Test or Production"));
@@ -312,9 +391,9 @@ void SettingsPage::makeEnvironmentSection(QVBoxLayout *layout)
     m_lines.emplace_back(paths, &WorkspaceSettings::pathMappings);
 }
 
-void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
+void SettingsPage::makeWorkspaceSection(QVBoxLayout *page)
 {
-    addSection(layout, tr("Deployment"), {});
+    QVBoxLayout *layout = addSection(page, {});
     m_deployAtStart = addCheck(layout, u"deployAtStart"_s,
                                tr("Restore deployed channels when the workspace is opened"));
     m_clearGlobalMap = addCheck(layout, u"clearGlobalMap"_s,
@@ -328,21 +407,21 @@ void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
            "variables, is not sent. Applies from the next deployment."));
 }
 
-void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
+void SettingsPage::makeNewChannelSection(QVBoxLayout *page)
 {
-    addSection(
-        layout, tr("New channels"),
-        tr("Default metadata columns for new channels. Existing channels are not affected."));
+    QVBoxLayout *layout = addSection(
+        page, tr("Default metadata columns for new channels. Existing channels are not affected."));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), this);
     connect(m_columns, &MetaDataColumnsTable::edited, this, &SettingsPage::edited);
     layout->addWidget(m_columns);
 }
 
-void SettingsPage::makeScriptSection(QVBoxLayout *layout)
+void SettingsPage::makeScriptSection(QVBoxLayout *page)
 {
-    addSection(layout, tr("Scripts"),
-               tr("Permissions and limits for scripts in this workspace. Changes apply when a "
-                  "channel is next deployed."));
+    QVBoxLayout *layout = addSection(
+        page,
+        tr("Permissions and limits for scripts in this workspace. Changes apply when a "
+           "channel is next deployed."));
     m_files = addCheck(layout, u"scriptFiles"_s, tr("Allow reading and writing files"));
     m_network = addCheck(layout, u"scriptNetwork"_s,
                          tr("Allow network access: HTTP, mail, databases"));
@@ -369,10 +448,10 @@ void SettingsPage::makeScriptSection(QVBoxLayout *layout)
            "it, senders wait. A message counts four times its size. Changes apply at once."));
 }
 
-void SettingsPage::makeEmailSection(QVBoxLayout *layout)
+void SettingsPage::makeEmailSection(QVBoxLayout *page)
 {
-    addSection(layout, tr("Email"),
-               tr("The mail server for alerts and scripts. Destinations have their own settings."));
+    QVBoxLayout *layout = addSection(
+        page, tr("The mail server for alerts and scripts. Destinations have their own settings."));
     QFormLayout *form = addForm(layout);
     const auto add = [&](const QString &name, const QString &label, WorkspaceSetting::Text text) {
         return m_lines.emplace_back(addLine(form, name, label), text).first;
@@ -422,10 +501,10 @@ void SettingsPage::sendTestEmail()
               });
 }
 
-void SettingsPage::makePrunerSection(QVBoxLayout *layout)
+void SettingsPage::makePrunerSection(QVBoxLayout *page)
 {
-    addSection(layout, tr("Data Pruner"),
-               tr("Removes old messages according to each channel's pruning settings."));
+    QVBoxLayout *layout = addSection(
+        page, tr("Removes old messages according to each channel's pruning settings."));
     m_prunes = addCheck(layout, u"prunerEnabled"_s, tr("Run on a schedule"));
     QFormLayout *form = addForm(layout);
     m_schedule = addLine(form, u"prunerSchedule"_s, tr("Schedule (cron)"));
@@ -463,16 +542,18 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     connect(m_stopPruning, &LinkButton::clicked, this, [this] { m_messageService.haltPruner(); });
 }
 
-void SettingsPage::makeBackupSection(QVBoxLayout *layout, StorageService &storageService)
+void SettingsPage::makeBackupSection(QVBoxLayout *page, StorageService &storageService)
 {
-    addSection(layout, tr("Backup"),
-               tr("A backup contains everything, including messages. Channels keep running while "
-                  "it is written."));
+    QVBoxLayout *layout = addSection(
+        page,
+        tr("A backup contains everything, including messages. Channels keep running while "
+           "it is written."));
     layout->addWidget(new StoragePanel(storageService, this));
-    addSection(layout, tr("Export"),
-               tr("Exports what OIE's server configuration has to one file, for another workspace "
-                  "or OIE. It is no backup: it lacks messages, certificates, tests, and the "
-                  "broker's and AS4's configuration."));
+    layout = addSection(
+        page,
+        tr("Exports what OIE's server configuration has to one file, for another workspace "
+           "or OIE. It is no backup: it lacks messages, certificates, tests, and the "
+           "broker's and AS4's configuration."));
     auto *row = new QHBoxLayout;
     auto *button = new QPushButton(tr("Export workspace…"), this);
     button->setObjectName(u"exportWorkspace"_s);
@@ -565,8 +646,10 @@ void SettingsPage::edited()
     const int field = int(fields.indexOf(qobject_cast<QWidget *>(sender())));
     // The form has the new state at first. After an undo or redo, the field may be out of sight.
     const auto show = [this, widget = fields.value(field)](const State &state) {
-        if (widget && state != formState())
+        if (widget && state != formState()) {
+            m_search->clear();
             m_scroll->ensureWidgetVisible(widget);
+        }
         showState(state);
     };
     m_undo->push(new SettingsChange(m_state, wanted, field, show));
@@ -665,6 +748,8 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
 // An empty `problem` hides the error.
 void SettingsPage::showScheduleProblem(const QString &problem)
 {
+    if (!problem.isEmpty())
+        goTo({PageId::Settings, {}, ItemPlace{m_schedule->objectName()}});
     m_scheduleProblem->setText(problem);
     m_scheduleProblem->setVisible(!problem.isEmpty());
     m_schedule->setProperty("invalid", !problem.isEmpty());

@@ -27,7 +27,7 @@ class MessageBar;
 class MetaDataColumnsTable;
 
 /// The page "settings", for workspace settings, the Data Pruner and backups. An ItemPlace
-/// has the name of a Field.
+/// has the name of a Field or Section.
 ///
 /// Edits can be undone and take effect when saved. Errors appear in the page's message bar or below
 /// the schedule field, and the edits are kept. UI thread only.
@@ -51,6 +51,15 @@ public:
     void save() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
+    /// An entry of the page's contents.
+    struct Section
+    {
+        QString name;
+        QString title;
+    };
+    /// Returns the sections from top to bottom.
+    static std::vector<Section> sections();
+
     /// A setting or button on the page.
     struct Field
     {
@@ -71,20 +80,22 @@ public:
     };
 
 private:
-    void makeEnvironmentSection(QVBoxLayout *layout);
-    void makeWorkspaceSection(QVBoxLayout *layout);
-    void makeNewChannelSection(QVBoxLayout *layout);
-    void makeScriptSection(QVBoxLayout *layout);
-    void makeEmailSection(QVBoxLayout *layout);
-    void makePrunerSection(QVBoxLayout *layout);
-    void makeBackupSection(QVBoxLayout *layout, StorageService &storageService);
+    void makeEnvironmentSection(QVBoxLayout *page);
+    void makeWorkspaceSection(QVBoxLayout *page);
+    void makeNewChannelSection(QVBoxLayout *page);
+    void makeScriptSection(QVBoxLayout *page);
+    void makeEmailSection(QVBoxLayout *page);
+    void makePrunerSection(QVBoxLayout *page);
+    void makeBackupSection(QVBoxLayout *page, StorageService &storageService);
     QFormLayout *addForm(QVBoxLayout *layout);
     QCheckBox *addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
                         const QString &help = {});
     QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int minValue,
                       int maxValue, const QString &suffix);
     QLineEdit *addLine(QFormLayout *form, const QString &name, const QString &label);
-    void addSection(QVBoxLayout *layout, const QString &title, const QString &help);
+    QVBoxLayout *addSection(QVBoxLayout *page, const QString &help);
+    void showMatches();
+    void noteTopSection();
 
     State formState() const;
     void showState(const State &state);
@@ -111,6 +122,11 @@ private:
     bool m_saveFailed = false;
     bool m_savesAgain = false; ///< Another save was requested during this one.
 
+    QLineEdit *m_search = nullptr;
+    QLabel *m_noMatch = nullptr;
+    QWidgetList m_sections; ///< In the order of sections().
+    QString m_currentSection;
+    bool m_isJumping = false; ///< The page scrolls because of goTo().
     QScrollArea *m_scroll = nullptr;
     QComboBox *m_color = nullptr;
     QCheckBox *m_deployAtStart = nullptr;

@@ -296,10 +296,12 @@ void PagePane::add(Page *page)
     if (!channel.isEmpty() && tabOf(channel) < 0)
         addTab(channel);
     connect(page, &Page::titleChanged, this, &PagePane::refreshTabs);
-    connect(page, &Page::moved, this, [this, page] {
-        if (page == current())
-            m_outline->setLocation(page->location());
-    });
+    for (const auto signal : {&Page::moved, &Page::statusTextChanged}) {
+        connect(page, signal, this, [this, page] {
+            if (page == current())
+                m_outline->setLocation(page->location());
+        });
+    }
     refreshTabs();
 }
 
@@ -422,8 +424,10 @@ void PagePane::layOutFrame()
         ChannelHeader *header = makeChannelHeader(
             location.subject, m_context, this,
             [this](const NavigationTarget &target) { Q_EMIT navigationRequested(target); });
-        connect(header, &ChannelHeader::channelListRequested, this,
-                &PagePane::channelListRequested);
+        connect(header, &ChannelHeader::channelListRequested, this, [this](const QPoint &position) {
+            Q_EMIT pressed();
+            Q_EMIT channelListRequested(position);
+        });
         m_headerRow->addWidget(header);
         QWidget *before = m_outlineButton;
         for (QWidget *control : header->findChildren<QWidget *>()) {

@@ -420,7 +420,7 @@ const std::vector<PageType> &pageTypes()
         {PageId::Trace, makeTrace},
         {PageId::History, makeHistory, [] { return HistoryPage::tr("Revisions"); }},
         {PageId::Files, makeFiles, [] { return FilesPage::tr("Files for git"); }},
-        {PageId::Search, makeSearch},
+        {PageId::Search, makeSearch, [] { return SearchPage::tr("Search"); }},
         {PageId::Settings, makeSettings, [] { return SettingsPage::tr("Settings"); }},
         {PageId::Steps, makeSteps},
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/rail_groups.h"
 
+#include "ui/settings/settings_page.h"
 #include "ui/shell/page_rail.h"
 #include "ui/shell/pages.h"
 
@@ -16,7 +17,7 @@ const std::vector<RailGroup> &railGroups()
         {[] { return PageRail::tr("Messages"); }, "search", {Messages}},
         {[] { return PageRail::tr("Code"); },
          "code",
-         {CodeTemplates, GlobalScripts, History, Files}},
+         {CodeTemplates, GlobalScripts, Search, History, Files}},
         {[] { return PageRail::tr("Tests"); }, "flask", {Tests, TestPeer}},
         {[] { return PageRail::tr("Broker"); }, "stack", {Broker}},
         {[] { return PageRail::tr("AS4"); }, "globe", {As4}},
@@ -49,8 +50,13 @@ std::vector<OutlineRow> railOutlineRows(const NavigationTarget &location)
     if (!group || group->pages.size() == 1)
         return {};
     std::vector<OutlineRow> rows;
-    for (const PageId page : group->pages)
+    for (const PageId page : group->pages) {
         rows.push_back({std::ranges::find(pageTypes(), page, &PageType::id)->title(), {page}});
+        if (page != PageId::Settings)
+            continue;
+        for (const SettingsPage::Section &section : SettingsPage::sections())
+            rows.push_back({section.title, {page, {}, ItemPlace{section.name}}, 1});
+    }
     return rows;
 }
 
