@@ -115,7 +115,7 @@ private Q_SLOTS:
         open(u"tools.events"_s);
         QCOMPARE(eventDetails(u"Import"_s), u"ADT example"_s);
         QCOMPARE(eventDetails(u"Save channel"_s), u"ADT example"_s);
-        QCOMPARE(eventDetails(u"Import certificate"_s), u"alias: lab"_s);
+        QCOMPARE(eventDetails(u"Import certificate"_s), u"Alias: lab"_s);
     }
 
     void alertEditsAreRecoveredAndKeepOtherChanges()
@@ -174,7 +174,15 @@ private Q_SLOTS:
         open(u"tools.events"_s);
         auto *table = m_user->see<QTableView>("eventTable");
         const QAbstractItemModel *model = table->model();
+        QVERIFY(waitForIdle() && model->rowCount() < 10
+                && eventDetails(u"View messages"_s).isEmpty());
+        QVERIFY(m_user->click("tool.events.ownViews") && waitForIdle());
         QCOMPARE(model->rowCount(), EventModel::pageSize);
+        auto *attributes = m_user->see<QTextBrowser>("eventAttributes");
+        table->setCurrentIndex(model->index(1, 0));
+        QVERIFY(attributes->toHtml().contains(u"href=\"channel/Lab\""_s)
+                && !attributes->toPlainText().contains(u"channelId"_s));
+        table->setCurrentIndex(model->index(0, 0));
         QVERIFY(
             m_user->see<QTextBrowser>("eventAttributes")->toPlainText().contains(u"<disk> is"_s));
         look("events");

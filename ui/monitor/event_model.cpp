@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/monitor/event_model.h"
 
+#include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/alert_event.h"
@@ -11,44 +12,72 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/mask_switch.h"
 
+#include <QRegularExpression>
+
 namespace millrace::ui {
+
+namespace {
+
+bool isOwnView(const ServerEvent &event)
+{
+    return (event.name.startsWith(u"View ") || event.name == u"Search messages")
+        && event.outcome == EventOutcome::Success
+        && event.attributes.value(u"user"_s) == Actor::current().user;
+}
+
+} // namespace
 
 EventModel::EventModel(MonitorService &monitor, const ChannelList &channels, QObject *parent)
     : QAbstractTableModel(parent), m_monitor(monitor), m_channels(channels)
 {}
 
-void EventModel::setQuery(const EventQuery &query)
+void EventModel::setQuery(const EventQuery &query, OwnViews ownViews)
 {
     m_query = query;
+    m_ownViews = ownViews;
+    m_oldestRead.reset();
     ++m_generation;
-    readPage(std::nullopt);
+    readPage();
 }
 
-void EventModel::readPage(std::optional<qint64> before)
+void EventModel::readPage()
 {
     EventQuery query = m_query;
     query.order = EventQuery::Order::NewestFirst;
     query.limit = pageSize;
-    query.before = before;
+    query.before = m_oldestRead;
     m_isReading = true;
-    whenReady(
-        this, m_monitor.serverEvents(query),
-        [this, before, generation = m_generation](const Result<std::vector<ServerEvent>> &page) {
-            if (generation != m_generation)
-                return;
-            m_hasOlder = page && page->size() == pageSize;
-            if (!before) {
-                beginResetModel();
-                m_events = page ? *page : std::vector<ServerEvent>();
-                endResetModel();
-            } else if (page && !page->empty()) {
-                beginInsertRows({}, rowCount(), rowCount() + int(page->size()) - 1);
-                m_events.insert(m_events.end(), page->begin(), page->end());
-                endInsertRows();
-            }
-            m_isReading = false;
-            Q_EMIT loaded(page ? QString() : page.error().message);
-        });
+    whenReady(this, m_monitor.serverEvents(query),
+              [this, generation = m_generation](const Result<std::vector<ServerEvent>> &page) {
+                  if (generation != m_generation)
+                      return;
+                  const int before = m_oldestRead ? rowCount() : 0;
+                  addPage(page ? *page : std::vector<ServerEvent>());
+                  // Hidden views must not leave the table too short to scroll for more.
+                  if (m_hasOlder && (rowCount() == before || rowCount() < pageSize / 4))
+                      return readPage();
+                  m_isReading = false;
+                  Q_EMIT loaded(page ? QString() : page.error().message);
+              });
+}
+
+void EventModel::addPage(std::vector<ServerEvent> events)
+{
+    const bool isFirst = !m_oldestRead;
+    m_hasOlder = events.size() == pageSize;
+    if (!events.empty())
+        m_oldestRead = events.back().id;
+    if (m_ownViews == OwnViews::Hidden)
+        std::erase_if(events, isOwnView);
+    if (isFirst) {
+        beginResetModel();
+        m_events = std::move(events);
+        endResetModel();
+    } else if (!events.empty()) {
+        beginInsertRows({}, rowCount(), rowCount() + int(events.size()) - 1);
+        m_events.insert(m_events.end(), events.begin(), events.end());
+        endInsertRows();
+    }
 }
 
 bool EventModel::canFetchMore(const QModelIndex &parent) const
@@ -59,7 +88,7 @@ bool EventModel::canFetchMore(const QModelIndex &parent) const
 void EventModel::fetchMore(const QModelIndex &parent)
 {
     if (canFetchMore(parent))
-        readPage(m_events.back().id);
+        readPage();
 }
 
 int EventModel::rowCount(const QModelIndex &parent) const
@@ -80,6 +109,39 @@ QString EventModel::shownAttribute(const ServerEvent &event, const QString &name
             && !name.startsWith(u"channel"));
     const QString value = event.attributes.value(name);
     return isPrivate && isMaskOn() ? maskedError(value) : value;
+}
+
+QString EventModel::attributeLabel(const QString &name)
+{
+    const std::pair<const char *, QString> common[] = {{"channelId", tr("Channel")},
+                                                       {"channel", tr("Channel")},
+                                                       {"channelName", tr("Channel")},
+                                                       {"channels", tr("Channels")},
+                                                       {"messageId", tr("Message")},
+                                                       {"messageIds", tr("Messages")},
+                                                       {"count", tr("Count")},
+                                                       {"user", tr("User")},
+                                                       {"loginUser", tr("Logged in as")},
+                                                       {"process", tr("Process ID")},
+                                                       {"error", tr("Error")},
+                                                       {"criteria", tr("Searched by")},
+                                                       {"attachmentId", tr("Attachment")},
+                                                       {"connector", tr("Connector")},
+                                                       {"revision", tr("Revision")}};
+    for (const auto &[key, label] : common) {
+        if (name == QLatin1String(key))
+            return label;
+    }
+    // Scripts record attributes too, so the others are only split: "freeBytes" is "Free bytes".
+    static const QRegularExpression wordStart(u"(?<=[a-z])(?=[A-Z])"_s);
+    QStringList words = name.split(wordStart);
+    for (QString &word : words) {
+        word = word.toLower();
+        if (word == u"id" || word == u"url")
+            word = word.toUpper();
+    }
+    const QString label = words.join(u' ');
+    return label.left(1).toUpper() + label.mid(1);
 }
 
 QString EventModel::text(const ServerEvent &event, Column column) const
@@ -119,7 +181,8 @@ QString EventModel::text(const ServerEvent &event, Column column) const
         static const QStringList actorKeys{u"user"_s, u"loginUser"_s, u"process"_s};
         for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it) {
             if (!actorKeys.contains(it.key()) && !it.value().isEmpty())
-                parts << it.key() + u": "_s + shownAttribute(event, it.key()).left(maxLength);
+                parts << attributeLabel(it.key()) + u": "_s
+                        + shownAttribute(event, it.key()).left(maxLength);
         }
     }
     return parts.join(u" · "_s).left(maxLength).simplified();

@@ -22,13 +22,17 @@ public:
     /// `monitor` and `channels` must outlive this object.
     EventModel(MonitorService &monitor, const ChannelList &channels, QObject *parent);
 
+    /// Whether to list the events that only record that this user has looked at something.
+    enum class OwnViews { Hidden, Shown };
     /// Starts reading. The rows are replaced when the first page arrives.
-    void setQuery(const EventQuery &query);
+    void setQuery(const EventQuery &query, OwnViews ownViews);
     const EventQuery &query() const { return m_query; }
     /// Returns the event in `row`, which must exist.
     const ServerEvent &eventAt(int row) const { return m_events[size_t(row)]; }
     /// Returns the value of an attribute, masked if Mask is on and it can hold patient data.
     static QString shownAttribute(const ServerEvent &event, const QString &name);
+    /// Returns the name of an attribute in words, such as "Message IDs" for "messageIds".
+    static QString attributeLabel(const QString &name);
     bool hasOlderEvents() const { return m_hasOlder; }
 
     int rowCount(const QModelIndex &parent = {}) const override;
@@ -43,12 +47,15 @@ Q_SIGNALS:
     void loaded(const QString &error);
 
 private:
-    void readPage(std::optional<qint64> before);
+    void readPage();
+    void addPage(std::vector<ServerEvent> events);
     QString text(const ServerEvent &event, Column column) const;
 
     MonitorService &m_monitor;
     const ChannelList &m_channels;
     EventQuery m_query;
+    OwnViews m_ownViews = OwnViews::Hidden;
+    std::optional<qint64> m_oldestRead; ///< The ID at which the next page begins.
     std::vector<ServerEvent> m_events;
     int m_generation = 0; ///< Detects the result of an earlier query.
     bool m_isReading = false;

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/search/filter_time.h"
+#include "ui/core/channel_list.h"
 #include "ui/monitor/event_model.h"
 #include "ui/settings/tool_command.h"
 #include "ui/theme/fonts.h"
@@ -45,12 +46,13 @@ std::optional<FilterTimeSpan> readTimeField(QLineEdit *field)
 } // namespace
 
 EventsPage::EventsPage(MonitorService &monitor, const ChannelList &channels, QWidget *parent)
-    : Page(parent), m_monitor(monitor), m_model(new EventModel(monitor, channels, this))
+    : Page(parent), m_monitor(monitor), m_channels(channels),
+      m_model(new EventModel(monitor, channels, this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     QWidget *filterRow = makeFilterRow();
-    m_splitter = new QSplitter(this);
+    m_splitter = new QSplitter(Qt::Vertical, this);
     makeTable();
     m_attributes = new QTextBrowser(m_splitter);
     m_attributes->setObjectName(u"eventAttributes"_s);
@@ -59,11 +61,15 @@ EventsPage::EventsPage(MonitorService &monitor, const ChannelList &channels, QWi
         m_table->viewport()->update();
         showAttributes();
     });
+    m_attributes->setOpenLinks(false);
+    connect(m_attributes, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
+        Q_EMIT navigationRequested(NavigationTarget::fromString(link.path(QUrl::FullyEncoded)));
+    });
     m_attributes->setFrameShape(QFrame::NoFrame);
     m_attributes->document()->setDocumentMargin(scaled(10, this));
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(0, 1);
-    m_splitter->setSizes({scaled(740, this), scaled(290, this)});
+    m_splitter->setSizes({scaled(440, this), scaled(170, this)});
     m_empty = new QLabel(this);
     m_empty->setObjectName(u"eventsEmpty"_s);
     m_empty->setAlignment(Qt::AlignLeft | Qt::AlignTop);
@@ -89,6 +95,7 @@ QWidget *EventsPage::makeFilterRow()
     row->layout()->setAlignment({});
     m_text = new FilterEdit(u"search"_s, tr("Name or attribute"), row);
     m_text->setObjectName(u"eventText"_s);
+    m_text->setMinimumWidth(scaled(160, row));
     m_level = new QComboBox(row);
     m_level->setObjectName(u"eventLevel"_s);
     m_level->setAccessibleName(tr("Level"));
@@ -112,6 +119,10 @@ QWidget *EventsPage::makeFilterRow()
     layout->addWidget(m_text, 1);
     for (QWidget *field : std::initializer_list<QWidget *>{m_level, m_outcome, m_from, m_to})
         layout->addWidget(field);
+    m_ownViews = addToolCommand(row, u"events.ownViews"_s, tr("My views"), u"watch"_s);
+    m_ownViews->setToolTip(tr("Also list your own views and searches. An export always has them."));
+    m_ownViews->setCheckable(true);
+    connect(m_ownViews, &QAction::toggled, this, &EventsPage::search);
     QAction *refresh = addToolCommand(row, u"events.refresh"_s, tr("Refresh"), u"refresh"_s);
     refresh->setShortcut(Qt::Key_F5);
     refresh->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -159,7 +170,7 @@ void EventsPage::makeTable()
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setStretchLastSection(true);
     header->setHighlightSections(false);
-    const QList<int> widths{146, 112, 180, 76, 76};
+    const QList<int> widths{146, 112, 220, 76, 90};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column, titledColumnWidth(widths[column], header, column));
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
@@ -218,7 +229,9 @@ void EventsPage::search()
     query.since = from->start;
     if (to->end != 0)
         query.until = to->end;
-    m_model->setQuery(query);
+    m_model->setQuery(query,
+                      m_ownViews->isChecked() ? EventModel::OwnViews::Shown
+                                              : EventModel::OwnViews::Hidden);
 }
 
 void EventsPage::showResult(const QString &error)
@@ -240,16 +253,50 @@ void EventsPage::showAttributes()
     if (!m_table->currentIndex().isValid())
         return m_attributes->clear();
     const ServerEvent &event = m_model->eventAt(m_table->currentIndex().row());
-    const auto entry = [](const QString &name, const QString &value) {
-        return u"<p style='margin: 0 0 6px; white-space: pre-wrap'><b>%1</b><br>%2</p>"_s.arg(
-            name.toHtmlEscaped(), value.toHtmlEscaped());
+    QString html = u"<b>%1</b>&nbsp; %2<table cellspacing='2'>"_s.arg(event.name.toHtmlEscaped(),
+                                                                      dateAndTime(event.time));
+    const auto addRow = [&html](const QString &label, const QString &value) {
+        html +=
+            u"<tr><td style='padding-right: 16px; white-space: nowrap'>%1</td><td style='white-space: pre-wrap'>%2</td></tr>"_s
+                .arg(label.toHtmlEscaped(), value);
     };
-    QString html = entry(event.name, dateAndTime(event.time));
-    for (auto it = event.attributes.begin(); it != event.attributes.end(); ++it)
-        html += entry(it.key(), EventModel::shownAttribute(event, it.key()));
-    html += entry(tr("Event ID"), QString::number(event.id));
-    html += entry(tr("Server ID"), event.serverId);
-    m_attributes->setHtml(html);
+    for (const QString &name : event.attributes.keys()) {
+        const bool repeatsChannel = (name == u"channel" || name == u"channelName")
+            && event.attributes[name] == m_channels.name(event.attributes.value(u"channelId"_s));
+        if (!repeatsChannel)
+            addRow(EventModel::attributeLabel(name), attributeHtml(event, name));
+    }
+    addRow(tr("Event ID"), QString::number(event.id));
+    addRow(tr("Server ID"), event.serverId.toHtmlEscaped());
+    m_attributes->setHtml(html + u"</table>"_s);
+}
+
+// Channels and messages are links, as long as the channel exists.
+QString EventsPage::attributeHtml(const ServerEvent &event, const QString &name) const
+{
+    const auto link = [](const QString &text, const NavigationTarget &target) {
+        return u"<a href='%1'>%2</a>"_s.arg(target.toString(), text.toHtmlEscaped());
+    };
+    const QString value = EventModel::shownAttribute(event, name);
+    const ChannelId channel = event.attributes.value(u"channelId"_s);
+    const bool isChannels = name == u"channelId" || name == u"channels";
+    const bool isMessages = (name == u"messageId" || name == u"messageIds")
+        && m_channels.find(channel);
+    if (!isChannels && !isMessages)
+        return value.toHtmlEscaped();
+    QStringList items = value.split(u',');
+    for (QString &item : items) {
+        item = item.trimmed();
+        // A range such as "7-12" leads to its first message.
+        const MessageId message = isMessages ? item.section(u'-', 0, 0).toLongLong() : 0;
+        if (message > 0)
+            item = link(item, {PageId::Messages, channel, MessagesPlace{.message = message}});
+        else if (isChannels && m_channels.find(item))
+            item = link(m_channels.name(item), {PageId::Channel, item});
+        else
+            item = item.toHtmlEscaped();
+    }
+    return items.join(u", "_s);
 }
 
 void EventsPage::exportFile(const QString &fileName)

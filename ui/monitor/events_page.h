@@ -43,9 +43,12 @@ private:
     void search();
     void showResult(const QString &error);
     void showAttributes();
+    QString attributeHtml(const ServerEvent &event, const QString &name) const;
 
     MonitorService &m_monitor;
+    const ChannelList &m_channels;
     EventModel *m_model;
+    QAction *m_ownViews = nullptr;
     QLineEdit *m_text = nullptr;
     QComboBox *m_level = nullptr;
     QComboBox *m_outcome = nullptr;
