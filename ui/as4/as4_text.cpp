@@ -49,6 +49,15 @@ QStringList As4Text::replyPatterns()
     return {tr("Synchronous"), tr("Callback")};
 }
 
+QString As4Text::eventName(const QString &name)
+{
+    if (name == u"PURGED")
+        return u"Files deleted"_s;
+    if (name == u"RESPLIT")
+        return u"Split again"_s;
+    return name.left(1) + name.mid(1).toLower().replace(u'_', u' ');
+}
+
 QString As4Text::time(Timestamp when)
 {
     return shortTime(when).section(u'.', 0, -2);

@@ -20,6 +20,9 @@ public:
     static QStringList fragmentStates();
     static QStringList replyPatterns();
 
+    /// Returns the name of an event in words, such as "Fragment sent" for FRAGMENT_SENT. Like the
+    /// event's detail, it is not translated.
+    static QString eventName(const QString &name);
     /// Like shortTime(), without milliseconds.
     static QString time(Timestamp when);
     /// Returns what Transfer::due stands for and when it is, or an empty string.

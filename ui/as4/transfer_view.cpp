@@ -181,7 +181,8 @@ void TransferView::showEvents()
     std::vector<StateRow> rows;
     for (const as4::Event &each : m_detail.events) {
         rows.push_back({QString::number(each.id),
-                        {shortTime(each.time), each.isError ? u"✕ "_s + each.name : each.name,
+                        {shortTime(each.time),
+                         (each.isError ? u"✕ "_s : QString()) + As4Text::eventName(each.name),
                          each.fragment > 0 ? grouped(each.fragment) : QString(),
                          each.hasEnvelope ? tr("Yes") : QString(),
                          isMaskOn() ? As4Text::maskedDetail(each.detail) : each.detail}});

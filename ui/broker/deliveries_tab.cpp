@@ -10,13 +10,28 @@
 
 namespace millrace::ui {
 
+namespace {
+
+QString stateText(const broker::MessageTrace &trace)
+{
+    if (const QString &reason = trace.deathReason; !reason.isEmpty())
+        return DeliveriesTab::tr("Not delivered: %1").arg(reason.toLower().replace(u'_', u' '));
+    broker::Step reached = broker::Step::Sent;
+    for (const broker::TraceEvent &event : trace.events)
+        reached = std::max(reached, event.step);
+    return reached == broker::Step::ConfirmedToConsumer ? DeliveriesTab::tr("Delivered")
+                                                        : SequenceDiagram::stepText(reached);
+}
+
+} // namespace
+
 DeliveriesTab::DeliveriesTab(const BrokerContext &shared, QWidget *parent)
     : BrokerTab(shared, parent), m_table(new RowTable(u"brokerTraces"_s, tr("Recent messages"),
                                                       {{tr("Number"), 72, RowTable::Column::Number},
                                                        {tr("Time"), 140},
                                                        {tr("Destination"), 200},
                                                        {tr("Producer"), 280},
-                                                       {tr("State"), 120}},
+                                                       {tr("State"), 200}},
                                                       this)),
       m_diagram(new SequenceDiagram(this))
 {
@@ -47,14 +62,10 @@ void DeliveriesTab::showTraces()
 {
     std::vector<StateRow> rows;
     for (const broker::MessageTrace &trace : m_traces) {
-        broker::Step reached = broker::Step::Sent;
-        for (const broker::TraceEvent &event : trace.events)
-            reached = std::max(reached, event.step);
         const QString key = QString::number(trace.sequence);
         rows.push_back({key,
                         {key, shortTime(trace.arrival), trace.destination.address(), trace.producer,
-                         trace.deathReason.isEmpty() ? tr("Step %1 of 10").arg(int(reached))
-                                                     : trace.deathReason}});
+                         stateText(trace)}});
     }
     m_table->setRows(std::move(rows));
     showSelection();

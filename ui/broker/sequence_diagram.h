@@ -18,6 +18,8 @@ public:
 
     /// Shows `trace`, or only the ten steps if it has no events.
     void setTrace(const broker::MessageTrace &trace);
+    /// Returns what has happened in `step`, such as "Routed".
+    static QString stepText(broker::Step step);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -29,7 +31,6 @@ private:
         const broker::TraceEvent *event; ///< Points into m_trace. Null if it has not happened.
     };
 
-    static QString stepText(broker::Step step);
     QString timeText(const Arrow &arrow) const;
     double lifeline(int column) const;
     void paintArrow(QPainter &painter, const Arrow &arrow, double y) const;

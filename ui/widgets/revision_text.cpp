@@ -33,9 +33,8 @@ QString changeTag(const ChannelSnapshot &channel)
     if (!channel.isChangedSinceDeployed())
         return {};
     return channel.revision == channel.deployedRevision
-        ? RevisionTextTr::tr("≠ code",
-                             "code templates and scripts are others since it was deployed")
-        : u"r%1 ≠ r%2"_s.arg(channel.revision).arg(channel.deployedRevision);
+        ? RevisionTextTr::tr("code edited", "since the channel was deployed")
+        : RevisionTextTr::tr("edited", "since the channel was deployed");
 }
 
 QString changeText(const ChannelSnapshot &channel)

@@ -82,6 +82,9 @@ Result<void> JmsSender::start()
 {
     ASSIGN_OR_RETURN(const auto options, jmsClientOptions(m_provider, context(), m_connectLocally));
     m_options = options;
+    // The Broker page lists producers by this ID, and a random one would say nothing.
+    if (m_options.url.isEmpty() && m_options.clientId.isEmpty())
+        m_options.clientId = u"Channel "_s + context().channelName();
     return {};
 }
 

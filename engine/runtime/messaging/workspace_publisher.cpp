@@ -17,6 +17,8 @@ publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &ce
                                     .connectLocally = connectLocally,
                                     .user = connection.user,
                                     .password = connection.password.value_or(QString())};
+        if (options.url.isEmpty()) // The Broker page lists producers by this ID.
+            options.clientId = u"Publisher"_s;
         if (!connection.trustedCertificate.isEmpty()) {
             ASSIGN_OR_RETURN(const CertificateBundle bundle,
                              certificates.find(connection.trustedCertificate));

@@ -222,7 +222,7 @@ private Q_SLOTS:
         for (int row = 0; row < steps.size(); ++row)
             QVERIFY(steps[row].startsWith(u"%1. "_s.arg(row + 1)));
         QCOMPARE(column("brokerSteps", 1).mid(5, 2), (QStringList{u"1.500 ms"_s, u"–"_s}));
-        QCOMPARE(column("brokerTraces", 4), QStringList{u"Step 6 of 10"_s});
+        QCOMPARE(column("brokerTraces", 4), QStringList{u"Sent to the client library"_s});
     }
 
     void chartsRatesPerSecond()

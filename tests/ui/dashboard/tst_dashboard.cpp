@@ -286,7 +286,7 @@ void tst_Dashboard::savedIsNotDeployed()
     QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
     import(QByteArray(xml).replace("<description>", "<description>Another text"));
     QVERIFY(waitForIdle());
-    QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().contains(QChar(u'≠')));
+    QCOMPARE(cell(u"Changed"_s, 0).data(TagRole).toString(), u"edited"_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     QVERIFY(waitForIdle());
     QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
@@ -305,7 +305,7 @@ void tst_Dashboard::changedCodeIsNotDeployed()
     dates.templates[0].code = "2";
     QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({dates})).ok());
     QVERIFY(waitForIdle());
-    QCOMPARE(cell(u"Shares"_s, 0).data(TagRole).toString(), u"≠ code"_s);
+    QCOMPARE(cell(u"Shares"_s, 0).data(TagRole).toString(), u"code edited"_s);
     QCOMPARE(cell(u"Shares"_s, 0).data(Qt::ToolTipRole).toString(),
              u"Code changed since deployment: Dates / toIso. Deploy (F9) to use it."_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
