@@ -43,26 +43,20 @@ Importer::Importer(ChannelService &channelService, QWidget *window)
 
 void Importer::importFiles(const QStringList &fileNames)
 {
-    Import import;
-    for (const QString &fileName : fileNames) {
-        const QString shortName = QFileInfo(fileName).fileName();
-        if (const Result<QByteArray> xml = authoring::readExportFile(fileName)) {
-            import.names << shortName;
-            import.files.push_back({*xml, {}});
-        } else {
-            import.outcome.problems << u"%1: %2"_s.arg(shortName, xml.error().message);
-        }
-    }
-    whenReady(this, QtConcurrent::run([import] { return examined(import); }),
-              [this](const Import &examinedImport) { confirmOrProceed(examinedImport); });
+    whenReady(this, QtConcurrent::run([fileNames] { return examined(fileNames); }),
+              [this](const Import &import) { confirmOrProceed(import); });
 }
 
-Importer::Import Importer::examined(Import import)
+Importer::Import Importer::examined(const QStringList &fileNames)
 {
-    QStringList names = std::exchange(import.names, {});
-    for (const authoring::PreparedImport &file : std::exchange(import.files, {})) {
-        const QString name = names.takeFirst();
-        if (const auto prepared = authoring::prepareImport(name, file.xml)) {
+    Import import;
+    for (const QString &fileName : fileNames) {
+        const QString name = QFileInfo(fileName).fileName();
+        const Result<QByteArray> xml = authoring::readExportFile(fileName);
+        const Result<authoring::PreparedImport> prepared = xml
+            ? authoring::prepareImport(name, *xml)
+            : xml.error();
+        if (prepared) {
             import.names << name;
             import.files.push_back(*prepared);
         } else {
@@ -92,7 +86,7 @@ std::vector<ChannelId> Importer::knownOf(const Import &import) const
 void Importer::confirmOrProceed(Import import)
 {
     if (knownOf(import).empty()) {
-        next(std::move(import));
+        next(std::make_shared<Import>(std::move(import)));
         return;
     }
     // Ask again, for the waiting files and the new ones together.
@@ -119,21 +113,24 @@ void Importer::goOn(Known choice)
         return resolved;
     };
     whenReady(this, QtConcurrent::run(std::move(resolve)),
-              [this](const Import &import) { next(import); });
+              [this](const Import &import) { next(std::make_shared<Import>(import)); });
 }
 
-void Importer::next(Import import)
+// `import` is shared, because the callbacks are copied several times for each file.
+void Importer::next(const std::shared_ptr<Import> &import)
 {
-    if (import.files.empty()) {
-        Q_EMIT finished(import.outcome);
+    if (import->files.empty()) {
+        Q_EMIT finished(import->outcome);
         return;
     }
-    const QString shortName = import.names.takeFirst();
-    const QByteArray xml = import.files.front().xml;
-    import.files.erase(import.files.begin());
+    if (const int count = import->done + int(import->files.size()); count > 1)
+        Q_EMIT progressed(++import->done, count);
+    const QString shortName = import->names.takeFirst();
+    const QByteArray xml = import->files.front().xml;
+    import->files.erase(import->files.begin());
     importWithReview(m_channelService, shortName, xml, m_window,
-                     [this, import, shortName](const Result<ImportOutcome> &result) mutable {
-                         Outcome &outcome = import.outcome;
+                     [this, import, shortName](const Result<ImportOutcome> &result) {
+                         Outcome &outcome = import->outcome;
                          if (result.ok()) {
                              outcome.channels.insert(outcome.channels.end(),
                                                      result->channels.begin(),
@@ -150,7 +147,7 @@ void Importer::next(Import import)
                          } else {
                              outcome.problems << u"%1: %2"_s.arg(shortName, result.error().message);
                          }
-                         next(std::move(import));
+                         next(import);
                      });
 }
 

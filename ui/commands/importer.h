@@ -6,6 +6,8 @@
 
 #include <QObject>
 
+#include <memory>
+
 class QWidget;
 
 namespace millrace::ui {
@@ -53,6 +55,8 @@ public:
 Q_SIGNALS:
     /// Emitted if these channels already exist. Nothing is imported until goOn() is called.
     void known(const std::vector<QString> &channelIds);
+    /// Reports that file `number` of `count` is being imported. Not emitted for a single file.
+    void progressed(int number, int count);
     void finished(const millrace::ui::Importer::Outcome &outcome);
 
 private:
@@ -62,11 +66,12 @@ private:
         QStringList names; ///< Of `files`, without their directories.
         std::vector<authoring::PreparedImport> files;
         Outcome outcome;
+        int done = 0; ///< The number of files before the remaining ones.
     };
-    static Import examined(Import import);
+    static Import examined(const QStringList &fileNames);
     authoring::ChannelNames existingChannels() const;
     void confirmOrProceed(Import import);
-    void next(Import import);
+    void next(const std::shared_ptr<Import> &import);
     std::vector<ChannelId> knownOf(const Import &import) const;
 
     ChannelService &m_channelService;

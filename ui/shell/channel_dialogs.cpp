@@ -93,6 +93,13 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
     connect(&m_importer, &Importer::known, this, &ChannelDialogs::confirmReplace);
     connect(m_importQuestion, &MessageBar::dismissed, this, &ChannelDialogs::cancelImport);
+    connect(&m_importer, &Importer::progressed, this, [this](int number, int count) {
+        const QString lead = tr("Importing file %1 of %2…").arg(number).arg(count);
+        if (number == 1)
+            m_notice->show(MessageBar::Kind::Info, lead);
+        else if (m_notice->kind() == MessageBar::Kind::Info)
+            m_notice->setLead(lead);
+    });
     connect(&m_importer, &Importer::finished, this, &ChannelDialogs::showImport);
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
