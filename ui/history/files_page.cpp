@@ -16,6 +16,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
+#include <QShortcut>
 #include <QSplitter>
 #include <QTreeWidget>
 
@@ -129,6 +130,10 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     column->addWidget(m_issues, 1);
     column->addStretch();
 
+    // A shortcut, because the view of the differences would take the key for itself.
+    new QShortcut(
+        QKeySequence::Cancel, this, m_bar, [this] { m_bar->cancel(); },
+        Qt::WidgetWithChildrenShortcut);
     connect(choose, &QAction::triggered, this, [this] {
         const QString folder = askForEngineFolder(this, {tr("Link a folder"), m_status.folder});
         if (!folder.isEmpty())
@@ -187,6 +192,7 @@ void FilesPage::link(const QString &folder)
 
 void FilesPage::await(const QFuture<Result<void>> &future, const QString &failure)
 {
+    m_askedAbout.reset();
     m_bar->dismiss();
     m_summary->setText(tr("Synchronizing…"));
     m_take->setEnabled(false);
@@ -203,6 +209,13 @@ void FilesPage::reload()
 {
     const QString selected = selectedIssue() ? selectedIssue()->item : QString();
     m_status = m_service.status();
+    const auto isAskedAbout = [this](const FolderIssue &issue) {
+        return issue.item == m_askedAbout->item && isDeletedChannel(issue);
+    };
+    if (m_askedAbout && std::ranges::none_of(m_status.issues, isAskedAbout)) {
+        m_askedAbout.reset();
+        m_bar->dismiss();
+    }
     const bool isLinked = !m_status.folder.isEmpty();
     m_synchronize->setEnabled(isLinked);
     m_unlink->setEnabled(isLinked);
@@ -285,6 +298,7 @@ void FilesPage::changeTrust()
     };
     if (m_status.trust == FolderTrust::Trusted)
         return set(FolderTrust::Untrusted);
+    m_askedAbout.reset();
     m_bar->show(
         MessageBar::Kind::Warning, tr("Trust everyone who can change this folder?"),
         tr("Channels and code in its files then count as your own edits: previews and tests "
@@ -297,6 +311,7 @@ void FilesPage::takeFiles()
     const FolderIssue issue = *selectedIssue();
     if (!isDeletedChannel(issue))
         return resolve(issue, FolderSide::Files);
+    m_askedAbout = issue;
     m_bar->show(MessageBar::Kind::Warning, tr("Delete the channel %1?").arg(issueName(issue)),
                 tr("It is undeployed, and its stored messages are deleted too."),
                 {{tr("Delete"), [this, issue] { deleteChannel(issue); }}});

@@ -48,6 +48,7 @@ private:
 
     FolderService &m_service;
     FolderStatus m_status;
+    std::optional<FolderIssue> m_askedAbout; ///< The subject of the question in m_bar, if any.
     MessageBar *m_bar;
     QAction *m_synchronize = nullptr;
     QAction *m_unlink = nullptr;
