@@ -135,7 +135,10 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
         Q_EMIT channelListRequested(m_name->mapToGlobal(QPoint(0, m_name->height())));
     });
     connect(m_state->menu(), &QMenu::aboutToShow, &commands,
-            [menu = m_state->menu(), &commands, channel] {
+            [this, menu = m_state->menu(), &commands, channel] {
+                // In a split view, the focus would otherwise return to the other side before the
+                // chosen command runs, and the command would act on that side's channel.
+                m_state->setFocus(Qt::PopupFocusReason);
                 commands.setSelection({channel});
                 qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
                 menu->clear();

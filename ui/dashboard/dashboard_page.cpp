@@ -95,6 +95,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
 
     m_problem->setDismissable(false);
     m_storageProblem->setDismissable(false);
+    m_storageProblem->setRole(MessageBar::Role::Urgent);
     m_storageProblem->setObjectName(u"dashboardStorageProblem"_s);
     m_attention->setDismissable(false);
     m_attention->setObjectName(u"dashboardAttention"_s);

@@ -604,10 +604,10 @@ void MainWindow::addEnvironmentLabel()
 // The sidebar and the rail give way for as long as two pages need their width.
 void MainWindow::layOutColumns()
 {
-    const int sidebarWidth = scaled(QSettings().value(sidebarWidthKey, 290).toInt(), this);
+    const int sidebarWidth = scaled(QSettings().value(sidebarWidthKey, 330).toInt(), this);
     const int spare = m_pages->panes()->isSplit() ? width() - scaled(2 * 720, this) : width();
     const int railWidth = m_rail->sizeHint().width();
-    m_rail->setVisible(spare >= railWidth);
+    m_rail->setVisible(spare >= railWidth || m_rail->marksEdits());
     m_workspace->setVisible(m_registry->find(u"view.channelList"_s)->isChecked()
                             && spare >= railWidth + sidebarWidth);
     m_columns->setSizes({sidebarWidth, width() - railWidth - sidebarWidth});
@@ -655,10 +655,16 @@ void MainWindow::connectParts()
             m_workspace->selectChannel(m_commands.selection().front());
     });
     // Only a channel's editors explain a failed save, and they may be behind its other pages.
-    connect(&m_documents, &ChannelDocuments::opened, this, [this](const ChannelDocument *document) {
+    connect(&m_documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
         connect(document, &ChannelDocument::saveFailed, this, [this, document] {
             Page *page = m_pages->modifiedInCurrentTab();
-            if (page && page->location().subject == document->id())
+            if (!page || page->location().subject != document->id()) {
+                const QList<Page *> modified = m_pages->modifiedPages();
+                const auto editor = std::ranges::find(modified, document->undoStack(),
+                                                      &Page::undoStack);
+                page = editor == modified.end() ? nullptr : *editor;
+            }
+            if (page)
                 m_pages->panes()->bringToFront(page);
         });
     });
@@ -729,6 +735,8 @@ void MainWindow::currentTextChanged()
         modified << each->location();
     m_registry->find(u"file.saveAll"_s)->setEnabled(!modified.isEmpty());
     m_rail->setModified(modified);
+    if (m_rail->marksEdits())
+        m_rail->show();
 }
 
 void MainWindow::writeRecoveryCopies()

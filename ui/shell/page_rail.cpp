@@ -109,6 +109,11 @@ void PageRail::setModified(const QList<NavigationTarget> &pages)
     }
 }
 
+bool PageRail::marksEdits() const
+{
+    return std::ranges::any_of(m_buttons, &Button::isModified);
+}
+
 void PageRail::paintEvent(QPaintEvent *)
 {
     QPainter(this).fillRect(width() - 1, 0, 1, height(), Tokens::of(palette())[Token::Line]);

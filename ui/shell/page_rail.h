@@ -20,6 +20,7 @@ public:
     void setLocation(const NavigationTarget &location);
     /// Marks the buttons that lead to pages with unsaved edits. Channels are marked in their tabs.
     void setModified(const QList<NavigationTarget> &pages);
+    bool marksEdits() const;
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);

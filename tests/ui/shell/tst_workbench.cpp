@@ -32,6 +32,7 @@
 #include <QTabBar>
 #include <QTableView>
 #include <QToolBar>
+#include <QToolButton>
 #include <QTreeView>
 
 namespace tst_workbench {
@@ -211,6 +212,26 @@ private Q_SLOTS:
         QCOMPARE(window.page()->location().page, PageId::Settings);
     }
 
+    void settingsHaveContentsAndASearch()
+    {
+        ExampleWindow window({1280, 720});
+        QVERIFY(window.open(u"settings"_s));
+        auto *outline = window.find<PageOutline>("pageOutline");
+        const QTreeWidgetItem *email = outline->findItems(u"Email"_s, Qt::MatchRecursive).value(0);
+        QTest::mouseClick(outline->viewport(), Qt::LeftButton, {},
+                          outline->visualItemRect(email).center());
+        QVERIFY(waitForIdle() && !window.find("smtpAuth")->visibleRegion().isEmpty());
+        QCOMPARE(outline->currentItem(), email);
+        window.find<QScrollArea>("settingsScroll")->verticalScrollBar()->setValue(0);
+        QCOMPARE(outline->currentItem()->text(0), u"Environment"_s);
+        QTest::keyClicks(window.find("settingsSearch"), u"CRON sched"_s);
+        QVERIFY(window.find("prunerSchedule") && !window.find("smtpAuth")
+                && !window.find("settingsNoMatch"));
+        QTest::keyClicks(window.find("settingsSearch"), u" nonsense"_s);
+        QVERIFY(window.find("settingsNoMatch") && window.open(u"settings"_s, {u"smtpAuth"_s}));
+        QVERIFY(window.find("smtpAuth")->hasFocus() && !window.page()->isModified());
+    }
+
     void theNameSwitchesChannels()
     {
         ExampleWindow window;
@@ -226,6 +247,29 @@ private Q_SLOTS:
         QVERIFY(window.click(window.find("openChannel"))
                 && window.clickLink(u"Pin the channel list"_s));
         QVERIFY(window.click(window.find("workspaceUnpin")) && !window.find("workspaceTree"));
+    }
+
+    void theStateMenuActsOnItsOwnSide()
+    {
+        ExampleWindow window({1920, 1080});
+        const ChannelId other = window.import(
+            fillTemplate(channelTemplates()[1], {u"Other"_s, freePort(), {}}));
+        for (const ChannelId &id : {window.id(), other})
+            QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, id)));
+        QVERIFY(window.open(u"channel"_s));
+        window->navigateTo({PageId::Channel, other});
+        QVERIFY(window.run(u"window.split"_s));
+        const PagePane *right = window->pages()->panes()->active();
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s}));
+        QMenu *menu = right->findChild<QToolButton *>(u"channelState"_s)->menu();
+        menu->popup({});
+        menu->setFocus();
+        QTest::mouseClick(
+            menu, Qt::LeftButton, {},
+            menu->actionGeometry(window->registry()->find(u"channel.stop"_s)).center());
+        QVERIFY(waitForIdle());
+        QCOMPARE(window.snapshot(other).state, ChannelState::Stopped);
+        QCOMPARE(window.snapshot().state, ChannelState::Started);
     }
 
     void messagesTakeTheOutlinesRoomInASmallWindow()
