@@ -6,6 +6,7 @@
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/command_registry.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"

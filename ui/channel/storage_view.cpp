@@ -212,6 +212,10 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     m_sentence->setWordWrap(true);
     m_measured->setForegroundRole(QPalette::PlaceholderText);
     makeTable();
+    for (QLabel *label : {m_more, m_less}) {
+        label->setParent(m_slider); // They fill its margins.
+        label->setAttribute(Qt::WA_NoMousePropagation);
+    }
     m_slider->setObjectName(u"storageSlider"_s);
     m_slider->setAccessibleName(tr("Message storage"));
     m_bar->setObjectName(u"storageBar"_s);
@@ -242,11 +246,6 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     connect(m_slider, &QSlider::sliderReleased, &document, &ChannelDocument::endMerging);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int section) {
         const int stop = section - StorageTableModel::firstMode;
-        if (stop >= 0 && stop < int(allStorageModes.size()))
-            m_slider->setValue(stop);
-    });
-    connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        const int stop = index.column() - StorageTableModel::firstMode;
         if (stop >= 0 && stop < int(allStorageModes.size()))
             m_slider->setValue(stop);
     });
@@ -543,12 +542,12 @@ void StorageView::layOutColumns()
     m_slider->setStopPositions(stops);
     m_more->adjustSize();
     m_less->adjustSize();
-    const int y = m_slider->y() + (m_slider->height() - m_more->height()) / 2;
-    m_more->move(m_slider->x() + stops.front() - scaled(24, this) - m_more->width(), y);
-    m_less->move(m_slider->x() + stops.back() + scaled(24, this), y);
-    const bool fitsMore = m_more->x() >= m_slider->x();
+    const int y = (m_slider->height() - m_more->height()) / 2;
+    m_more->move(stops.front() - scaled(24, this) - m_more->width(), y);
+    m_less->move(stops.back() + scaled(24, this), y);
+    const bool fitsMore = m_more->x() >= 0;
     m_more->setVisible(fitsMore);
-    m_less->setVisible(fitsMore && m_less->geometry().right() < this->width());
+    m_less->setVisible(fitsMore && m_less->geometry().right() < m_slider->width());
 }
 
 } // namespace millrace::ui

@@ -309,13 +309,15 @@ NavigationTarget StepsPage::location() const
 
 void StepsPage::goTo(const NavigationTarget &location)
 {
-    const auto *place = location.at<StepPlace>();
-    if (!place)
-        return;
+    const StepPlace here{m_list.connector, m_list.part};
+    const StepPlace *place = location.at<StepPlace>() ? location.at<StepPlace>() : &here;
     if (const StepList list{place->connector, place->part}; list != m_list)
         setList(list);
-    if (place->step.isEmpty())
+    if (place->step.isEmpty()) {
+        if (!isAncestorOf(QApplication::focusWidget()))
+            m_steps->view()->setFocus();
         return;
+    }
     const StepPath path = stepPathOf(m_document->tree(), m_list, place->step);
     const bool isInStep = path == m_steps->current()
         && m_step->isAncestorOf(QApplication::focusWidget());

@@ -217,6 +217,9 @@ private Q_SLOTS:
         const QRect cell = table->visualRect(
             table->model()->index(0, StorageTableModel::firstMode + 3));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, cell.center());
+        QVERIFY(channel().storageMode != StorageMode::Metadata); // Looking never edits.
+        QTest::mouseClick(table->horizontalHeader()->viewport(), Qt::LeftButton, {},
+                          QPoint(cell.center().x(), 8));
         QCOMPARE(channel().storageMode, StorageMode::Metadata);
         // The slider stop is aligned with its column.
         const QPoint stop = slider->mapTo(m_view.get(), QPoint(0, 0));
