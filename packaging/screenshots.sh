@@ -12,6 +12,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 MILLRACE_SCREENSHOTS=$(mktemp -d)
 trap 'rm -rf "$MILLRACE_SCREENSHOTS"' EXIT
 export MILLRACE_SCREENSHOTS MILLRACE_THEME=light QT_SCALE_FACTOR=1 QT_QPA_PLATFORM=offscreen TZ=UTC
+export MILLRACE_WINDOW_WIDTH=1440 MILLRACE_WINDOW_HEIGHT=900
 
 # take IMAGE SCREEN PROGRAM TEST FUNCTION, where SCREEN is the name that the test gives keepScreen().
 take() {
@@ -21,8 +22,9 @@ take() {
 
 take as4_transfer as4-transfer stories_tests tst_watch_messaging readsTheReceiptOfATransfer
 take broker_queue broker-queue stories_tests tst_watch_messaging readsAndPurgesAQueue
+take broker broker-deliveries stories_tests tst_watch_messaging readsAndPurgesAQueue
 take live_preview preview-values stories_tests tst_live_preview showsValuesChangesMapsAndLog
 take mapping fhir-3-mapped stories_tests tst_map_to_fhir fromBlankToTwoDestinations
-take message_browser browser-1280 ui_tests tst_message_workflows showsRowsAndStages:1280
+take message_browser browser-1440 ui_tests tst_message_workflows showsRowsAndStages:1440
 take preview_error preview-1-error stories_tests tst_fix_in_preview fixesFailedMessage
 take test_failure tests-4-failed stories_tests tst_test_a_channel savesAMessageAsATestAndRunsIt

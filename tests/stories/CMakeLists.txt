@@ -7,6 +7,7 @@ millrace_add_module_tests(stories_tests
         Qt6::Network
         Qt6::Sql
     SOURCES
+        layout_flaws.cpp
         monkey.cpp
         simulated_user.cpp
 )

@@ -223,7 +223,7 @@ void tst_BuildAChannel::inspectResults()
     QVERIFY(waitForIdle());
     QVERIFY(shown({0, ContentType::Raw}).contains(u"Sampleson^Robin"_s));
     QVERIFY(shown({0, ContentType::Transformed}).contains(u"<PID.5.1>SAMPLESON</PID.5.1>"_s));
-    QVERIFY(shown({0, ContentType::Encoded}).contains(u"SAMPLESON^Robin"_s));
+    QVERIFY(shown({1, ContentType::Encoded}).contains(u"SAMPLESON^Robin"_s));
     QVERIFY(m_person->clickTab("detailTabs", u"Maps"_s));
     QVERIFY(SimulatedUser::row(m_person->see<QTreeView>("maps"), u"family"_s).isValid());
     m_person->keepScreen("build-11-messages");

@@ -89,6 +89,14 @@ private Q_SLOTS:
         QVERIFY(selectRowWith(window, "brokerMessages", u"2"_s));
         QVERIFY(showsContent(window, u"MSH|"_s));
         keepScreen(*window, u"broker-queue"_s);
+        if (keepsScreens()) {
+            QVERIFY(window.open(u"broker"_s, {u"deliveries"_s}));
+            auto *traces = window.find<QTableView>("brokerTraces");
+            QTRY_VERIFY_WITH_TIMEOUT(traces->model()->rowCount() > 0, pollTimeoutMs);
+            traces->selectRow(0);
+            keepScreen(*window, u"broker-deliveries"_s);
+            QVERIFY(window.open(u"broker"_s, {u"destinations"_s}));
+        }
 
         QVERIFY(window.run(u"broker.purge"_s) && window.clickLink(u"Discard messages"_s));
         QCOMPARE(window.find<RowTable>("brokerMessages")->model()->rowCount(), 0);

@@ -6,12 +6,13 @@
 
 #include <QAbstractButton>
 #include <QLabel>
+#include <QLineEdit>
 #include <QWidget>
 
 namespace millrace::ui::test {
 
 /// Returns one line for each visible label or button with clipped text. Single-line labels that
-/// elide or allow selection are exempt.
+/// elide or allow selection are exempt, and so are the icons inside a line edit.
 inline QStringList cutTexts(const QWidget &window)
 {
     QStringList cut;
@@ -34,8 +35,9 @@ inline QStringList cutTexts(const QWidget &window)
                 check(label, label->text(), {0, label->heightForWidth(label->width())});
             else if (!shortens)
                 check(label, label->text(), label->sizeHint());
-        } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget);
-                   button && !button->text().isEmpty()) {
+        } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget); button
+                   && !button->text().isEmpty()
+                   && !qobject_cast<const QLineEdit *>(button->parent())) {
             check(button, button->text(), {button->minimumSizeHint().width(), 0});
         }
     }

@@ -21,6 +21,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double minNameWidth = 160; // The view scrolls rather than go below this.
+constexpr double usualNameWidth = 310; // Columns are left out for names up to this width.
 constexpr double maxNameClaim = 400; // Longer names take no more from other columns.
 
 // Increment the number when the columns change. The widths depend on the language.
@@ -221,6 +222,7 @@ void DashboardView::setUpColumns()
 
 void DashboardView::saveColumns()
 {
+    setCrowdedOut({});
     resizeColumns(m_preferredWidths);
     saveHeader(header(), headerKey());
 }
@@ -232,25 +234,26 @@ void DashboardView::namesChanged()
 }
 
 // Gives the name column the remaining width. If names need more, narrows the activity and endpoint
-// columns. Showing the view updates its geometries, so a hidden one can wait.
+// columns, and then leaves out the less important ones. Showing the view updates its geometries, so
+// a hidden one can wait.
 void DashboardView::fitColumns()
 {
     if (!m_isSetUp || m_isResizing || !isVisible())
         return;
     if (!m_nameWidth)
-        m_nameWidth = sizeHintForColumn(DashboardModel::Name);
+        m_nameWidth = sizeHintForColumn(DashboardModel::Name) + scaled(4, this);
     auto widths = m_preferredWidths;
     int &name = widths[DashboardModel::Name];
     name = viewport()->width();
     for (int column = DashboardModel::Name + 1; column < DashboardModel::ColumnCount; ++column)
-        name -= isColumnHidden(column) ? 0 : widths[size_t(column)];
+        name -= isWanted(column) ? widths[size_t(column)] : 0;
     const int least = scaled(minNameWidth, this);
     const int wanted = std::clamp(*m_nameWidth, least, scaled(maxNameClaim, this));
     constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::LastMinutes, 48},
                                                       {DashboardModel::Endpoint, 124}};
     for (const auto &[column, leastWidth] : leastWidths) {
         // The user's width is kept. A default width may be off a little after a change of scale.
-        if (isColumnHidden(column)
+        if (!isWanted(column)
             || std::abs(widths[size_t(column)] - defaultColumnWidth(header(), column)) > 4)
             continue;
         const int spare = widths[size_t(column)] - titledColumnWidth(leastWidth, header(), column);
@@ -258,8 +261,29 @@ void DashboardView::fitColumns()
         widths[size_t(column)] -= taken;
         name += taken;
     }
+    QList<int> crowdedOut;
+    for (const int column :
+         {DashboardModel::LastMinutes, DashboardModel::LastMessage, DashboardModel::Endpoint}) {
+        if (name < std::min(wanted, scaled(usualNameWidth, this)) && isWanted(column)) {
+            crowdedOut << column;
+            name += widths[size_t(column)];
+        }
+    }
     name = std::max(name, least);
+    setCrowdedOut(crowdedOut);
     resizeColumns(widths);
+}
+
+bool DashboardView::isWanted(int column) const
+{
+    return !isColumnHidden(column) || m_crowdedOut.contains(column);
+}
+
+void DashboardView::setCrowdedOut(const QList<int> &columns)
+{
+    const QScopedValueRollback resizing(m_isResizing, true);
+    for (const int column : std::exchange(m_crowdedOut, columns) + columns)
+        setColumnHidden(column, columns.contains(column));
 }
 
 void DashboardView::resizeColumns(const std::array<int, DashboardModel::ColumnCount> &widths)
@@ -283,9 +307,12 @@ void DashboardView::fillColumnsMenu(QMenu *menu)
     for (int column = DashboardModel::Name + 1; column < DashboardModel::ColumnCount; ++column) {
         QAction *action = menu->addAction(model()->headerData(column, Qt::Horizontal).toString());
         action->setCheckable(true);
-        action->setChecked(!isColumnHidden(column));
-        connect(action, &QAction::toggled, this,
-                [this, column](bool isOn) { setColumnHidden(column, !isOn); });
+        action->setChecked(isWanted(column));
+        connect(action, &QAction::toggled, this, [this, column](bool isOn) {
+            m_crowdedOut.removeAll(column);
+            setColumnHidden(column, !isOn);
+            fitColumns();
+        });
     }
 }
 

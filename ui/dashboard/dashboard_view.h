@@ -93,12 +93,15 @@ protected:
 
 private:
     void fitColumns();
+    void setCrowdedOut(const QList<int> &columns);
+    bool isWanted(int column) const;
     void resizeColumns(const std::array<int, DashboardModel::ColumnCount> &widths);
 
     /// The default or user-chosen widths. That of the name column is unused.
     std::array<int, DashboardModel::ColumnCount> m_preferredWidths{};
     /// The width of the longest name. Measuring it is too slow for every change of geometry.
     std::optional<int> m_nameWidth;
+    QList<int> m_crowdedOut; ///< Columns that the user wants, but that would cut the names.
     bool m_isSetUp = false;
     bool m_isResizing = false;
 };

@@ -124,7 +124,9 @@ void FormRow::fillHeight()
     // The editor's own size hint would make the form scroll.
     m_field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_field->setMinimumHeight(scaled(isCode(spec()) ? minCodeHeight : minTemplateHeight, this));
-    m_grid->setRowStretch(isCode(spec()) ? 1 : 0, 1);
+    const int row = isCode(spec()) ? 1 : 0;
+    m_grid->setRowMinimumHeight(row, m_field->minimumHeight());
+    m_grid->setRowStretch(row, 1);
 }
 
 void FormRow::setProblem(const QString &sentence)

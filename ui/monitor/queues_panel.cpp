@@ -64,7 +64,7 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
                   tr("No messages are queued."),
                   {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message"),
                    tr("Attempts"), tr("Next attempt"), tr("Last error")},
-                  {130, 130, 64, 64, 64, 64, 96},
+                  {240, 130, 64, 64, 64, 64, 96},
                   {2, 3, 4, 5},
                   2},
                  parent),

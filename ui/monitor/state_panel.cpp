@@ -22,7 +22,7 @@ constexpr int readMillis = 1000;
 } // namespace
 
 StatePanel::StatePanel(const Form &form, QWidget *parent)
-    : QWidget(parent), m_settingsKey(form.name + u"/header1"_s), m_emptyText(form.empty),
+    : QWidget(parent), m_settingsKey(form.name + u"/header2"_s), m_emptyText(form.empty),
       m_link(form.link), m_model(new StateModel(form.columns, form.numbers, form.link, this)),
       m_proxy(new QSortFilterProxyModel(this)),
       m_filter(new FilterEdit(u"filter"_s, tr("Filter rows"), this)), m_body(new QWidget(this)),

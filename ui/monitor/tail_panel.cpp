@@ -327,7 +327,7 @@ LogPanel::LogPanel(MonitorService &monitorService, const ChannelList &channels, 
     : TailPanel(
           u"log"_s,
           {tr("Time"), tr("Level"), tr("Channel"), tr("Connector"), tr("Message"), tr("Text")}, 4,
-          {104, 76, 128, 120, 76}, parent),
+          {104, 76, 240, 140, 76}, parent),
       m_monitorService(monitorService), m_channels(channels),
       m_levels(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
 {
@@ -407,7 +407,7 @@ void LogPanel::rowsAdded()
 ConnectionsPanel::ConnectionsPanel(MonitorService &monitorService, QWidget *parent)
     : TailPanel(u"connections"_s,
                 {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Bytes"), tr("Info")},
-                4, {104, 148, 148, 148, 76}, parent),
+                4, {104, 148, 240, 148, 76}, parent),
       m_monitorService(monitorService)
 {
     view()->setAccessibleName(tr("Connections"));

@@ -3,11 +3,14 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
+#include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QLocale>
+#include <QScrollBar>
+#include <QTableView>
 
 #include <algorithm>
 #include <map>
@@ -54,6 +57,24 @@ NavigationTarget editorTargetOf(const ChannelTiming &timing)
                       isWholeStage(timing) ? QString() : QString::number(timing.element.index)}};
 }
 
+// Leaves out a text that equals the one above. The model keeps it, so that the filter finds it.
+class DittoDelegate : public TextDelegate
+{
+public:
+    using TextDelegate::TextDelegate;
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
+    {
+        const bool isAtTop = option.rect.top() <= 0;
+        if (isAtTop || index.data() != index.siblingAtRow(index.row() - 1).data())
+            TextDelegate::paint(painter, option, index);
+        else
+            option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter,
+                                                  option.widget);
+    }
+};
+
 } // namespace
 
 TimingsPanel::TimingsPanel(MonitorService &monitorService, const ChannelList &channels,
@@ -61,16 +82,19 @@ TimingsPanel::TimingsPanel(MonitorService &monitorService, const ChannelList &ch
     : StatePanel({u"timings"_s,
                   tr("Timings"),
                   tr("No channel has processed a message since it was deployed."),
-                  {tr("Channel"), tr("Connector"), tr("Share"), tr("Average (ms)"),
-                   tr("Longest (ms)"), tr("Runs"), tr("Stage or step")},
-                  {150, 130, 64, 104, 104, 80},
-                  {2, 3, 4, 5}},
+                  {tr("Channel"), tr("Connector"), tr("Stage or step"), tr("Share"),
+                   tr("Average (ms)"), tr("Longest (ms)"), tr("Runs")},
+                  {240, 130, 220, 64, 104, 104},
+                  {3, 4, 5, 6}},
                  parent),
       m_monitorService(monitorService), m_channels(channels),
       m_slowestFirst(new QCheckBox(tr("Slowest first"), this))
 {
+    view()->setItemDelegateForColumn(0, new DittoDelegate(this));
     m_slowestFirst->setObjectName(u"timingsSlowestFirst"_s);
     head()->addWidget(m_slowestFirst);
+    connect(view()->verticalScrollBar(), &QScrollBar::valueChanged, view()->viewport(),
+            qOverload<>(&QWidget::update));
     connect(m_slowestFirst, &QCheckBox::toggled, this, &TimingsPanel::read);
 }
 
@@ -122,8 +146,9 @@ void TimingsPanel::showTimings(std::vector<ChannelTiming> timings)
                                   timing.stageName(), timing.element.label()),
              {channel->name,
               isOfConnector ? connectorLabel(timing.metaDataId, connector->name) : QString(),
-              tr("%1%").arg(qRound(share * 100)), millisecondsText(averageOf(timing)),
-              millisecondsText(timing.longestNanoseconds), grouped(timing.count), labelOf(timing)},
+              labelOf(timing), tr("%1%").arg(qRound(share * 100)),
+              millisecondsText(averageOf(timing)), millisecondsText(timing.longestNanoseconds),
+              grouped(timing.count)},
              editorTargetOf(timing)});
     }
     setRows(std::move(rows));

@@ -18,7 +18,7 @@ namespace millrace::ui {
 namespace {
 
 enum OutlineColumn { SectionColumn, DetailColumn };
-constexpr int startsGroupRole = Qt::UserRole + 100;
+constexpr int startsGroupRole = Qt::UserRole;
 
 void showOutlineRow(QTreeWidgetItem &item, const OutlineRow &row)
 {
@@ -171,15 +171,8 @@ void PageOutline::refresh()
     viewport()->update();
 }
 
-// Destinations start collapsed. Those that are expanded stay so, or rows would move under the
-// mouse.
 void PageOutline::rebuild(const std::vector<OutlineRow> &rows)
 {
-    QList<NavigationTarget> expanded;
-    for (const QTreeWidgetItem *item : std::as_const(m_items)) {
-        if (item->isExpanded())
-            expanded << targetOf(item);
-    }
     m_items.clear();
     clear();
     m_rows = rows;
@@ -190,8 +183,7 @@ void PageOutline::rebuild(const std::vector<OutlineRow> &rows)
         parents << m_items.last();
     }
     for (size_t at = 0; at < rows.size(); ++at)
-        m_items[qsizetype(at)]->setExpanded(rows[at].depth == 0
-                                            || expanded.contains(rows[at].target));
+        m_items[qsizetype(at)]->setExpanded(rows[at].depth == 0);
 }
 
 void PageOutline::markLocation()
@@ -199,9 +191,13 @@ void PageOutline::markLocation()
     QTreeWidgetItem *item = itemFor(m_location);
     if (item == currentItem())
         return;
+    // Only the current destination lists its filter and transformers.
+    for (size_t at = 0; at < m_rows.size(); ++at) {
+        QTreeWidgetItem *each = m_items[qsizetype(at)];
+        if (m_rows[at].depth == 1)
+            each->setExpanded(item && (each == item || each == item->parent()));
+    }
     setCurrentItem(item);
-    if (item)
-        item->setExpanded(true);
 }
 
 void PageOutline::fillMenu(QMenu *menu)

@@ -437,12 +437,12 @@ void tst_FrameLook::queuesMapsAndThreads()
     QTableView *timings = table("timingsTable");
     QTRY_VERIFY_WITH_TIMEOUT(timings->model()->rowCount() > 2, pollTimeoutMs);
     QCOMPARE(cell(timings, 0, 1), u"Source"_s);
-    QCOMPARE(cell(timings, 0, 6), u"Filter and transformer"_s);
+    QCOMPARE(cell(timings, 0, 2), u"Filter and transformer"_s);
     m_window->findChild<QCheckBox *>(u"timingsSlowestFirst"_s)->click();
     const auto isSlowestFirst = [&] {
         QList<double> averages;
         for (int row = 0; row < timings->model()->rowCount(); ++row)
-            averages << QLocale().toDouble(cell(timings, row, 3));
+            averages << QLocale().toDouble(cell(timings, row, 4));
         return averages.first() > 0 && std::ranges::is_sorted(averages, std::greater());
     };
     QTRY_VERIFY_WITH_TIMEOUT(isSlowestFirst(), pollTimeoutMs);

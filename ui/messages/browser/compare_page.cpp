@@ -101,7 +101,8 @@ QWidget *ComparePage::buildBar()
         side.channel->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         side.channel->setMinimumContentsLength(12);
         layout->addWidget(new QLabel(isFirst ? tr("Compare") : tr("with")));
-        layout->addWidget(side.channel);
+        side.channel->setMaximumWidth(scaled(320, this));
+        layout->addWidget(side.channel, 1);
         layout->addWidget(side.id);
         connect(side.channel, &QComboBox::activated, this, chosen);
         connect(side.id, &QLineEdit::editingFinished, this, chosen);

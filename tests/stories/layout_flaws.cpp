@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/stories/layout_flaws.h"
+
+#include "tests/ui/cut_texts.h"
+
+#include <QAbstractItemView>
+#include <QAbstractSpinBox>
+#include <QComboBox>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSlider>
+#include <QStyleOption>
+#include <QTabBar>
+#include <QTreeView>
+
+namespace millrace::ui::test {
+
+namespace {
+
+QString identify(const QWidget *widget)
+{
+    const QWidget *named = widget;
+    while (named->objectName().isEmpty() && named->parentWidget())
+        named = named->parentWidget();
+    return u"%1 %2%3"_s.arg(
+        QLatin1String(widget->metaObject()->className()).toString().section(u':', -1),
+        named == widget ? QString() : u"in "_s, named->objectName());
+}
+
+bool isControl(const QWidget *widget)
+{
+    if (const auto *label = qobject_cast<const QLabel *>(widget))
+        return !label->text().isEmpty();
+    return qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QLineEdit *>(widget)
+        || qobject_cast<const QComboBox *>(widget) || qobject_cast<const QAbstractSpinBox *>(widget)
+        || qobject_cast<const QSlider *>(widget) || qobject_cast<const QTabBar *>(widget)
+        || (qobject_cast<const QAbstractScrollArea *>(widget)
+            && !qobject_cast<const QScrollArea *>(widget));
+}
+
+// Returns the part of `widget` that can be seen, in the coordinates of its window. Sets `isClipped`
+// if something cuts it off that cannot be scrolled.
+QRect seenPart(const QWidget *widget, bool *isClipped)
+{
+    QRect part = widget->rect();
+    for (; !widget->isWindow() && !part.isEmpty(); widget = widget->parentWidget()) {
+        const QWidget *parent = widget->parentWidget();
+        part.translate(widget->pos());
+        const auto *area = qobject_cast<const QAbstractScrollArea *>(parent->parentWidget());
+        if (!(area && area->viewport() == parent)
+            && !parent->rect().adjusted(-1, -1, 1, 1).contains(part))
+            *isClipped = true;
+        part &= parent->rect();
+    }
+    return part;
+}
+
+class LayoutInspector
+{
+public:
+    explicit LayoutInspector(const QStringList &names) : m_names(names) {}
+
+    void inspectPlaces(const QWidgetList &widgets);
+    void inspectScrolling(const QWidget *widget);
+    void inspectTexts(const QWidget *widget);
+
+    QStringList flaws;
+
+private:
+    void inspectRows(const QAbstractItemView *view);
+    void requireRoom(const QWidget *widget, const QString &text, int room);
+    bool hasName(const QString &text) const;
+
+    const QStringList m_names;
+};
+
+void LayoutInspector::inspectPlaces(const QWidgetList &widgets)
+{
+    std::vector<std::pair<const QWidget *, QRect>> placed;
+    for (const QWidget *widget : widgets) {
+        const auto contains = [widget](const auto &other) {
+            return other.first->isAncestorOf(widget);
+        };
+        if (!isControl(widget) || std::ranges::any_of(placed, contains))
+            continue;
+        bool isClipped = false;
+        const QRect part = seenPart(widget, &isClipped);
+        if (isClipped)
+            flaws << u"clipped: "_s + identify(widget);
+        for (const auto &[other, place] : placed) {
+            if (const QRect shared = place & part; shared.width() > 1 && shared.height() > 1)
+                flaws << u"overlap: %1 and %2"_s.arg(identify(other), identify(widget));
+        }
+        placed.emplace_back(widget, part);
+    }
+}
+
+void LayoutInspector::inspectScrolling(const QWidget *widget)
+{
+    const auto *area = qobject_cast<const QAbstractScrollArea *>(widget);
+    if (!area || qobject_cast<const QHeaderView *>(widget))
+        return;
+    if (const auto *form = qobject_cast<const QScrollArea *>(area); form && form->widget()) {
+        const QSize excess = form->widget()->size() - form->viewport()->size();
+        if (excess.width() > 0)
+            flaws << u"scrolls sideways by %1: %2"_s.arg(excess.width())
+                         .arg(identify(form->widget()));
+        // A page has its own scroll areas. This one is the last resort of the frame.
+        if (excess.height() > 0 && form->objectName() == u"pageScroll")
+            flaws << u"too high by %1: %2"_s.arg(excess.height()).arg(identify(form->widget()));
+    } else if (qobject_cast<const QAbstractItemView *>(area)
+               && area->horizontalScrollBar()->maximum() > 0) {
+        flaws << u"scrolls sideways: "_s + identify(area);
+    }
+}
+
+void LayoutInspector::inspectTexts(const QWidget *widget)
+{
+    if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {
+        for (int tab = 0; tab < tabs->count(); ++tab) {
+            if (!tabs->isTabVisible(tab))
+                continue;
+            const QWidget *button = tabs->tabButton(tab, QTabBar::RightSide);
+            const int icon = tabs->tabIcon(tab).isNull() ? 0 : tabs->iconSize().width();
+            requireRoom(tabs, tabs->tabText(tab).remove(u'&'),
+                        tabs->tabRect(tab).width() - icon - (button ? button->width() : 0) - 4);
+            if (!tabs->isMovable()
+                && !tabs->rect().adjusted(-1, -1, 1, 1).contains(tabs->tabRect(tab)))
+                flaws << u"out of sight: “%1” in %2"_s.arg(tabs->tabText(tab), identify(tabs));
+        }
+    } else if (const auto *header = qobject_cast<const QHeaderView *>(widget)) {
+        for (int at = 0; header->orientation() == Qt::Horizontal && at < header->count(); ++at) {
+            if (!header->isSectionHidden(at))
+                requireRoom(header, header->model()->headerData(at, Qt::Horizontal).toString(),
+                            header->sectionSize(at) - 8);
+        }
+    } else if (const auto *view = qobject_cast<const QAbstractItemView *>(widget)) {
+        inspectRows(view);
+    } else if (const auto *box = qobject_cast<const QComboBox *>(widget);
+               box && !box->isEditable()) {
+        QStyleOptionComboBox option;
+        option.initFrom(box);
+        requireRoom(
+            box, box->currentText(),
+            box->style()
+                ->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, box)
+                .width());
+    } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget)) {
+        if (hasName(button->text()) && button->width() < button->sizeHint().width())
+            flaws << u"cut: “%1” in %2"_s.arg(button->text(), identify(button));
+    } else if (const auto *label = qobject_cast<const QLabel *>(widget)) {
+        if (!label->wordWrap() && m_names.contains(label->text()))
+            requireRoom(label, label->text(), label->contentsRect().width());
+    }
+}
+
+void LayoutInspector::inspectRows(const QAbstractItemView *view)
+{
+    QModelIndex previous;
+    for (int y = 2; y < view->viewport()->height(); y += 12) {
+        for (int x = 2; x < view->viewport()->width(); x += 24) {
+            const QModelIndex index = view->indexAt({x, y});
+            if (std::exchange(previous, index) == index
+                || !m_names.contains(index.data().toString()))
+                continue;
+            const QRect cell = view->visualRect(index) & view->viewport()->rect();
+            // The delegate knows what it paints beside the text, such as an icon.
+            const int text = view->fontMetrics().horizontalAdvance(index.data().toString());
+            const int rest = std::clamp(view->sizeHintForIndex(index).width() - text, 12, 40);
+            requireRoom(view, index.data().toString(), cell.width() - rest);
+        }
+    }
+}
+
+void LayoutInspector::requireRoom(const QWidget *widget, const QString &text, int room)
+{
+    const int needed = widget->fontMetrics().size(0, text).width();
+    if (!text.isEmpty() && needed > room)
+        flaws << u"cut: “%1” in %2 has %3, needs %4"_s.arg(text, identify(widget))
+                     .arg(room)
+                     .arg(needed);
+}
+
+bool LayoutInspector::hasName(const QString &text) const
+{
+    return std::ranges::any_of(m_names,
+                               [&text](const QString &name) { return text.contains(name); });
+}
+
+} // namespace
+
+QStringList layoutFlaws(const QWidget &window, const QStringList &names)
+{
+    QWidgetList widgets = window.findChildren<QWidget *>();
+    widgets.removeIf([&window](const QWidget *widget) {
+        return !widget->isVisible() || widget->window() != &window;
+    });
+    LayoutInspector inspector(names);
+    inspector.inspectPlaces(widgets);
+    for (const QWidget *widget : std::as_const(widgets)) {
+        inspector.inspectScrolling(widget);
+        inspector.inspectTexts(widget);
+    }
+    inspector.flaws << cutTexts(window);
+    inspector.flaws.removeDuplicates();
+    return inspector.flaws;
+}
+
+} // namespace millrace::ui::test
