@@ -94,9 +94,13 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
     setFocusProxy(m_table);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            &DestinationsView::currentRowChanged);
+            &DestinationsView::update);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DestinationsView::update);
+    // Ctrl+click can clear the selection. This is queued because rows may still be changing.
+    connect(
+        m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+        [this] { select(current()); }, Qt::QueuedConnection);
     connect(m_table, &DestinationTable::moveRequested, this, &DestinationsView::moveBefore);
     connect(m_table, &DestinationTable::linkActivated, this, [this](const QModelIndex &index) {
         const StepPart part = index.column() == DestinationTableModel::Filter
@@ -341,7 +345,7 @@ std::vector<MetaDataId> DestinationsView::selected() const
     const QItemSelectionModel *selection = m_table->selectionModel();
     std::erase_if(ids, [&](MetaDataId id) {
         return selection->hasSelection() ? !selection->isRowSelected(m_model->rowOf(id))
-                                         : id != current();
+                                         : id != focused();
     });
     return ids;
 }
@@ -354,7 +358,7 @@ void DestinationsView::selectAll(const std::vector<MetaDataId> &ids, MetaDataId 
         rows.select(index, index);
     }
     QItemSelectionModel *selection = m_table->selectionModel();
-    if (current != this->current()) {
+    if (current != focused()) {
         selection->setCurrentIndex(
             m_model->index(m_model->rowOf(current), DestinationTableModel::Name),
             QItemSelectionModel::NoUpdate);
@@ -362,9 +366,16 @@ void DestinationsView::selectAll(const std::vector<MetaDataId> &ids, MetaDataId 
     selection->select(rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
-MetaDataId DestinationsView::current() const
+MetaDataId DestinationsView::focused() const
 {
     return m_model->idAt(m_table->currentIndex().row());
+}
+
+// Ctrl+click and Ctrl+Down can leave the focus on a row that is not selected.
+MetaDataId DestinationsView::current() const
+{
+    const std::vector<MetaDataId> ids = selected();
+    return ids.empty() || isAmong(ids, focused()) ? focused() : ids.front();
 }
 
 void DestinationsView::select(MetaDataId id)
@@ -374,13 +385,7 @@ void DestinationsView::select(MetaDataId id)
         selectAll({id}, id);
 }
 
-void DestinationsView::currentRowChanged()
-{
-    // Rows may still be changing; the document's signal follows when they are done.
-    update();
-    Q_EMIT currentChanged(current());
-}
-
+// Rows may still be changing; the document's signal follows when they are done.
 void DestinationsView::update()
 {
     const std::vector<MetaDataId> ids = selected();
@@ -397,6 +402,8 @@ void DestinationsView::update()
         layout()->activate();
         shareHeight();
     }
+    if (std::exchange(m_announced, current()) != current())
+        Q_EMIT currentChanged(m_announced);
 }
 
 void DestinationsView::setProblems(const std::map<MetaDataId, int> &problems)

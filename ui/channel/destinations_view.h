@@ -45,7 +45,7 @@ public:
     DestinationsView(ChannelDocument &document, const ChannelList &channels,
                      QWidget *parent = nullptr);
 
-    /// Returns the current destination, or -1.
+    /// Returns the destination that the form shows, which is one of selected(), or -1.
     MetaDataId current() const;
     /// Returns the selected destinations in the order of their rows, or else the current one.
     std::vector<MetaDataId> selected() const;
@@ -88,7 +88,7 @@ private:
     std::vector<MetaDataId> allIds() const;
     void edit(const QString &text, const std::function<void(PropertyTree &)> &change);
     void update();
-    void currentRowChanged();
+    MetaDataId focused() const; ///< Returns the destination of the table's current index.
     void shareHeight();
 
     ChannelDocument &m_document;
@@ -102,6 +102,7 @@ private:
     QWidget *m_empty;
     QMenu *m_addMenu;
     QList<QAction *> m_commands;
+    MetaDataId m_announced = -1; ///< The argument of the last currentChanged().
     bool m_isSplitByUser = false;
 };
 

@@ -349,6 +349,27 @@ private Q_SLOTS:
         QCOMPARE(names().at(2), u"A off"_s);
     }
 
+    void theFormIsThatOfASelectedRow()
+    {
+        QVERIFY(start(u"TCP Sender"_s, {u"A"_s, u"B"_s}));
+        const auto shows = [this](int row) {
+            return waitForIdle() && table()->selectionModel()->isRowSelected(row)
+                && window().page()->findChild<DestinationsView *>()->pane()->connector()
+                == document()->channel().destinations[size_t(row)].metaDataId;
+        };
+        click(0, {});
+        click(1, Qt::ControlModifier);
+        QVERIFY(shows(1));
+        click(1, Qt::ControlModifier);
+        QVERIFY(shows(0));
+        click(0, Qt::ControlModifier);
+        QVERIFY(shows(0));
+        QTest::keyClick(table(), Qt::Key_Down, Qt::ControlModifier);
+        QVERIFY(shows(0));
+        click(1, {});
+        QVERIFY(shows(1));
+    }
+
     void theTableShowsTheConditionOfAFilter()
     {
         QVERIFY(start(u"TCP Sender"_s));
