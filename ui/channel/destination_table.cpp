@@ -305,6 +305,7 @@ void DestinationTable::mouseMoveEvent(QMouseEvent *event)
 {
     const QPoint at = event->position().toPoint();
     const bool isDragging = event->buttons().testFlag(Qt::LeftButton) && m_pressedRow >= 0
+        && selectionModel()->isRowSelected(m_pressedRow) // A check box does not select its row.
         && (m_gap >= 0 || std::abs(at.y() - m_pressedAt.y()) >= QApplication::startDragDistance());
     if (!isDragging) {
         if (m_pressedRow < 0) // Otherwise a slip of the mouse would change the selection.

@@ -370,6 +370,19 @@ private Q_SLOTS:
         QVERIFY(shows(1));
     }
 
+    void aSlipOnACheckBoxMovesNothing()
+    {
+        QVERIFY(start(u"TCP Sender"_s, {u"A"_s, u"B"_s, u"C"_s}));
+        click(0, {});
+        const QRect cell = table()->visualRect(table()->model()->index(2, Column::On));
+        const QPoint from(cell.left() + 10, cell.center().y());
+        const QPoint to = from - QPoint(0, QApplication::startDragDistance() + 2);
+        QTest::mousePress(table()->viewport(), Qt::LeftButton, {}, from);
+        QTest::mouseMove(table()->viewport(), to);
+        QTest::mouseRelease(table()->viewport(), Qt::LeftButton, {}, to);
+        QCOMPARE(names().join(u','), u"A,B,C"_s);
+    }
+
     void theTableShowsTheConditionOfAFilter()
     {
         QVERIFY(start(u"TCP Sender"_s));
