@@ -30,21 +30,19 @@ QByteArray sentPayload(const QByteArray &content)
     return payload ? payload->text : content;
 }
 
-QByteArray sentSqlValues(const PropertyTree &sent)
+QByteArrayList sentSqlValues(const PropertyTree &sent)
 {
     const PropertyTree *parameters = sent.find(SqlTemplate::parametersKey);
-    QByteArray comments;
-    for (size_t at = 0; parameters && at < parameters->children.size(); ++at) {
-        const PropertyTree &value = parameters->children[at];
+    if (!parameters)
+        return {};
+    QByteArrayList values;
+    for (const PropertyTree &value : parameters->children) {
         if (!value.children.empty())
             return {}; // The query parameters of an HTTP request have the same element name.
-        QByteArray text = value.text;
-        text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\n--    ");
-        comments += "\n-- " + QByteArray::number(qsizetype(at) + 1) + ": ";
-        comments += value.name == SqlTemplate::nullKey ? QByteArray("NULL")
-                                                       : QByteArray('\'' + text + '\'');
+        values += value.name == SqlTemplate::nullKey ? QByteArray("NULL")
+                                                     : QByteArray('\'' + value.text + '\'');
     }
-    return comments;
+    return values;
 }
 
 } // namespace millrace::authoring

@@ -7,6 +7,8 @@
 
 #include "engine/authoring/connector_types.h"
 
+#include <QByteArrayList>
+
 namespace millrace::authoring {
 
 /// Returns the class that the root element of Sent content names.
@@ -19,8 +21,7 @@ const PropertyTree *sentPayloadElement(const PropertyTree &sent,
 /// Returns what was sent, or `content` itself if it is not the properties of a known connector.
 QByteArray sentPayload(const QByteArray &content);
 
-/// Returns the values that were bound to the `?` of an SQL statement, as comments such as
-/// `-- 1: 'Smith'` and `-- 2: NULL`, each after a line feed. Empty if `sent` has none.
-QByteArray sentSqlValues(const PropertyTree &sent);
+/// Returns the values that were bound to the `?` of an SQL statement, such as `'Smith'` and `NULL`.
+QByteArrayList sentSqlValues(const PropertyTree &sent);
 
 } // namespace millrace::authoring

@@ -3,7 +3,6 @@
 
 #include "engine/authoring/documents.h"
 #include "engine/authoring/sent_content.h"
-#include "engine/channel/spi/sql_template.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/name_values.h"
 #include "engine/model/credentials.h"
@@ -125,17 +124,6 @@ private:
             add({}, "Authorization", {});
     }
 
-    void readSqlValues()
-    {
-        int number = 0;
-        const PropertyTree *values = m_sent.find(SqlTemplate::parametersKey);
-        for (const PropertyTree &value : values ? values->children : std::vector<PropertyTree>()) {
-            add({}, '?' + QByteArray::number(++number),
-                value.name == SqlTemplate::nullKey ? QByteArray("NULL")
-                                                   : QByteArray('\'' + value.text + '\''));
-        }
-    }
-
     void readSetting(const PropertySpec &spec)
     {
         const TemplateTarget target = targetOf(spec);
@@ -150,7 +138,9 @@ private:
         if (!element || !isInUse(spec, m_type, m_sent))
             return;
         if (target == TemplateTarget::Sql) {
-            readSqlValues();
+            int number = 0;
+            for (const QByteArray &value : sentSqlValues(m_sent))
+                add({}, '?' + QByteArray::number(++number), value);
         } else if (spec.key == "mapVariables") {
             for (const PropertyTree &name : element->children) {
                 if (const std::optional<Value> value = variable(QString::fromUtf8(name.text)))

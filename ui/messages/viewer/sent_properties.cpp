@@ -50,7 +50,11 @@ std::optional<SentProperties> readSentProperties(const QByteArray &xml,
     if (payload) {
         sent.payloadName = QString::fromUtf8(type->payloadKey);
         sent.payload = payload->text;
-        sent.sqlValues = authoring::sentSqlValues(*root);
+        int number = 0;
+        for (QByteArray value : authoring::sentSqlValues(*root)) {
+            value.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\n--    ");
+            sent.sqlValues += "\n-- " + QByteArray::number(++number) + ": " + value;
+        }
     }
     if (isKnown && type->summary) {
         const QByteArray label = type->summaryLabel.toUtf8();

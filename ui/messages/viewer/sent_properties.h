@@ -26,7 +26,8 @@ struct SentProperties
     std::vector<SentProperty> all; ///< All non-blank properties but the payload, in order.
     QString payloadName; ///< The payload's element; empty if there is none.
     QByteArray payload;
-    QByteArray sqlValues; ///< See authoring::sentSqlValues().
+    /// The values of an SQL statement, as comments such as `-- 1: 'Smith'`, each after a line feed.
+    QByteArray sqlValues;
 };
 
 /// Parses Sent content, taking the payload and the address from the matching element of `types`. If
