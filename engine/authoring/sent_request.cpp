@@ -5,6 +5,7 @@
 #include "engine/authoring/sent_content.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/name_values.h"
+#include "engine/connectors/template_bytes.h"
 #include "engine/model/credentials.h"
 #include "engine/settings/property_values.h"
 
@@ -39,6 +40,10 @@ public:
             return m_request;
         if (m_type.transportName == "Web Service Sender"_L1)
             readServiceAddress();
+        if ((m_type.transportName == "TCP Sender"_L1 && m_sent.flag("dataTypeBinary", false))
+            || (m_type.transportName == "File Writer"_L1 && m_sent.flag("binary", false)))
+            checkContent(templateBytes({}, m_request.content, ContentForm::Binary,
+                                       Charset::named(u"UTF-8"_s).value()));
         for (const PropertySpec &spec : m_specs)
             readSetting(spec);
         return m_request;
@@ -68,12 +73,29 @@ private:
              QString::fromUtf8(isCredentialName(name) ? QByteArray(credentialMask) : value)});
     }
 
+    template<typename T>
+    void check(const Result<T> &result)
+    {
+        if (!result && m_request.error.isEmpty())
+            m_request.error = result.error().message;
+    }
+
+    // The connector gets the attachments in place of their tokens, which are not valid Base64.
+    template<typename T>
+    void checkContent(const Result<T> &result)
+    {
+        if (!m_request.content.contains("${ATTACH:")
+            && !m_request.content.contains("${DICOMMESSAGE}"))
+            check(result);
+    }
+
     // Returns the rows of a table, or of the map variable that replaces it. The global maps are not
     // part of a message, so for a variable in those, only its name is added to the fields.
     HttpHeaders rowsOf(const PropertySpec &table)
     {
         HttpHeaders rows;
-        if (isInUse(table, m_type, m_sent)) {
+        const bool isTableUsed = isInUse(table, m_type, m_sent);
+        if (isTableUsed) {
             rows = nameValues(m_sent.find(table.key));
         } else if (const PropertySpec *source = specOf(table.key + "Variable");
                    source && isInUse(*source, m_type, m_sent)) {
@@ -82,6 +104,10 @@ private:
             else
                 add(source->label, {}, m_sent.value(source->key));
         }
+        const bool isHttp = m_type.transportName == "HTTP Sender"_L1
+            || m_type.transportName == "Web Service Sender"_L1;
+        if (isHttp && table.key == "headers")
+            check(checkHeaders(rows, isTableUsed ? HeaderOrigin::Table : HeaderOrigin::Variable));
         for (auto &[name, value] : rows) {
             if (isCredentialName(name))
                 value = credentialMask;
@@ -97,6 +123,7 @@ private:
         OutgoingMessage outgoing;
         outgoing.properties = &m_sent;
         const Result<HttpRequest> http = buildHttpRequest(outgoing, headers, parameters);
+        checkContent(http);
         if (!http) {
             m_request.fields.clear();
             return false;

@@ -23,6 +23,7 @@ struct SentRequest
     std::vector<Field> fields;
     QByteArray content;
     bool runsScript = false; ///< Whether a script decides what is sent. There is no content then.
+    QString error; ///< Why the connector would refuse to send this, or empty.
 };
 
 /// Describes the request from the Sent content and the maps of a destination's `message`. Content

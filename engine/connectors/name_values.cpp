@@ -79,12 +79,10 @@ HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &m
     return nameValues(properties.find(keys.table));
 }
 
-Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const OutgoingMessage &message,
-                                    const TableKeys &keys)
+Result<void> checkHeaders(const HttpHeaders &headers, HeaderOrigin origin)
 {
-    HttpHeaders headers = nameValues(context, message, keys);
     // Values from a variable bypass the checks of templates.
-    const bool isFromVariable = message.properties->flag(keys.usesVariable, false);
+    const bool isFromVariable = origin == HeaderOrigin::Variable;
     const auto isForbidden = [](char c) { return (uchar(c) < ' ' && c != '\t') || c == '\x7f'; };
     for (const auto &header : headers) {
         if (!isHttpToken(header.first))
@@ -92,6 +90,16 @@ Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const Outgo
         if (isFromVariable && std::ranges::any_of(header.second.trimmed(), isForbidden))
             return Error{ErrorCode::Invalid, u"a header value contains a control character"_s};
     }
+    return {};
+}
+
+Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const OutgoingMessage &message,
+                                    const TableKeys &keys)
+{
+    HttpHeaders headers = nameValues(context, message, keys);
+    const bool isFromVariable = message.properties->flag(keys.usesVariable, false);
+    RETURN_IF_ERROR(
+        checkHeaders(headers, isFromVariable ? HeaderOrigin::Variable : HeaderOrigin::Table));
     return headers;
 }
 

@@ -26,8 +26,12 @@ struct TableKeys
 /// Returns the table or the map variable, whichever the properties of `message` select.
 HttpHeaders nameValues(const ConnectorContext &context, const OutgoingMessage &message,
                        const TableKeys &keys);
-/// Like nameValues(), but fails with Invalid if a name, or a value from the variable, cannot be
-/// sent as a header.
+
+/// Where headers come from.
+enum class HeaderOrigin { Table, Variable };
+/// Fails with Invalid if a name, or a value from a variable, cannot be sent as a header.
+Result<void> checkHeaders(const HttpHeaders &headers, HeaderOrigin origin);
+/// Like nameValues(), but fails as checkHeaders() does.
 Result<HttpHeaders> outgoingHeaders(const ConnectorContext &context, const OutgoingMessage &message,
                                     const TableKeys &keys);
 

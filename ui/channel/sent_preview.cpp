@@ -269,6 +269,9 @@ void SentPreview::showResult()
                        Token::Text2);
         if (prepared.request.runsScript)
             return showNotice(tr("The script of this destination decides what is sent."));
+        if (!prepared.request.error.isEmpty())
+            return showNotice(
+                tr("Nothing would be sent: %1").arg(mask.name(prepared.request.error)));
         QStringList lines = headLines(prepared.request, m_channels, mask);
         if (lines.isEmpty() && prepared.request.content.isEmpty())
             return showNotice(tr("The content is empty."));

@@ -247,6 +247,17 @@ private Q_SLOTS:
             u"host=http://a.test/${family}|method=get|content=unused|useHeadersVariable=true|"
             "headersVariable=extra"_s,
             u"GET http://a.test/Sampleson\nX-Ward: East\nX-Api-Key: ********\nUser-Agent: Millrace\n\n"_s);
+        const QString badName =
+            u"Nothing would be sent: a header name is empty or has invalid characters"_s;
+        row("header name", "HTTP Sender", u"host=http://a.test|headers=X Api:1"_s, badName);
+        row("SOAP header name", "Web Service Sender",
+            u"wsdlUrl=http://a.test/?wsdl|headers=X Api:1|envelope=<a/>"_s, badName);
+        row("binary HTTP", "HTTP Sender", u"host=http://a.test|dataTypeBinary=true|content=a#b"_s,
+            u"Nothing would be sent: the content is not base64"_s);
+        row("binary file", "File Writer", u"host=/out|outputPattern=a|binary=true|template=a#b"_s,
+            u"Nothing would be sent: the template is not base64"_s);
+        row("Base64 file", "File Writer", u"host=/out|outputPattern=a|binary=true|template=QUJD"_s,
+            u"File: /out/a\n\nQUJD"_s);
         row("SOAP", "Web Service Sender",
             u"wsdlUrl=http://a.test/?wsdl|locationURI=http://a.test/ws|soapAction=add|"
             "headers=X-Name:${family}|envelope=<a/>"_s,
