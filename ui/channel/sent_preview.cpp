@@ -20,6 +20,7 @@
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QSettings>
 #include <QSyntaxHighlighter>
@@ -103,7 +104,8 @@ PreparedRequest prepareRequest(const ConnectorMessage &message, const PatientMas
     return prepared;
 }
 
-// Values and queries are masked completely, because they may be encoded or be parts of a field.
+// Values and what follows the host of a URL are masked completely, because they may be encoded or
+// be parts of a field.
 QStringList headLines(const authoring::SentRequest &request, const ChannelList &channels,
                       const PreviewMask &mask)
 {
@@ -111,8 +113,12 @@ QStringList headLines(const authoring::SentRequest &request, const ChannelList &
     QString address = request.address;
     if (request.isAddressAChannel && !channels.name(address).isEmpty())
         address = channels.name(address);
-    if (const qsizetype query = address.indexOf(u'?') + 1; query > 0)
-        address = address.first(query) + mask.value(address.sliced(query));
+    static const QRegularExpression throughHost(uR"(^(?:[^/?#]*://)?+[^/?#]*[/?#])"_s);
+    const bool isUrl = request.addressLabel.isEmpty() || address.contains("://"_L1);
+    const qsizetype kept = isUrl ? throughHost.match(address).capturedLength()
+                                 : address.indexOf(u'?') + 1;
+    if (kept > 0)
+        address = address.first(kept) + mask.value(address.sliced(kept));
     if (!address.isEmpty()) {
         address = mask.sentence(address);
         lines << (request.addressLabel.isEmpty()

@@ -288,6 +288,17 @@ private Q_SLOTS:
         QVERIFY2(!hidden.isEmpty() && !hidden.contains(u"Sampleson"_s), qPrintable(hidden));
     }
 
+    void masksWhatFollowsTheHost()
+    {
+        QVERIFY(start(u"HTTP Sender"_s));
+        QVERIFY(configure({u"host=http://a.test:81/M%C3%BCller?a=b"_s}));
+        setMasking(Masking::On);
+        const QString hidden = waitForIdle() ? request() : QString();
+        setMasking(Masking::Off);
+        QCOMPARE(hidden.section(u'\n', 0, 0),
+                 QString(u"POST http://a.test:81/"_s + QString(15, u'•')));
+    }
+
     void warnsOfAnUnsetVariable()
     {
         QVERIFY(start(u"File Writer"_s));
