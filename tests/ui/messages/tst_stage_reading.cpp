@@ -231,10 +231,13 @@ private Q_SLOTS:
         const auto by = [&] {
             return messageChanges(stored, config, 2, nullptr, nullptr).fields.at(0).authorsText();
         };
-        config.storageMode = StorageMode::Production;
-        QCOMPARE(by(), u"Preprocessor or Source transformer"_s);
-        config.storageMode = StorageMode::Development;
+        config.storageMode = StorageMode::Production; // The message was stored in Development.
         QCOMPARE(by(), u"Source transformer"_s);
+        config.storageMode = StorageMode::Development; // And now the other way round.
+        stored.connectorMessages[0].transformed.reset();
+        QCOMPARE(by(), u"Preprocessor or Source transformer"_s);
+        config.scripts.preprocessing.clear(); // There may be a global one.
+        QCOMPARE(by(), u"Preprocessor or Source transformer"_s);
         stored.connectorMessages[0].processedRaw = Content{encoded, {}};
         stored.connectorMessages[2].sent->data = sentXml(
             QByteArray(encoded).replace("LABSYS", "X"));

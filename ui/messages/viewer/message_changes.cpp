@@ -101,9 +101,9 @@ public:
                   const ChannelConfig &channel, const PreviewResult *replay)
         : m_channel(channel), m_replay(replay),
           m_raw(*source.raw, channel.source.transformer.inbound, ContentType::Raw),
-          m_knowsProcessed(source.processedRaw
-                           || StorageSettings::forMode(channel.storageMode)
-                                  .stores(ContentType::ProcessedRaw, true))
+          // The one storage mode that keeps Transformed also keeps Processed Raw.
+          m_knowsProcessed(source.processedRaw || source.transformed
+                           || (target && target->transformed))
     {
         addTransformer(source);
         takeProcessed(source);
@@ -161,8 +161,8 @@ public:
         for (const TransformerHop &hop : m_hops) {
             if (!isChangedIn(hop.result) || addSteps(hop, path, value, authors))
                 continue;
-            const bool isAmbiguous = hop.connector == sourceMetaDataId && !m_knowsProcessed
-                && hasPreprocessor(m_channel);
+            // Even a channel without a preprocessor may have had one, or run the global one.
+            const bool isAmbiguous = hop.connector == sourceMetaDataId && !m_knowsProcessed;
             if (isAmbiguous)
                 authors.push_back(preprocessor());
             authors.push_back(transformer(hop.connector));
