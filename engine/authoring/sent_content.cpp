@@ -3,6 +3,7 @@
 
 #include "engine/authoring/documents.h"
 #include "engine/channel/spi/sql_template.h"
+#include "engine/connectors/http/http_request_builder.h"
 
 #include <algorithm>
 
@@ -21,6 +22,11 @@ const PropertyTree *sentPayloadElement(const PropertyTree &sent,
                                         &ConnectorTypeInfo::propertiesClass);
     return type == types.end() || type->payloadKey.isEmpty() ? nullptr
                                                              : sent.find(type->payloadKey);
+}
+
+bool isPayloadSent(const PropertyTree &sent, const ConnectorTypeInfo &type)
+{
+    return type.transportName != u"HTTP Sender" || sendsHttpContent(sent);
 }
 
 QByteArray sentPayload(const QByteArray &content)

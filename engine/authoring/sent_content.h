@@ -18,6 +18,9 @@ QByteArray sentPropertiesClass(const PropertyTree &sent);
 const PropertyTree *sentPayloadElement(const PropertyTree &sent,
                                        const std::vector<ConnectorTypeInfo> &types);
 
+/// Returns false if a connector of `type` may have ignored the payload element of `sent`.
+bool isPayloadSent(const PropertyTree &sent, const ConnectorTypeInfo &type);
+
 /// Returns what was sent, or `content` itself if it is not the properties of a known connector.
 QByteArray sentPayload(const QByteArray &content);
 

@@ -38,6 +38,28 @@ Result<QByteArray> checkedForm(const OutgoingMessage &message, const HttpHeaders
     return encodedForm(parameters, charset);
 }
 
+QByteArray httpMethodOf(const PropertyTree &properties)
+{
+    return properties.trimmed("method", u"post"_s).toUpper().toLatin1();
+}
+
+bool methodHasBody(const QByteArray &method)
+{
+    return method == "POST" || method == "PUT" || method == "PATCH";
+}
+
+bool sendsMultipart(const PropertyTree &properties)
+{
+    return httpMethodOf(properties) == "POST" && properties.flag("multipart", false);
+}
+
+bool sendsForm(const PropertyTree &properties)
+{
+    return !sendsMultipart(properties)
+        && HttpContentType::parse(properties.value("contentType").trimmed())
+               .mimeType.startsWith("application/x-www-form-urlencoded");
+}
+
 // Sets the body and Content-Type if the method has a body. Fails with Invalid.
 Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
                      const HttpHeaders &parameters, const Charset &charset,
@@ -52,10 +74,8 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
     if (!isBinary && !charsetName.isEmpty() && !type.parameters.contains("charset"))
         contentType += "; charset=" + charsetName;
 
-    const bool isMultipart = request.method == "POST"
-        && message.properties->flag("multipart", false);
-    const bool isForm = !isMultipart
-        && type.mimeType.startsWith("application/x-www-form-urlencoded");
+    const bool isMultipart = sendsMultipart(*message.properties);
+    const bool isForm = sendsForm(*message.properties);
     const QByteArray text = message.value("content");
     ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textCharset));
     if (isForm && !parameters.empty()) { // Without parameters, the content is the form.
@@ -94,6 +114,13 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
 
 } // namespace
 
+bool sendsHttpContent(const PropertyTree &properties)
+{
+    const bool mayHaveParameters = properties.flag("useParametersVariable", false)
+        || !nameValues(properties.find("parameters")).empty();
+    return methodHasBody(httpMethodOf(properties)) && !(sendsForm(properties) && mayHaveParameters);
+}
+
 Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
 {
     const QString name = properties.trimmed("charset", u"UTF-8"_s);
@@ -124,7 +151,7 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
 {
     const PropertyTree &properties = *message.properties;
     HttpRequest request;
-    request.method = properties.trimmed("method", u"post"_s).toUpper().toLatin1();
+    request.method = httpMethodOf(properties);
     request.url = properties.value("host").trimmed();
     if (request.url.isEmpty())
         return Error{ErrorCode::Invalid, u"host is empty"_s};
@@ -150,7 +177,7 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
     request.headers = std::move(headers);
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
-    if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
+    if (methodHasBody(request.method)) {
         RETURN_IF_ERROR(addBody(request, message, parameters, textCharset, charsetName));
     } else {
         ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textCharset));

@@ -19,6 +19,10 @@ Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
 Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders headers,
                                      const HttpHeaders &parameters);
 
+/// Returns whether the Content setting is certain to be sent. A method such as GET has no body, and
+/// the body of a form consists of its parameters, if it has any.
+bool sendsHttpContent(const PropertyTree &properties);
+
 /// Returns the configured charset, or nothing for NONE, which means ISO-8859-1 for requests and
 /// UTF-8 for responses. Fails with Invalid for an unknown name.
 Result<std::optional<Charset>> httpCharset(const PropertyTree &properties);

@@ -244,6 +244,39 @@ private Q_SLOTS:
         QCOMPARE(by(), u"Preprocessor; Template"_s);
     }
 
+    void sameAsEncodedOnlyIfTrue()
+    {
+        const auto saysSame = [this] {
+            return m_panes->pane(4)
+                ->findChild<QLabel *>(u"contentType"_s)
+                ->text()
+                .contains(u"same as");
+        };
+        Message stored = changed({raw, u"HL7V2"_s}, {encoded, u"HL7V2"_s});
+        m_panes->setMessage(stored);
+        QVERIFY(saysSame());
+        m_panes->showStage({sourceMetaDataId, ContentType::Encoded});
+        QVERIFY(!saysSame());
+        m_panes->showStage({2, ContentType::Encoded});
+        QVERIFY(saysSame());
+
+        const QByteArray form = "<contentType>application/x-www-form-urlencoded</contentType>";
+        const QByteArray parameters = "<parameters><entry><string>a</string><list><string>b</"
+                                      "string></list></entry></parameters>";
+        const QByteArray root = "com.mirth.connect.connectors.http.HttpDispatcherProperties>";
+        for (const auto &[settings, isSent] : {std::pair{form, true},
+                                               {parameters, true},
+                                               {form + parameters, false},
+                                               {"<method>get</method>", false}}) {
+            stored.connectorMessages[2].sent->data = '<' + root + settings + "<content>"
+                + escapePropertyText(encoded) + "</content></" + root;
+            m_panes->setMessage(stored);
+            QCOMPARE(saysSame(), isSent);
+            QCOMPARE(m_panes->details()->changes()->changes().lastStage == ContentType::Sent,
+                     isSent);
+        }
+    }
+
     void replaysOnlyWhatIsTrustedAndUnchanged()
     {
         ChannelSnapshot snapshot;

@@ -328,7 +328,8 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
     m_payload = sent ? sentMessage(sent->payload + sent->sqlValues, stage.earlier) : Content();
     const bool hasPayload = sent && !sent->payloadName.isEmpty();
     QString sameness;
-    if (stage.earlier && stage.earlier->data == (hasPayload ? m_payload.data : data))
+    if (stage.earlier && !stage.isEarlierContradicted && (!hasPayload || sent->isPayloadSent)
+        && stage.earlier->data == (hasPayload ? m_payload.data : data))
         sameness = m_stage.type == ContentType::Sent ? tr("same as Encoded") : tr("same as Raw");
     if (sent)
         showSent(std::move(*sent), sameness.isEmpty() ? QStringList() : QStringList{sameness});

@@ -204,7 +204,7 @@ private:
     {
         const auto sent = target.sent ? readSentProperties(target.sent->data) : std::nullopt;
         const NamedFields &encoded = m_hops.back().result.fields;
-        if (!sent || sent->payloadName.isEmpty() || encoded.all().empty())
+        if (!sent || !sent->isPayloadSent || encoded.all().empty())
             return;
         m_sent.emplace(sentMessage(sent->payload, target.encoded), outboundType(target.metaDataId),
                        ContentType::Sent);

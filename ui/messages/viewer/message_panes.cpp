@@ -35,6 +35,12 @@ namespace {
 constexpr int stateVersion = 5;
 constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
 
+// Returns the type of StageContent::earlier for Encoded or Sent.
+ContentType earlierType(ContentType type)
+{
+    return type == ContentType::Sent ? ContentType::Encoded : ContentType::Raw;
+}
+
 } // namespace
 
 MessagePanes::MessagePanes(QWidget *parent)
@@ -337,11 +343,18 @@ void MessagePanes::showMessage()
 void MessagePanes::fillPane(ContentPane *pane)
 {
     if (m_awaitsMask)
-        pane->setNotice(tr("Masking…"));
-    else if (m_message)
-        pane->setContent(stageContent(*m_message, m_channel, pane->stage()), m_mask);
-    else
-        pane->setNotice(m_notice);
+        return pane->setNotice(tr("Masking…"));
+    if (!m_message)
+        return pane->setNotice(m_notice);
+    StageContent stage = stageContent(*m_message, m_channel, pane->stage());
+    // "Same as Encoded" reads as "same as pane 3", which may show that of another connector.
+    const ContentType type = earlierType(pane->stage().type);
+    if (const StageKey other = this->pane(paneOf(type))->stage();
+        stage.earlier && other.type == type) {
+        const std::optional<Content> shown = stageContent(*m_message, m_channel, other).content;
+        stage.isEarlierContradicted = shown && shown->data != stage.earlier->data;
+    }
+    pane->setContent(stage, m_mask);
 }
 
 void MessagePanes::addPane(ContentType type)
@@ -396,10 +409,17 @@ std::vector<StageKey> MessagePanes::stagesFor(MetaDataId destination) const
 void MessagePanes::follow(MetaDataId destination)
 {
     const bool isAnother = destination != this->destination();
+    const std::vector<StageKey> before = stages();
     for (const StageKey stage : stagesFor(destination)) {
         ContentPane *place = pane(paneOf(stage.type));
-        if (place->stage() == stage)
+        if (place->stage() == stage) {
+            const int earlier = paneOf(earlierType(stage.type));
+            const bool isCompared = stage.type == ContentType::Encoded
+                || stage.type == ContentType::Sent;
+            if (isCompared && pane(earlier)->stage() != before[size_t(earlier - 1)])
+                fillPane(place);
             continue;
+        }
         place->setStage(stage);
         fillPane(place);
         m_opensAtFirstChange = true;

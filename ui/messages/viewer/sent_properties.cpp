@@ -50,6 +50,7 @@ std::optional<SentProperties> readSentProperties(const QByteArray &xml,
     if (payload) {
         sent.payloadName = QString::fromUtf8(type->payloadKey);
         sent.payload = payload->text;
+        sent.isPayloadSent = authoring::isPayloadSent(*root, *type);
         int number = 0;
         for (QByteArray value : authoring::sentSqlValues(*root)) {
             value.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\n--    ");

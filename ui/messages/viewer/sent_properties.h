@@ -26,6 +26,7 @@ struct SentProperties
     std::vector<SentProperty> all; ///< All non-blank properties but the payload, in order.
     QString payloadName; ///< The payload's element; empty if there is none.
     QByteArray payload;
+    bool isPayloadSent = false; ///< See authoring::isPayloadSent().
     /// The values of an SQL statement, as comments such as `-- 1: 'Smith'`, each after a line feed.
     QByteArray sqlValues;
 };

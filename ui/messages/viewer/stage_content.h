@@ -41,6 +41,7 @@ struct StageContent
     bool hasPixelAttachments = false; ///< Whether DICOM pixel data was taken out of the message.
     /// The message as it was before: the source's Raw for Encoded, and Encoded for Sent.
     std::optional<Content> earlier = {};
+    bool isEarlierContradicted = false; ///< Whether a pane shows other content under that name.
 
     /// Returns `reason` without patient data. `mask` may be null.
     QString maskedReason(const PatientMask *mask) const;
