@@ -241,7 +241,10 @@ void MessagePanes::setChannel(const ChannelConfig &channel)
 
 void MessagePanes::applyChannel(const ChannelConfig &channel)
 {
+    const bool isRevised = m_channel.revision != channel.revision;
     const bool isAnother = std::exchange(m_channel, channel).id != channel.id;
+    if (isAnother || isRevised)
+        updateChanges();
     for (ContentPane *pane : m_panes)
         pane->setChannel(channel);
     const auto isValid = [this](StageKey stage) { return hasConnector(stage.connector); };
