@@ -277,6 +277,17 @@ private Q_SLOTS:
         }
     }
 
+    void noChangeNamesTheStages()
+    {
+        Message stored = changed({raw, u"HL7V2"_s}, {raw, u"HL7V2"_s});
+        const QLabel *notice = m_panes->findChild<QLabel *>(u"changesNotice"_s);
+        m_panes->setMessage(stored);
+        QCOMPARE(notice->text(), u"No field has changed between Raw and Sent."_s);
+        stored.connectorMessages[2].sent->data = sentXml("{\"wrapped\":\"MSH\"}");
+        m_panes->setMessage(stored);
+        QCOMPARE(notice->text(), u"No field has changed between Raw and Encoded."_s);
+    }
+
     void replaysOnlyWhatIsTrustedAndUnchanged()
     {
         ChannelSnapshot snapshot;

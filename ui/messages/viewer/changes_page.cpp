@@ -158,7 +158,8 @@ void ChangesPage::fill()
     else if (m_changes.count > m_changes.fields.size())
         notice = tr("The first %1 are shown.").arg(grouped(row));
     else if (m_changes.count == 0 && m_subject)
-        notice = tr("No field has changed.");
+        notice = tr("No field has changed between %1 and %2.")
+                     .arg(contentLabel(ContentType::Raw), contentLabel(m_changes.lastStage));
     m_notice->setText(notice);
     m_notice->setVisible(row == 0 || !notice.isEmpty());
     m_table->setVisible(row > 0);
