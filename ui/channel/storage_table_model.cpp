@@ -125,6 +125,22 @@ QString StorageTableModel::modeTitle(StorageMode mode)
 
 QString StorageTableModel::sentence(const ChannelConfig &channel)
 {
+    const QString text = contentSentence(channel);
+    if (!channel.storeAttachments || !keeps(StorageRow::Attachments, channel.storageMode))
+        return text;
+    if (!keeps(StorageRow::Raw, channel.storageMode))
+        return text + u' ' + tr("Attachments are stored.");
+    const bool arePlain = channel.encryption.content && !channel.encryption.attachments;
+    const bool remain = channel.removeContentOnCompletion && !channel.removeAttachmentsOnCompletion;
+    if (arePlain && remain)
+        return text + u' ' + tr("Attachments are neither encrypted nor removed.");
+    if (arePlain)
+        return text + u' ' + tr("Attachments are not encrypted.");
+    return remain ? QString(text + u' ' + tr("Attachments are not removed.")) : text;
+}
+
+QString StorageTableModel::contentSentence(const ChannelConfig &channel)
+{
     const bool removesAll = channel.removeContentOnCompletion
         && !channel.removeOnlyFilteredOnCompletion;
     QString kept;
@@ -156,7 +172,7 @@ QString StorageTableModel::sentence(const ChannelConfig &channel)
         return tr("Keeps only statistics, so you can count messages, but not look them up, queue, "
                   "recover or reprocess them.");
     }
-    if (channel.document.flag("properties/encryptData", false))
+    if (channel.encryption.content)
         kept = tr("%1 (encrypted)").arg(kept);
     if (removesAll)
         return tr("Keeps %1 until it is completed, so %2.").arg(kept, allowed);

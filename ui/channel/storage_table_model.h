@@ -74,6 +74,7 @@ public:
     static int conflictCount(const ChannelConfig &channel);
     static QString modeTitle(StorageMode mode);
     /// Says in one sentence what `channel` keeps, given its mode and options, and what that allows.
+    /// A second sentence follows if attachments are treated differently.
     static QString sentence(const ChannelConfig &channel);
     /// Returns the bytes stored per message in the current mode.
     double totalBytes() const;
@@ -87,6 +88,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    static QString contentSentence(const ChannelConfig &channel);
     bool isConflict(StorageRow row) const;
     bool isRemovedAfter(StorageRow row) const;
     QString afterText(StorageRow row) const;

@@ -464,17 +464,32 @@ private Q_SLOTS:
     {
         ChannelConfig channel;
         channel.storageMode = StorageMode::Production;
+        channel.storeAttachments = false;
         QCOMPARE(StorageTableModel::sentence(channel),
                  u"Keeps each message as it was received, sent and answered, so you can queue, "
                  "recover after a crash and reprocess."_s);
         channel.removeContentOnCompletion = true;
-        channel.document.set("properties/encryptData", "true");
+        channel.encryption.content = true;
         QCOMPARE(
             StorageTableModel::sentence(channel),
             u"Keeps each message as it was received, sent and answered (encrypted) until it is "
             "completed, so you can queue, recover after a crash and reprocess failed messages."_s);
         channel.removeOnlyFilteredOnCompletion = true;
         QVERIFY(StorageTableModel::sentence(channel).contains(u"unless it is filtered"_s));
+
+        const auto remark = [&] {
+            return StorageTableModel::sentence(channel).section(u". "_s, 1);
+        };
+        channel.storeAttachments = true;
+        QCOMPARE(remark(), u"Attachments are neither encrypted nor removed."_s);
+        channel.removeAttachmentsOnCompletion = true;
+        QCOMPARE(remark(), u"Attachments are not encrypted."_s);
+        channel.encryption.attachments = true;
+        QCOMPARE(remark(), QString());
+        channel.storageMode = StorageMode::Metadata;
+        QCOMPARE(remark(), u"Attachments are stored."_s);
+        channel.storageMode = StorageMode::Disabled;
+        QCOMPARE(remark(), QString());
     }
 };
 
