@@ -43,22 +43,29 @@ QString queueText(const ConnectorConfig &connector)
 
 QString filterText(const ConnectorConfig &connector, const ChannelConfig &channel)
 {
-    QString text;
+    QList<QStringList> groups; // AND binds tighter than OR, so each OR begins a group.
     for (const ScriptElement &rule : connector.filter.rules) {
         if (!rule.enabled)
             continue;
+        if (groups.isEmpty() || rule.ruleOperator == RuleOperator::Or)
+            groups.emplace_back();
         const bool isNamedCode = stepKind(rule.className) != StepKind::RuleBuilder
             && !rule.name.trimmed().isEmpty();
-        const QString condition = isNamedCode ? stepTitle(rule.properties, channel)
-                                              : stepSummary(rule.properties, channel);
-        if (text.isEmpty())
-            text = condition;
-        else if (rule.ruleOperator == RuleOperator::Or)
-            text = ConnectorTextTr::tr("%1 or %2").arg(text, condition);
-        else
-            text = ConnectorTextTr::tr("%1 and %2").arg(text, condition);
+        groups.last() += isNamedCode ? stepTitle(rule.properties, channel)
+                                     : stepSummary(rule.properties, channel);
     }
-    return text.isEmpty() ? u"–"_s : text;
+    const QString orWord = ConnectorTextTr::tr(" or ");
+    QStringList alternatives;
+    for (QStringList &group : groups) {
+        const bool hasAnd = group.size() > 1;
+        for (QString &condition : group) {
+            if (hasAnd && (condition.contains(orWord) || condition.contains("||"_L1)))
+                condition = u'(' + condition + u')';
+        }
+        const QString all = group.join(ConnectorTextTr::tr(" and "));
+        alternatives += hasAnd && groups.size() > 1 ? QString(u'(' + all + u')') : all;
+    }
+    return groups.isEmpty() ? u"–"_s : alternatives.join(orWord);
 }
 
 QString stepCountText(int count)

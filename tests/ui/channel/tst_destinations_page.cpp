@@ -422,6 +422,17 @@ private Q_SLOTS:
         }));
         QCOMPARE(table()->model()->index(0, Column::Filter).data().toString(),
                  stepSummary(rule, document()->channel()) + u" or Inpatient"_s);
+
+        PropertyTree value = *rule.find("values/string");
+        value.text = "'ADT'";
+        rule.find("values")->children.push_back(value);
+        rule.set("operator", "AND");
+        QVERIFY(edit(
+            [&](PropertyTree &tree) { insertSteps(tree, {id, StepPart::Filter}, {2}, {rule}); }));
+        const QString text = table()->model()->index(0, Column::Filter).data().toString();
+        QVERIFY2(text.endsWith(
+                     u" or (Inpatient and (%1))"_s.arg(stepSummary(rule, document()->channel()))),
+                 qPrintable(text));
     }
 
     void aFileReaderSaysThatItRepeatsFiles()
