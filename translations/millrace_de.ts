@@ -91,12 +91,12 @@
         </translation>
     </message>
     <message>
-        <source>%1 or %2</source>
-        <translation>%1 oder %2</translation>
+        <source> or </source>
+        <translation> oder </translation>
     </message>
     <message>
-        <source>%1 and %2</source>
-        <translation>%1 und %2</translation>
+        <source> and </source>
+        <translation> und </translation>
     </message>
 </context>
 <context>
@@ -6989,8 +6989,8 @@
         <translation>Die ersten %1 werden angezeigt.</translation>
     </message>
     <message>
-        <source>No field has changed.</source>
-        <translation>Kein Feld wurde geändert.</translation>
+        <source>No field has changed between %1 and %2.</source>
+        <translation>Zwischen %1 und %2 hat sich kein Feld geändert.</translation>
     </message>
 </context>
 <context>
@@ -16698,6 +16698,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The content is empty.</source>
         <translation>Der Inhalt ist leer.</translation>
     </message>
+    <message>
+        <source>Nothing would be sent: %1</source>
+        <translation>Es würde nichts gesendet: %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SentSettings</name>
@@ -18062,6 +18066,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Keeps %1, so %2.</source>
         <translation>Speichert %1, sodass %2.</translation>
+    </message>
+    <message>
+        <source>Attachments are stored.</source>
+        <translation>Anhänge werden gespeichert.</translation>
+    </message>
+    <message>
+        <source>Attachments are neither encrypted nor removed.</source>
+        <translation>Anhänge werden weder verschlüsselt noch entfernt.</translation>
+    </message>
+    <message>
+        <source>Attachments are not encrypted.</source>
+        <translation>Anhänge werden nicht verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Attachments are not removed.</source>
+        <translation>Anhänge werden nicht entfernt.</translation>
     </message>
 </context>
 <context>
