@@ -148,7 +148,8 @@ void LayoutInspector::inspectTexts(const QWidget *widget)
                 ->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, box)
                 .width());
     } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget)) {
-        if (hasName(button->text()) && button->width() < button->sizeHint().width())
+        const int text = button->fontMetrics().horizontalAdvance(button->text());
+        if (hasName(button->text()) && button->width() < std::max(text, button->sizeHint().width()))
             flaws << u"cut: “%1” in %2"_s.arg(button->text(), identify(button));
     } else if (const auto *label = qobject_cast<const QLabel *>(widget)) {
         if (!label->wordWrap() && m_names.contains(label->text()))

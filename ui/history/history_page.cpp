@@ -68,6 +68,7 @@ HistoryPage::HistoryPage(HistoryService &history, ChannelService &channelService
     m_table->setAccessibleName(tr("Revisions"));
     m_table->setHeaderLabels({tr("Revision"), tr("Time"), tr("Change")});
     m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_table->header()->setSectionResizeMode(m_table->columnCount() - 1, QHeaderView::Stretch);
     m_table->header()->setResizeContentsPrecision(20);
     m_table->setRootIsDecorated(false);
     m_table->setUniformRowHeights(true);
@@ -77,7 +78,7 @@ HistoryPage::HistoryPage(HistoryService &history, ChannelService &channelService
     splitter->addWidget(makeComparison());
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
-    splitter->setSizes({scaled(340, this), scaled(800, this)});
+    splitter->setSizes({scaled(370, this), scaled(800, this)});
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);

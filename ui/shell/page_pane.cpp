@@ -407,9 +407,10 @@ void PagePane::layOutFrame()
 {
     const NavigationTarget location = current() ? current()->location() : NavigationTarget();
     const bool isMessages = location.page == PageId::Messages;
-    const int wanted = std::max(
-        scaled(QSettings().value(outlineWidthKey, outlineWidth).toDouble(), this),
-        m_outline->minimumSizeHint().width());
+    // A wide window has room for the names of destinations.
+    const double usual = width() >= scaled(1600, this) ? 240 : outlineWidth;
+    const int wanted = std::max(scaled(QSettings().value(outlineWidthKey, usual).toDouble(), this),
+                                m_outline->minimumSizeHint().width());
     const int needed = scaled(isMessages ? narrowestMessages : narrowestPage, this);
     const bool hasRoom = width() >= scaled(outlineWidth, this) + needed;
     const bool showsOutline = !m_outline->isEmpty() && m_isOutlineWanted && hasRoom;

@@ -314,7 +314,7 @@ void StepsPage::goTo(const NavigationTarget &location)
     if (const StepList list{place->connector, place->part}; list != m_list)
         setList(list);
     if (place->step.isEmpty()) {
-        if (!isAncestorOf(QApplication::focusWidget()))
+        if (!m_step->isAncestorOf(QApplication::focusWidget()) && m_steps->isVisible())
             m_steps->view()->setFocus();
         return;
     }

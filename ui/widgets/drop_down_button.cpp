@@ -31,7 +31,7 @@ void DropDownButton::setChoice(const QString &choice)
 
 QSize DropDownButton::sizeHint() const
 {
-    return {std::min(fontMetrics().horizontalAdvance(text()), scaled(170, this)) + scaled(28, this),
+    return {std::min(fontMetrics().horizontalAdvance(text()), scaled(240, this)) + scaled(28, this),
             scaled(24, this)};
 }
 

@@ -367,7 +367,12 @@ int MessageTableView::preferredWidth(int column) const
             widest = std::max(widest, text(name));
         return widest;
     }
-    case Column::Outcome: return std::max(title, text(outcomeLabel(MessageOutcome::Delivered)));
+    case Column::Outcome: {
+        int widest = title;
+        for (const MessageOutcome outcome : allMessageOutcomes)
+            widest = std::max(widest, text(outcomeLabel(outcome)));
+        return widest;
+    }
     case Column::Note: return std::max(scaled(200, this), viewport()->width() * 3 / 10);
     }
     return title;
