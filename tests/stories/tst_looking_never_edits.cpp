@@ -254,9 +254,11 @@ private Q_SLOTS:
             const QByteArray before = file();
             const QString place = section();
             const QString field = editAnyField();
-            // Typing that continues in the same field is one edit.
-            if (file() != before && m_document->undoStack()->index() > int(edits.size()))
+            // Changes of the same field in a row are one edit, or none if they cancel out.
+            const auto count = size_t(m_document->undoStack()->index());
+            if (count > edits.size())
                 edits.push_back({before, place, field});
+            edits.resize(std::min(count, edits.size()));
         }
         QCOMPARE(edits.size(), 12u);
         for (auto edit = edits.rbegin(); edit != edits.rend(); ++edit) {
