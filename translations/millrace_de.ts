@@ -4600,6 +4600,10 @@
         <source>The channel has no destinations.</source>
         <translation>Der Kanal hat keine Ziele.</translation>
     </message>
+    <message>
+        <source>Not stored: the channel had another storage mode then. %1 would keep it.</source>
+        <translation>Nicht gespeichert: Der Kanal hatte damals einen anderen Speichermodus. %1 würde es behalten.</translation>
+    </message>
 </context>
 <context>
     <name>Status</name>
@@ -16701,6 +16705,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Nothing would be sent: %1</source>
         <translation>Es würde nichts gesendet: %1</translation>
+    </message>
+    <message>
+        <source>if this destination were enabled</source>
+        <translation>wenn dieses Ziel aktiviert wäre</translation>
     </message>
 </context>
 <context>

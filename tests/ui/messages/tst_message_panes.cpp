@@ -215,6 +215,16 @@ void tst_MessagePanes::explainsMissingStages()
     QCOMPARE(m_panes->pane(4)->notice(),
              u"Not stored: mode RAW keeps only Raw. Production or Development would keep it."_s);
     QVERIFY(m_panes->pane(1)->notice().isEmpty());
+    // A message that has more than Raw was stored in another mode, and under another name.
+    bare.connectorMessages.front().encoded = bare.connectorMessages.front().raw;
+    for (ConnectorMessage &connector : bare.connectorMessages)
+        connector.connectorName = u"Former name"_s;
+    m_panes->setMessage(bare);
+    QVERIFY(m_panes->pane(4)->notice().contains(u"another storage mode"_s));
+    QVERIFY(
+        std::ranges::any_of(m_panes->pane(4)->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text().endsWith(u"Former name"_s);
+        }));
     m_panes->clear(u"Nothing to show yet."_s);
     QCOMPARE(m_panes->pane(1)->notice(), u"Nothing to show yet."_s);
 }

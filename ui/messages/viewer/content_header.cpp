@@ -66,6 +66,12 @@ void ContentHeader::setStage(StageKey stage)
     showTitle();
 }
 
+void ContentHeader::setConnectorName(const QString &name)
+{
+    m_connectorName = name;
+    showTitle();
+}
+
 void ContentHeader::showTitle()
 {
     const bool isStage = m_ownTitle.isEmpty();
@@ -73,9 +79,9 @@ void ContentHeader::showTitle()
     title()->setText(isStage ? u"%1 %2"_s.arg(m_number).arg(contentLabel(m_stage.type))
                              : m_ownTitle);
     title()->setToolTip(isStage ? tr("Pane %1 (Ctrl+%1)").arg(m_number) : QString());
-    m_owner->setText(m_stage == StageKey()
-                         ? tr("as received")
-                         : connectorLabel(m_stage.connector, config ? config->name : QString()));
+    const QString name = m_connectorName.isEmpty() && config ? config->name : m_connectorName;
+    m_owner->setText(m_stage == StageKey() ? tr("as received")
+                                           : connectorLabel(m_stage.connector, name));
     m_owner->setVisible(isStage);
     m_menu->setToolTip(tr("%1: views and other content").arg(fullTitle()));
     m_menu->setAccessibleName(m_menu->toolTip());

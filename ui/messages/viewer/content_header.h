@@ -33,6 +33,9 @@ public:
     void setTitle(const QString &title);
     void setNumber(int number);
     void setStage(StageKey stage);
+    /// Sets the name that the stage's connector had for this message. If empty, its present name is
+    /// used.
+    void setConnectorName(const QString &name);
     /// Returns the stage's title, such as "D2 Lab · Sent".
     QString fullTitle() const;
 
@@ -69,6 +72,7 @@ private:
 
     std::optional<ChannelConfig> m_channel;
     QString m_ownTitle;
+    QString m_connectorName;
     StageKey m_stage;
     int m_number = 1;
     bool m_keepsToPlace = false;

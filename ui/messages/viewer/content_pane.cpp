@@ -205,6 +205,7 @@ void ContentPane::setMaximized(Maximized maximized)
 void ContentPane::setStage(StageKey stage)
 {
     m_stage = stage;
+    m_header->setConnectorName({});
     m_header->setStage(stage);
     for (QWidget *named : std::initializer_list<QWidget *>{m_text, m_tree, m_hex, this})
         named->setAccessibleName(m_header->fullTitle());
@@ -282,6 +283,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
 {
     m_mask = std::move(mask);
     m_showAll = m_unfolds = false;
+    m_header->setConnectorName(stage.connectorName);
     m_messageType = stage.dataType;
     m_isSerialized = stage.isSerialized;
     if (!stage.content) {

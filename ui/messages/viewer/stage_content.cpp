@@ -45,12 +45,13 @@ QString firstLine(const QString &text)
     return text.trimmed().section(QLatin1Char('\n'), 0, 0).trimmed();
 }
 
-// "Not stored: mode RAW keeps only Raw. Production or Development would keep it."
-QString notStoredReason(StorageMode mode, StageKey key)
+// "Not stored: mode RAW keeps only Raw. Production or Development would keep it." `mode` is not
+// set if it is unknown.
+QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
 {
     const bool isSource = key.connector == sourceMetaDataId;
     QString kept;
-    switch (mode) {
+    switch (mode.value_or(StorageMode::Development)) {
     case StorageMode::Disabled: kept = StageContentTr::tr("stores no messages"); break;
     case StorageMode::Metadata:
         kept = StageContentTr::tr("keeps statuses and columns, no content");
@@ -73,8 +74,22 @@ QString notStoredReason(StorageMode mode, StageKey key)
     const QString modes = better.isEmpty()
         ? last
         : StageContentTr::tr("%1 or %2").arg(better.join(QLatin1String(", ")), last);
+    if (!mode)
+        return StageContentTr::tr(
+                   "Not stored: the channel had another storage mode then. %1 would keep it.")
+            .arg(modes);
     return StageContentTr::tr("Not stored: mode %1 %2. %3 would keep it.")
-        .arg(storageModeName(mode), kept, modes);
+        .arg(storageModeName(*mode), kept, modes);
+}
+
+// Returns whether `message` has content that `settings` do not keep, so that they were not in
+// effect.
+bool hasMoreThan(const StorageSettings &settings, const Message &message)
+{
+    const ConnectorMessage *source = findConnector(message, sourceMetaDataId);
+    return source
+        && ((source->raw && !settings.stores(ContentType::Raw, true))
+            || (source->encoded && !settings.stores(ContentType::Encoded, true)));
 }
 
 QString notMadeReason(const Message &message, const ConnectorMessage &connector,
@@ -297,6 +312,7 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.reason = StageContentTr::tr("%1 did not get this message.").arg(name);
         return stage;
     }
+    stage.connectorName = connector->connectorName;
     if (key.type == ContentType::Response)
         stage.response = connector->response;
     else if (key.type == ContentType::ProcessedResponse)
@@ -341,7 +357,9 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         : settings.stores(key.type, connector->isSource());
     stage.isNotStored = !isStored && !(connector->isSource() && key.type == ContentType::Sent);
     if (stage.isNotStored)
-        stage.reason = notStoredReason(channel.storageMode, key);
+        stage.reason = notStoredReason(
+            hasMoreThan(settings, message) ? std::nullopt : std::optional(channel.storageMode),
+            key);
     else if (isRemoved)
         stage.reason = StageContentTr::tr(
             "Removed after processing because “remove content on completion” is enabled.");

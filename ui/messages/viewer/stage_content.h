@@ -38,6 +38,7 @@ struct StageContent
     std::vector<SourceLocation> filteredBy = {}; ///< The rules that `reason` names.
     QString quotedError = {}; ///< The end of `reason` that quotes an error, if any.
     std::optional<authoring::HttpHead> httpHead = {};
+    QString connectorName = {}; ///< As it was when the message passed, or empty if it did not.
     bool hasPixelAttachments = false; ///< Whether DICOM pixel data was taken out of the message.
     /// The message as it was before: the source's Raw for Encoded, and Encoded for Sent.
     std::optional<Content> earlier = {};
