@@ -157,7 +157,8 @@ QString whyNoResult(const PreviewSession &session)
 
 SentPreview::SentPreview(Previews &previews, const ChannelId &channel, const ChannelList &channels,
                          QWidget *parent)
-    : QWidget(parent), m_channels(channels), m_session(previews.session(channel)),
+    : QWidget(parent), m_channels(channels), m_previews(previews),
+      m_session(previews.session(channel)),
       m_header(new PaneHeader(tr("What would be sent"), this)), m_remark(m_header->addText()),
       m_toggle(new LinkButton({}, m_header)), m_bar(new PreviewBar(this)),
       m_text(new QPlainTextEdit(this)), m_highlighter(new RequestHighlighter(*m_text))
@@ -265,7 +266,11 @@ void SentPreview::showResult()
     const auto present = [this, round, run, own, mask](const PreparedRequest &prepared) {
         if (round != m_round)
             return;
-        if (!own->warnings.isEmpty())
+        const ChannelConfig edited = m_previews.editedChannel(m_session.channelId());
+        const ConnectorConfig *destination = edited.connector(m_destination);
+        if (destination && !destination->enabled)
+            showRemark(tr("if this destination were enabled"), Token::Warning);
+        else if (!own->warnings.isEmpty())
             showRemark(mask.name(own->warnings.join(u' ')), Token::Warning);
         else if (!prepared.remark.isEmpty())
             showRemark(prepared.remark, Token::Text2);

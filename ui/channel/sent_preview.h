@@ -52,6 +52,7 @@ private:
     void setFolded(bool isFolded);
 
     const ChannelList &m_channels;
+    Previews &m_previews;
     PreviewSession &m_session;
     MetaDataId m_destination = -1;
     bool m_isViewing = false; ///< Whether the session counts this widget as a view.
