@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_authoring COLD
+millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
     DEPENDS
         millrace_base
         millrace_model
@@ -31,6 +31,15 @@ millrace_add_module(millrace_authoring COLD
         indentation.cpp
         json_paths.cpp
         line_diff.cpp
+        mapping/edits.cpp
+        mapping/functions_step.cpp
+        mapping/inputs.cpp
+        mapping/row_reader.cpp
+        mapping/row_writer.cpp
+        mapping/scope.cpp
+        mapping/script_text.cpp
+        mapping/steps.cpp
+        mapping/table.cpp
         outline.cpp
         patient_fields.cpp
         scripts.cpp
@@ -42,3 +51,9 @@ millrace_add_module(millrace_authoring COLD
 
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp REQUIRED)
 target_include_directories(millrace_authoring SYSTEM PRIVATE "${DTL_INCLUDE_DIR}")
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mapping/functions.js)
+file(READ mapping/functions.js mapping_functions)
+configure_file(mapping/functions_text.h.in
+    generated/engine/authoring/mapping/functions_text.h @ONLY)
+target_include_directories(millrace_authoring PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")

@@ -1,2 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module_tests(authoring_tests DEPENDS millrace_authoring)
+millrace_add_module_tests(authoring_tests
+    DEPENDS
+        millrace_authoring
+        millrace_channel
+)

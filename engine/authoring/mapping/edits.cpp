@@ -1,0 +1,330 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/edits.h"
+
+#include "engine/authoring/mapping/scope.h"
+#include "engine/authoring/mapping/steps.h"
+#include "engine/base/literals.h"
+
+#include <algorithm>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+RowPath parentOf(const RowPath &path)
+{
+    return {path.begin(), path.end() - 1};
+}
+
+std::vector<Row> &rowsIn(Table &table, const RowPath &loop)
+{
+    return loop.empty() ? table.rows : rowAt(table, loop)->rows;
+}
+
+Error noSuchRow()
+{
+    return {ErrorCode::NotFound, u"The table has no such row"_s};
+}
+
+const Path &sourceField(const Assignment &assignment)
+{
+    static const Path none;
+    const auto found = std::ranges::find(assignment.sources, Source::Kind::Field, &Source::kind);
+    return found == assignment.sources.end() ? none : found->field;
+}
+
+// Returns the number of parts up to the last current item.
+size_t boundLength(const Path &path)
+{
+    return size_t(
+        path.rend()
+        - std::ranges::find(path.rbegin(), path.rend(), PathPart::current, &PathPart::index));
+}
+
+// Returns the positions of the particular items after the last current one.
+std::vector<size_t> unboundLevels(const Path &path)
+{
+    std::vector<size_t> levels;
+    for (size_t at = boundLength(path); at < path.size(); ++at) {
+        if (path[at].index >= 0)
+            levels.push_back(at);
+    }
+    return levels;
+}
+
+// Steps from OIE's editor name the first item without an index.
+Path withoutFirstIndexes(Path path)
+{
+    for (PathPart &part : path)
+        part.index = part.index == 0 ? PathPart::single : part.index;
+    return path;
+}
+
+bool overlaps(const Assignment &one, const Assignment &other)
+{
+    if (one.target.empty() || other.target.empty())
+        return one.variable == other.variable && one.map == other.map;
+    const Path first = withoutFirstIndexes(one.target);
+    const Path second = withoutFirstIndexes(other.target);
+    return startsWith(first, second) || startsWith(second, first);
+}
+
+// Returns whether the two fill one outbound item from different items of one inbound list.
+bool mixes(const Assignment &one, const Assignment &other)
+{
+    const std::vector<size_t> levels = unboundLevels(one.target);
+    if (levels.empty() || !startsWith(other.target, firstParts(one.target, levels.front() + 1)))
+        return false;
+    const auto [first, second] = std::ranges::mismatch(sourceField(one), sourceField(other));
+    return first != sourceField(one).end() && second != sourceField(other).end()
+        && first->name == second->name && first->index >= 0 && second->index >= 0;
+}
+
+// Collects the readings of one drop.
+class DropPlanner
+{
+public:
+    DropPlanner(const Table &table, const Assignment &dropped) : m_table(table), m_dropped(dropped)
+    {}
+
+    Result<std::vector<DropChoice>> plan();
+
+private:
+    Assignment boundIn(const RowPath &loop) const;
+    void findLoops(const std::vector<Row> &rows, RowPath path);
+    size_t endOf(const RowPath &loop) const;
+    void addReadings(const RowPath &loop, size_t position);
+    void addLoops(const RowPath &parent, size_t position, const Path &source,
+                  std::vector<size_t> sourceLevels, std::vector<size_t> targetLevels);
+    void add(DropChoice choice, const RowPath &loop, size_t position, Assignment assignment);
+
+    const Table &m_table;
+    const Assignment &m_dropped;
+    std::vector<RowPath> m_loops; // Those that fill the innermost list around the target.
+    std::pair<size_t, size_t> m_fit; // How much of the target and the source they bind.
+    std::vector<DropChoice> m_choices;
+    std::optional<Error> m_error;
+};
+
+Result<std::vector<DropChoice>> DropPlanner::plan()
+{
+    findLoops(m_table.rows, {});
+    for (const RowPath &loop : m_loops)
+        addReadings(loop, endOf(loop));
+    // A field that has nothing to do with the loop may be meant for an item of its own, such as
+    // the Patient in a Bundle of Observations. Before the loop, it cannot overwrite a loop's item.
+    if (m_loops.empty())
+        addReadings({}, endOf({}));
+    else if (m_fit.second == 0 && !sourceField(m_dropped).empty())
+        addReadings({}, size_t(m_loops.front().front()));
+    if (m_choices.empty())
+        return *m_error;
+    return m_choices;
+}
+
+Assignment DropPlanner::boundIn(const RowPath &loop) const
+{
+    Row row{m_dropped};
+    bindToLoops(row, scopeInside(m_table, loop), 0);
+    return std::get<Assignment>(row.content);
+}
+
+void DropPlanner::findLoops(const std::vector<Row> &rows, RowPath path)
+{
+    path.push_back(-1);
+    for (const Row &row : rows) {
+        ++path.back();
+        const auto *loop = std::get_if<Loop>(&row.content);
+        if (!loop || !row.isEnabled)
+            continue;
+        const Path &filled = loop->target.empty() && m_table.isInPlace ? loop->source
+                                                                       : loop->target;
+        const Assignment bound = boundIn(path);
+        const std::pair fit(filled.size(), boundLength(sourceField(bound)));
+        if (!filled.empty() && startsWith(bound.target, filled) && fit >= m_fit) {
+            if (std::exchange(m_fit, fit) != fit)
+                m_loops.clear();
+            m_loops.push_back(path);
+        }
+        findLoops(row.rows, path);
+    }
+}
+
+size_t DropPlanner::endOf(const RowPath &loop) const
+{
+    const std::vector<Row> &rows = loop.empty() ? m_table.rows : rowAt(m_table, loop)->rows;
+    return size_t(std::ranges::find(rows, Row::Content(RemoveEmptyValues()), &Row::content)
+                  - rows.begin());
+}
+
+void DropPlanner::addReadings(const RowPath &loop, size_t position)
+{
+    const Assignment bound = boundIn(loop);
+    add({m_table, {}}, loop, position, bound);
+
+    const std::vector<size_t> sources = unboundLevels(sourceField(bound));
+    std::vector<size_t> targets = unboundLevels(bound.target);
+    const auto upTo = [](const std::vector<size_t> &levels, size_t last) {
+        return std::vector(levels.begin(), levels.begin() + qsizetype(last) + 1);
+    };
+    // In place, one value can go into every item.
+    if (m_table.isInPlace && sources.empty()) {
+        for (size_t last = 0; last < targets.size(); ++last)
+            addLoops(loop, position, bound.target, upTo(targets, last), upTo(targets, last));
+    }
+    for (size_t source = 0; source < sources.size(); ++source) {
+        for (size_t target = 0; target < targets.size(); ++target)
+            addLoops(loop, position, sourceField(bound), upTo(sources, source),
+                     upTo(targets, target));
+        // A flat list can take the items of nested loops, as a Bundle takes orders and results.
+        const Format::Kind kind = m_table.targetFormat().kind;
+        if (m_fit.second > 0 && (kind == Format::Kind::Json || kind == Format::Kind::Xml))
+            addLoops(loop, position, sourceField(bound), upTo(sources, source),
+                     {boundLength(bound.target) - 1});
+    }
+}
+
+// Adds the reading with a new loop for each of `sourceLevels`. The innermost loop fills the last of
+// `targetLevels`, the one around it the level before that, and so on.
+void DropPlanner::addLoops(const RowPath &parent, size_t position, const Path &source,
+                           std::vector<size_t> sourceLevels, std::vector<size_t> targetLevels)
+{
+    const Assignment dropped = boundIn(parent);
+    Path read = source;
+    Path written = dropped.target;
+    DropChoice choice{m_table, {}};
+    std::vector<Path> items; // For each loop, the item that was dropped on, if it fills one.
+    for (size_t at = 0; at < sourceLevels.size(); ++at) {
+        read[sourceLevels[at]].index = PathPart::current;
+        Loop &loop = choice.newLoops.emplace_back(Loop{firstParts(read, sourceLevels[at] + 1)});
+        Path &item = items.emplace_back();
+        if (const size_t inner = sourceLevels.size() - at; inner <= targetLevels.size()) {
+            const size_t level = targetLevels[targetLevels.size() - inner];
+            if (const int index = std::exchange(written[level].index, PathPart::current);
+                index >= 0) {
+                item = firstParts(dropped.target, level + 1);
+                if (!m_table.isInPlace)
+                    loop.templateItem = index;
+            }
+            loop.target = firstParts(written, level + 1);
+            if (m_table.isInPlace && loop.target == loop.source)
+                loop.target.clear();
+        }
+    }
+
+    // The rows that already fill those items must repeat too.
+    std::vector<std::vector<Row>> adopted(items.size());
+    std::vector<Row> &siblings = rowsIn(choice.table, parent);
+    for (size_t at = siblings.size(); at-- > 0;) {
+        const auto *assignment = std::get_if<Assignment>(&siblings[at].content);
+        const auto *loop = std::get_if<Loop>(&siblings[at].content);
+        for (size_t level = items.size(); (assignment || loop) && level-- > 0;) {
+            if (!items[level].empty()
+                && startsWith(assignment ? assignment->target : loop->target, items[level])) {
+                adopted[level].insert(adopted[level].begin(), siblings[at]);
+                siblings.erase(siblings.begin() + qsizetype(at));
+                position -= at < position ? 1 : 0;
+                break;
+            }
+        }
+    }
+
+    RowPath path = parent;
+    for (size_t level = 0; level < items.size(); ++level) {
+        std::vector<Row> &rows = rowsIn(choice.table, path);
+        rows.insert(rows.begin() + qsizetype(position), {choice.newLoops[level], adopted[level]});
+        path.push_back(int(position));
+        for (Row &row : rowsIn(choice.table, path))
+            bindToLoops(row, scopeInside(choice.table, path), parent.size());
+        position = adopted[level].size();
+    }
+    Row row{dropped};
+    bindToLoops(row, scopeInside(choice.table, path), parent.size());
+    add(std::move(choice), path, position, std::get<Assignment>(row.content));
+}
+
+void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
+                      Assignment assignment)
+{
+    const Path &source = sourceField(assignment);
+    choice.mixesRepetitions = !loop.empty() && !unboundLevels(source).empty()
+        && !startsWith(source, std::get<Loop>(rowAt(choice.table, loop)->content).source);
+    std::vector<Row> &rows = rowsIn(choice.table, loop);
+    std::optional<size_t> replaced;
+    for (size_t at = 0; at < rows.size(); ++at) {
+        const auto *other = std::get_if<Assignment>(&rows[at].content);
+        if (!other || !rows[at].isEnabled)
+            continue;
+        choice.overwrites |= overlaps(assignment, *other);
+        if (overlaps(assignment, *other) && other->target.size() == assignment.target.size())
+            replaced = at;
+        else
+            choice.mixesRepetitions |= mixes(assignment, *other);
+    }
+    if (replaced) {
+        auto &earlier = std::get<Assignment>(rows[*replaced].content);
+        if (!earlier.conversions.empty() && assignment.copy == Assignment::Copy::Text)
+            assignment.conversions = earlier.conversions;
+        earlier = assignment;
+    } else {
+        rows.insert(rows.begin() + qsizetype(position), Row{assignment});
+    }
+    choice.row = loop;
+    choice.row.push_back(int(replaced.value_or(position)));
+    if (const Result<void> checked = checkTable(choice.table); checked)
+        m_choices.push_back(std::move(choice));
+    else if (!m_error)
+        m_error = checked.error();
+}
+
+} // namespace
+
+Result<void> removeRow(Table &table, const RowPath &path)
+{
+    if (!rowAt(table, path))
+        return noSuchRow();
+    std::vector<Row> &rows = rowsIn(table, parentOf(path));
+    rows.erase(rows.begin() + path.back());
+    return {};
+}
+
+Result<RowPath> moveRow(Table &table, const RowPath &from, const RowPath &to)
+{
+    if (!rowAt(table, from) || to.empty())
+        return noSuchRow();
+    const RowPath parent = parentOf(to);
+    const Row *loop = rowAt(table, parent);
+    if ((!parent.empty() && (!loop || !std::holds_alternative<Loop>(loop->content)))
+        || to.back() < 0 || size_t(to.back()) > rowsIn(table, parent).size())
+        return noSuchRow();
+    const size_t shared = size_t(std::ranges::mismatch(from, parent).in1 - from.begin());
+    if (shared == from.size())
+        return Error{ErrorCode::Invalid, u"A loop cannot be moved into itself"_s};
+
+    Table moved = table;
+    Row row = *rowAt(moved, from);
+    bindToLoops(row, scopeInside(table, parent), shared);
+    RETURN_IF_ERROR(removeRow(moved, from));
+    RowPath path = to;
+    if (shared + 1 == from.size() && path[shared] > from.back())
+        --path[shared];
+    std::vector<Row> &rows = rowsIn(moved, parentOf(path));
+    rows.insert(rows.begin() + path.back(), std::move(row));
+    RETURN_IF_ERROR(checkTable(moved));
+    table = std::move(moved);
+    return path;
+}
+
+Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &dropped)
+{
+    return DropPlanner(table, dropped).plan();
+}
+
+bool mustAsk(const std::vector<DropChoice> &choices)
+{
+    return choices.size() > 1 || std::ranges::any_of(choices, [](const DropChoice &choice) {
+               return choice.overwrites || choice.mixesRepetitions;
+           });
+}
+
+} // namespace millrace::authoring::mapping

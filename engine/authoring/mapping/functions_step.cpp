@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/functions_step.h"
+
+#include "engine/authoring/mapping/functions_text.h"
+#include "engine/authoring/mapping/row_writer.h"
+#include "engine/authoring/mapping/script_text.h"
+#include "engine/base/literals.h"
+
+#include <QCryptographicHash>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <map>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+const char functionsTitle[] = "// Functions for the steps of the mapping table. Checksum: ";
+
+QByteArray withChecksum(const QByteArray &body)
+{
+    return functionsTitle
+        + QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex().left(8) + '\n' + body;
+}
+
+bool hasFunctionsTitle(const PropertyTree &step)
+{
+    return step.value("script").startsWith(functionsTitle);
+}
+
+QString formatScript(const Format &format)
+{
+    switch (format.kind) {
+    case Format::Kind::Hl7: return u"Mapping.hl7(%1)"_s.arg(literal(format.structure));
+    case Format::Kind::Csv:
+        return u"Mapping.csv({hasHeader: %1})"_s.arg(format.hasHeader ? u"true"_s : u"false"_s);
+    case Format::Kind::Xml: return u"Mapping.xml()"_s;
+    case Format::Kind::Json: return u"Mapping.json()"_s;
+    case Format::Kind::Other: break;
+    }
+    return u"null"_s;
+}
+
+enum class StepFilter { All, Enabled };
+
+QString textOf(const std::vector<PropertyTree> &elements, StepFilter filter)
+{
+    QString text;
+    for (const PropertyTree &element : elements) {
+        if (filter == StepFilter::All || element.flag("enabled", true))
+            text += QString::fromUtf8(element.text) + textOf(element.children, filter) + u'\n';
+    }
+    return text;
+}
+
+// Returns the statements that take the loops' items out of the template. Inner and later items
+// come first, because removing an item changes the paths of those.
+QStringList takeStatements(const std::vector<PropertyTree> &steps)
+{
+    static const QRegularExpression use(
+        uR"(Mapping\.templateItem\((\[(?:'(?:[^'\\]|\\.)*'|[\d, ])*\])\))"_s);
+    static const QRegularExpression index(uR"((?<=[\[ ])\d+(?=[,\]]))"_s);
+    std::map<QString, QString, std::greater<>> statements;
+    for (auto matches = use.globalMatch(textOf(steps, StepFilter::Enabled)); matches.hasNext();) {
+        const QString path = matches.next().captured(1);
+        QString key;
+        qsizetype copied = 0;
+        for (auto indexes = index.globalMatch(path); indexes.hasNext();) {
+            const QRegularExpressionMatch match = indexes.next();
+            key += path.mid(copied, match.capturedStart() - copied)
+                + match.captured().rightJustified(10, u'0');
+            copied = match.capturedEnd();
+        }
+        statements[key] = u"Mapping.takeTemplateItem(tmp, %1);"_s.arg(path);
+    }
+    QStringList ordered;
+    for (const auto &[key, statement] : statements)
+        ordered << statement;
+    return ordered;
+}
+
+// Returns the definitions that `code` uses, directly or not, as names and texts.
+std::vector<std::pair<QString, QString>> definitionsFor(QString code)
+{
+    static const QRegularExpression boundary(uR"(\n\n(?=\S))"_s);
+    static const QRegularExpression name(uR"(\n(Mapping\.\w+) = )"_s);
+    const QStringList paragraphs = QString::fromUtf8(mappingFunctions).trimmed().split(boundary);
+    std::vector<std::pair<QString, QString>> used;
+    for (qsizetype at = paragraphs.size() - 1; at > 0; --at) {
+        const QString defined = name.match(paragraphs[at]).captured(1);
+        MILLRACE_CHECK(!defined.isEmpty());
+        if (code.contains(defined)) {
+            used.emplace(used.begin(), defined, paragraphs[at]);
+            code += paragraphs[at];
+        }
+    }
+    return used;
+}
+
+} // namespace
+
+bool isFunctionsStep(const PropertyTree &step)
+{
+    const QByteArray script = step.value("script");
+    return hasFunctionsTitle(step) && step.flag("enabled", true)
+        && script == withChecksum(script.mid(script.indexOf('\n') + 1));
+}
+
+void readFormatSettings(const PropertyTree &step, Table &table)
+{
+    if (!hasFunctionsTitle(step))
+        return;
+    const auto read = [script = step.string("script")](const QString &side, Format &format) {
+        TextCursor text(script.section(u"\nMapping.%1 = Mapping."_s.arg(side), 1));
+        if (format.kind == Format::Kind::Hl7 && text.skip(u"hl7("))
+            format.structure = text.string().value_or(QString());
+        format.hasHeader = format.kind == Format::Kind::Csv && text.skip(u"csv({hasHeader: true");
+    };
+    read(u"inbound"_s, table.inbound);
+    read(u"outbound"_s, table.outbound);
+}
+
+Result<void> addFunctionsStep(std::vector<PropertyTree> &steps, const Table &table)
+{
+    const auto edited = std::ranges::find_if(steps, hasFunctionsTitle);
+    const QStringList setup =
+        QStringList{u"Mapping.inbound = %1;"_s.arg(formatScript(table.inbound)),
+                    u"Mapping.outbound = %1;"_s.arg(table.isInPlace ? u"Mapping.inbound"_s
+                                                                    : formatScript(table.outbound))}
+        + takeStatements(steps);
+    QStringList needed = setup;
+    QString script = u"var Mapping = {};\n\n"_s;
+    for (const auto &[name, text] :
+         definitionsFor(setup.join(u'\n') + textOf(steps, StepFilter::All))) {
+        needed << name + u" ="_s;
+        script += text + u"\n\n"_s;
+    }
+    if (edited == steps.end()) {
+        const QByteArray whole = withChecksum(QString(script + setup.join(u'\n')).toUtf8());
+        steps.insert(steps.begin(),
+                     javaScriptStep(u"Mapping functions"_s, QString::fromUtf8(whole)));
+        return {};
+    }
+    for (const QString &text : std::as_const(needed)) {
+        if (!edited->string("script").contains(text)) {
+            return Error{ErrorCode::Invalid,
+                         u"The step \"%1\" has been edited, and lacks \"%2\". Delete it to get a "
+                         "new one."_s.arg(edited->string("name"), text)};
+        }
+    }
+    return {};
+}
+
+} // namespace millrace::authoring::mapping

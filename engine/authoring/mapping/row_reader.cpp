@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/row_reader.h"
+
+#include "engine/authoring/mapping/row_writer.h"
+#include "engine/authoring/mapping/script_text.h"
+#include "engine/base/literals.h"
+#include "engine/model/script_elements.h"
+#include "engine/script/member_path.h"
+
+#include <QRegularExpression>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+// Appends keys such as 'OBX', 0 and i to `path`. Returns false if one is something else.
+bool appendKeys(Path &path, TextCursor &keys, Side side, const Scope &scope)
+{
+    while (!keys.skip(u"]")) {
+        if (const std::optional<QString> name = keys.string()) {
+            path.push_back({*name});
+        } else {
+            const QString word = keys.word();
+            bool isNumber = false;
+            const int index = word.toInt(&isNumber);
+            if (path.empty() || path.back().index != PathPart::single)
+                path.emplace_back();
+            path.back().index = isNumber ? index : PathPart::current;
+            const auto level = isNumber ? std::nullopt : scope.levelOf(path, side);
+            if (word.isEmpty()
+                || (!isNumber && (!level || scope.levels[*level].indexVariable != word)))
+                return false;
+        }
+        keys.skip(u", ");
+    }
+    return true;
+}
+
+Path asList(Path path)
+{
+    if (path.empty() || path.back().index != PathPart::single)
+        path.emplace_back();
+    path.back().index = PathPart::current;
+    return path;
+}
+
+// The functions for generated steps only guess what a step was generated from. They need not
+// detect anything else, because recognizeStep() generates the guess again and compares the two.
+
+Path readReference(TextCursor &text, Side side, const Scope &scope)
+{
+    Path path;
+    const bool isNewItem = text.skip(u"outItem");
+    const bool isItem = isNewItem || text.skip(u"inItem");
+    if (const size_t level = text.word().toUInt(); isItem && level - 1 < scope.levels.size()) {
+        const Loop &loop = scope.levels[level - 1].loop;
+        path = isNewItem ? loop.target : loop.source;
+    }
+    text.skip(u", [");
+    appendKeys(path, text, side, scope);
+    return path;
+}
+
+Source readSource(TextCursor text, const Scope &scope)
+{
+    if (text.skip(u"Mapping.inbound.get("))
+        return {Source::Kind::Field, readReference(text, Side::Source, scope)};
+    if (text.skip(u"Mapping.text($("))
+        return {Source::Kind::Variable, {}, text.string().value_or(QString())};
+    if (text.skip(u"Mapping.text((") && text.skipLast(u"))"))
+        return {Source::Kind::Expression, {}, text.rest()};
+    if (text.skip(u"String("))
+        return {Source::Kind::Counter};
+    return {Source::Kind::Constant, {}, text.string().value_or(QString())};
+}
+
+Conversion readConversion(TextCursor text)
+{
+    using Kind = Conversion::Kind;
+    if (text.skip(u"Mapping.date(mappedValue")) {
+        const QStringList formats = text.strings();
+        return {Kind::Date, formats.value(0), formats.value(1)};
+    }
+    if (text.skip(u"Mapping.code(mappedValue")) {
+        Conversion conversion{Kind::Codes};
+        const QStringList codes = text.strings();
+        for (qsizetype at = 0; at + 1 < codes.size(); at += 2)
+            conversion.codes.emplace_back(codes[at], codes[at + 1]);
+        if (codes.size() % 2 != 0)
+            conversion.fallback = codes.last();
+        return conversion;
+    }
+    if (text.skip(u"mappedValue || "))
+        return {.kind = Kind::Default, .fallback = text.string()};
+    if (text.skip(u"mappedValue.toUpper"))
+        return {Kind::UpperCase};
+    if (text.skip(u"mappedValue.toLower"))
+        return {Kind::LowerCase};
+    if (text.skip(u"Mapping.number"))
+        return {Kind::Number};
+    return {text.skip(u"Mapping.flag") ? Kind::Boolean : Kind::Trim};
+}
+
+Assignment readAssignment(const QString &script, const Scope &scope)
+{
+    Assignment assignment;
+    for (const QString &statement : script.split(u";\n"_s)) {
+        TextCursor text(statement);
+        if (text.skip(u"var mappedValue = ")) {
+            assignment.sources = {readSource(text, scope)};
+        } else if (text.skip(u"mappedValue = Mapping.join(mappedValue, ")) {
+            assignment.separator = text.string().value_or(QString());
+            text.skip(u", ");
+            text.skipLast(u")");
+            assignment.sources.push_back(readSource(text, scope));
+        } else if (text.skip(u"mappedValue = ")) {
+            assignment.conversions.push_back(readConversion(text));
+        } else if (text.skip(u"Mapping.outbound.set(")) {
+            assignment.target = readReference(text, Side::Target, scope);
+        } else if (text.skip(u"Mapping.outbound.paste(")) {
+            assignment.copy = Assignment::Copy::Whole;
+            assignment.target = readReference(text, Side::Target, scope);
+            text.skip(u", Mapping.inbound.copy(");
+            assignment.sources = {{Source::Kind::Field, readReference(text, Side::Source, scope)}};
+        } else {
+            assignment.map = text.word();
+            text.skip(u".put(");
+            assignment.variable = text.string().value_or(QString());
+        }
+    }
+    return assignment;
+}
+
+Loop readLoop(const QString &items, const QString &fetch, const Scope &scope)
+{
+    TextCursor text(items.section(u"Mapping.inbound.all("_s, 1));
+    Loop loop{asList(readReference(text, Side::Source, scope))};
+    if (text.skip(u").filter(function (") && !text.word().isEmpty() && text.skip(u") { return ")) {
+        Condition &condition = loop.condition.emplace();
+        condition.values = text.strings();
+        text.skip(u".indexOf(");
+        if (text.skipLast(u") < 0; })"))
+            condition.test = Condition::Test::NoneOf;
+        else
+            text.skipLast(u") >= 0; })");
+        condition.subject = readSource(text, scope.inside({loop.source}));
+    }
+    text = TextCursor(fetch.section(u"Mapping.outbound.add("_s, 1));
+    if (!text.rest().isEmpty())
+        loop.target = asList(readReference(text, Side::Target, scope));
+    Path item;
+    if (text.skip(u", Mapping.templateItem([") && appendKeys(item, text, Side::Target, scope)
+        && !item.empty())
+        loop.templateItem = item.back().index;
+    return loop;
+}
+
+// Returns the script of a JavaScript step, or that of the first step of an Iterator.
+QString leadingScript(const PropertyTree &step)
+{
+    const PropertyTree *children = step.find("properties/children");
+    if (!children || children->children.empty())
+        return step.string("script");
+    const PropertyTree &first = children->children[scriptElementOrder(*children).front()];
+    return first.flag("enabled", true) ? first.string("script") : QString();
+}
+
+std::optional<RecognizedStep> recognizeGenerated(const PropertyTree &step, const Scope &scope)
+{
+    const QString script = leadingScript(step);
+    Row::Content guess = RemoveEmptyValues();
+    if (step.name == iteratorStepClass)
+        guess = readLoop(step.string("properties/target"), script, scope);
+    else if (!script.startsWith(u"//"))
+        guess = readAssignment(script, scope);
+    const Result<PropertyTree> again = generateStep(guess, scope);
+    if (!again || again->name != step.name || leadingScript(*again) != script)
+        return std::nullopt;
+    for (const char *property : {"properties/target", "properties/indexVariable"}) {
+        if (again->value(property) != step.value(property))
+            return std::nullopt;
+    }
+    return RecognizedStep{guess, true, again->string("name")};
+}
+
+// Reads an expression such as msg['OBX'][i]['OBX.5']. Returns an empty path for anything else.
+Path readMemberPath(const QString &expression, PathUse use, Side side, const Scope &scope)
+{
+    const std::optional<MemberPath> member = memberPath(expression.toUtf8());
+    // An expression counts the header among the rows, and a table does not.
+    if (!member || member->root != scope.root(side).toLatin1() || scope.format(side).hasHeader)
+        return {};
+    Path path;
+    for (const QByteArray &key : member->keys) {
+        TextCursor text(QString::fromUtf8(key.trimmed() + ']'));
+        if (key.contains(", ") || !appendKeys(path, text, side, scope) || !text.rest().isEmpty())
+            return {};
+    }
+    if (use == PathUse::List)
+        path = asList(path);
+    if (!checkPath(path, use, scope.format(side)) || path.back().name == u"length")
+        return {};
+    return path;
+}
+
+std::optional<QString> readConstant(const QString &expression)
+{
+    TextCursor text(expression);
+    const std::optional<QString> value = expression.isEmpty() ? QString() : text.string();
+    return text.rest().isEmpty() ? value : std::nullopt;
+}
+
+std::optional<Source> readMapping(const QString &expression, const Scope &scope)
+{
+    if (const std::optional<QString> constant = readConstant(expression))
+        return Source{Source::Kind::Constant, {}, *constant};
+    if (TextCursor text(expression); text.skip(u"$(") && text.skipLast(u")")) {
+        if (const std::optional<QString> name = readConstant(text.rest()))
+            return Source{Source::Kind::Variable, {}, *name};
+    }
+    TextCursor text(expression);
+    text.skipLast(u".toString()");
+    // A dragged field has XMLList() around each item, in case that is missing.
+    static const QRegularExpression wrapper(uR"(\A(XMLList\()+|(?<=\])\))"_s);
+    const QString member = expression.startsWith(u"XMLList(") ? QString(text.rest()).remove(wrapper)
+                                                              : text.rest();
+    if (Path field = readMemberPath(member, PathUse::Field, Side::Source, scope); !field.empty())
+        return Source{Source::Kind::Field, field};
+    if (!checkExpression(expression))
+        return std::nullopt;
+    return Source{Source::Kind::Expression, {}, expression};
+}
+
+// Reads the settings that a Mapper and a Message Builder share.
+Row::Content withValueOf(const PropertyTree &step, Assignment assignment, const Scope &scope)
+{
+    const std::optional<Source> source = readMapping(step.trimmed("mapping"), scope);
+    const std::optional<QString> fallback = readConstant(step.trimmed("defaultValue"));
+    const PropertyTree *replacements = step.child("replacements");
+    if (!source || !fallback || (replacements && !replacements->children.empty()))
+        return Script();
+    assignment.sources = {*source};
+    if (!fallback->isEmpty())
+        assignment.conversions = {{.kind = Conversion::Kind::Default, .fallback = fallback}};
+    return assignment;
+}
+
+Row::Content readMessageBuilder(const PropertyTree &step, const Scope &scope)
+{
+    const Path target = readMemberPath(step.trimmed("messageSegment"), PathUse::Field, Side::Target,
+                                       scope);
+    return target.empty() ? Script() : withValueOf(step, {target}, scope);
+}
+
+Row::Content readMapper(const PropertyTree &step, const Scope &scope)
+{
+    // With an apostrophe, the name is computed.
+    const QString variable = step.string("variable");
+    if (variable.isEmpty() || variable.contains(u'\'') || variable.contains(u'\\'))
+        return Script();
+    for (const auto &[name, map] : variableMaps) {
+        if (step.value("scope", "CHANNEL").trimmed() == name)
+            return withValueOf(step, {.variable = variable, .map = QLatin1String(map)}, scope);
+    }
+    return Script();
+}
+
+RecognizedStep readIterator(const PropertyTree &step, const Scope &scope)
+{
+    Loop loop{
+        readMemberPath(step.trimmed("properties/target"), PathUse::List, Side::Source, scope)};
+    const QString index = step.trimmed("properties/indexVariable");
+    if (loop.source.empty() || index.isEmpty() || !step.find("properties/children"))
+        return {};
+    // OIE's editor lists the outbound list that gets the same index as a prefix substitution.
+    if (const PropertyTree *prefixes = step.find("properties/prefixSubstitutions");
+        prefixes && !scope.table.isInPlace) {
+        for (const PropertyTree &prefix : prefixes->children) {
+            if (loop.target.empty()) {
+                loop.target = readMemberPath(QString::fromUtf8(prefix.text).trimmed(),
+                                             PathUse::List, Side::Target, scope);
+            }
+        }
+    }
+    return {.content = loop, .indexVariable = index};
+}
+
+} // namespace
+
+RecognizedStep recognizeStep(const PropertyTree &step, const Scope &scope)
+{
+    if (step.name == "com.mirth.connect.plugins.messagebuilder.MessageBuilderStep")
+        return {readMessageBuilder(step, scope)};
+    if (step.name == "com.mirth.connect.plugins.mapper.MapperStep")
+        return {readMapper(step, scope)};
+    if (const std::optional<RecognizedStep> generated = recognizeGenerated(step, scope))
+        return *generated;
+    return step.name == iteratorStepClass ? readIterator(step, scope) : RecognizedStep();
+}
+
+} // namespace millrace::authoring::mapping

@@ -1,0 +1,405 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/row_writer.h"
+
+#include "engine/authoring/mapping/script_text.h"
+#include "engine/base/literals.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/script/analysis/script_check.h"
+
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+// In OIE, a Message Builder assigns Java strings, which JSON.stringify() turns into ordinary ones.
+const char removeEmptyValuesScript[] =
+    R"(// FHIR allows no empty strings, arrays or objects. Keep this step last.
+%1 = JSON.parse(JSON.stringify(%1), function (key, value) {
+    if (Array.isArray(value))
+        value = value.filter(function (item) { return item !== undefined; });
+    var isEmpty = value === null || value === ''
+        || (typeof value == 'object' && Object.keys(value).length == 0);
+    return isEmpty ? undefined : value;
+});)";
+
+Error invalid(const QString &message)
+{
+    return {ErrorCode::Invalid, message};
+}
+
+PropertyTree newStep(const char *className, const QString &name)
+{
+    PropertyTree step{className, {{"version", writtenVersion}}, {}, {}};
+    step.set("name", name.toUtf8());
+    step.set("sequenceNumber", "0");
+    step.set("enabled", "true");
+    return step;
+}
+
+bool isHl7Path(const Path &path, PathUse use)
+{
+    static const QRegularExpression segment(uR"(\A[A-Z][A-Z0-9]{2}\z)"_s);
+    static const QRegularExpression number(uR"(\A\.[1-9]\d{0,2}\z)"_s);
+    qsizetype depth = 0;
+    QString parent;
+    for (const PathPart &part : path) {
+        if (depth > 0 || !part.name.contains(segment)) {
+            if (parent.isEmpty() || !part.name.startsWith(parent)
+                || !part.name.mid(parent.size()).contains(number))
+                return false;
+            ++depth;
+        }
+        if (depth > 3 || (depth > 1 && part.index != PathPart::single))
+            return false;
+        parent = part.name;
+    }
+    return use == PathUse::List || depth > 0;
+}
+
+bool isXmlPath(const Path &path, PathUse use)
+{
+    static const QRegularExpression name(uR"(\A@?[\p{L}_][\p{L}\p{N}_.-]*\z)"_s);
+    return std::ranges::all_of(path, [&](const PathPart &part) {
+        const bool mayBeAttribute = &part == &path.back() && use == PathUse::Field
+            && part.index == PathPart::single;
+        return part.name.contains(name) && (mayBeAttribute || !part.name.startsWith(u'@'));
+    });
+}
+
+bool isJsonPath(const Path &path)
+{
+    for (size_t at = 0; at < path.size(); ++at) {
+        if (path[at].name.isEmpty()
+            && (path[at].index == PathPart::single
+                || (at > 0 && path[at - 1].index == PathPart::single)))
+            return false;
+    }
+    return true;
+}
+
+bool isCsvPath(const Path &path, PathUse use)
+{
+    return path.front().name == u"row"
+        && (use == PathUse::List ? path.size() == 1
+                                 : path.size() == 2 && !path.back().name.isEmpty()
+                    && path.back().index == PathPart::single);
+}
+
+QString numbered(const char *name, size_t level)
+{
+    return QLatin1String(name) + QString::number(level + 1);
+}
+
+// Returns the two arguments that name `path` in a script: the innermost current item or else the
+// message, and the rest of the path. An example is "inItem1, ['OBX.5', 0]".
+Result<QString> reference(const Path &path, PathUse use, Side side, const Scope &scope)
+{
+    RETURN_IF_ERROR(checkPath(path, use, scope.format(side)));
+    QString start = scope.root(side);
+    QStringList keys;
+    for (size_t at = 0; at < path.size(); ++at) {
+        const PathPart &part = path[at];
+        if (!part.name.isEmpty())
+            keys << literal(part.name);
+        if (part.index >= 0)
+            keys << QString::number(part.index);
+        if (part.index != PathPart::current || (use == PathUse::List && at + 1 == path.size()))
+            continue;
+        const Path item = firstParts(path, at + 1);
+        const std::optional<size_t> level = scope.levelOf(item, side);
+        if (!level) {
+            return invalid(
+                u"%1 is not inside a loop over %2"_s.arg(pathText(path), pathText(item)));
+        }
+        const auto &[loop, indexVariable] = scope.levels[*level];
+        if (indexVariable.isEmpty()) {
+            const bool isNewItem = side == Side::Target && loop.target == item;
+            start = numbered(isNewItem ? "outItem" : "inItem", *level);
+            keys.clear();
+        } else {
+            keys << indexVariable;
+        }
+    }
+    return u"%1, [%2]"_s.arg(start, keys.join(u", "_s));
+}
+
+Result<QString> sourceScript(const Source &source, const Scope &scope)
+{
+    switch (source.kind) {
+    case Source::Kind::Field: {
+        ASSIGN_OR_RETURN(const QString field,
+                         reference(source.field, PathUse::Field, Side::Source, scope));
+        return u"Mapping.inbound.get(%1)"_s.arg(field);
+    }
+    case Source::Kind::Variable: return u"Mapping.text($(%1))"_s.arg(literal(source.text));
+    case Source::Kind::Constant: return literal(source.text);
+    case Source::Kind::Counter: {
+        if (scope.levels.empty())
+            return invalid(u"a counter needs a loop"_s);
+        const QString &index = scope.levels.back().indexVariable;
+        return u"String(%1 + 1)"_s.arg(
+            index.isEmpty() ? numbered("itemIndex", scope.levels.size() - 1) : index);
+    }
+    case Source::Kind::Expression: break;
+    }
+    RETURN_IF_ERROR(checkExpression(source.text));
+    return u"Mapping.text((%1))"_s.arg(source.text);
+}
+
+Result<QString> codesScript(const Conversion &conversion)
+{
+    QSet<QString> known;
+    QStringList rows;
+    for (const auto &[from, to] : conversion.codes) {
+        if (known.contains(from))
+            return invalid(u"the code %1 is in the table twice"_s.arg(literal(from)));
+        known << from;
+        rows << u"\n    [%1, %2]"_s.arg(literal(from), literal(to));
+    }
+    return u"Mapping.code(mappedValue, [%1\n]%2)"_s.arg(
+        rows.join(u','), conversion.fallback ? u", "_s + literal(*conversion.fallback) : QString());
+}
+
+Result<QString> conversionScript(const Conversion &conversion)
+{
+    static const QRegularExpression dateFormat(
+        uR"(\A(HL7|ISO|((yyyy|MM?+|dd?+|HH?+|mm|ss)(?!(?<=y)y|(?<=M)M|(?<=d)d|(?<=H)H)|T|[^A-Za-z'])+)\z)"_s);
+    switch (conversion.kind) {
+    case Conversion::Kind::Date:
+        for (const QString &format : {conversion.from, conversion.to}) {
+            if (!format.contains(dateFormat)) {
+                return invalid(u"the date format %1 is not HL7, ISO or a pattern of yyyy, MM, dd, "
+                               "HH, mm and ss"_s.arg(literal(format)));
+            }
+        }
+        return u"Mapping.date(mappedValue, %1, %2)"_s.arg(literal(conversion.from),
+                                                          literal(conversion.to));
+    case Conversion::Kind::UpperCase: return u"mappedValue.toUpperCase()"_s;
+    case Conversion::Kind::LowerCase: return u"mappedValue.toLowerCase()"_s;
+    case Conversion::Kind::Trim: return u"mappedValue.trim()"_s;
+    case Conversion::Kind::Default:
+        return u"mappedValue || %1"_s.arg(literal(conversion.fallback.value_or(QString())));
+    case Conversion::Kind::Codes: return codesScript(conversion);
+    case Conversion::Kind::Number: return u"Mapping.number(mappedValue)"_s;
+    case Conversion::Kind::Boolean: break;
+    }
+    return u"Mapping.flag(mappedValue)"_s;
+}
+
+Result<QString> targetReference(const Path &target, const Scope &scope)
+{
+    static const QRegularExpression delimiters(uR"(\A(MSH|FHS|BHS)\.[12](\.|\z))"_s);
+    if (scope.format(Side::Target).kind == Format::Kind::Hl7 && !target.empty()
+        && target.back().name.contains(delimiters))
+        return invalid(u"the delimiters can be changed only in the template"_s);
+    return reference(target, PathUse::Field, Side::Target, scope);
+}
+
+Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope)
+{
+    const Source &source = assignment.sources.front();
+    if (assignment.sources.size() > 1 || source.kind != Source::Kind::Field
+        || !assignment.conversions.empty() || !assignment.variable.isEmpty())
+        return invalid(u"a whole field is copied from one field to another, unconverted"_s);
+    ASSIGN_OR_RETURN(const QString to, targetReference(assignment.target, scope));
+    ASSIGN_OR_RETURN(const QString from,
+                     reference(source.field, PathUse::Field, Side::Source, scope));
+    const Format::Kind kind = scope.table.inbound.kind;
+    const PathPart &read = source.field.back();
+    const PathPart &written = assignment.target.back();
+    if (kind != scope.table.targetFormat().kind || kind == Format::Kind::Csv
+        || (kind == Format::Kind::Hl7 && read.name.count(u'.') != written.name.count(u'.'))
+        || (kind == Format::Kind::Xml
+            && (read.name.startsWith(u'@') || written.name.startsWith(u'@'))))
+        return invalid(
+            u"%1 has other parts, and cannot be copied whole"_s.arg(pathText(source.field)));
+    if (kind == Format::Kind::Hl7 && read.index == PathPart::single
+        && written.index != PathPart::single)
+        return invalid(u"one repetition cannot take all of %1"_s.arg(pathText(source.field)));
+    return u"Mapping.outbound.paste(%1, Mapping.inbound.copy(%2));"_s.arg(to, from);
+}
+
+Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
+{
+    if (assignment.variable.isEmpty()) {
+        ASSIGN_OR_RETURN(const QString field, targetReference(assignment.target, scope));
+        return u"Mapping.outbound.set(%1, mappedValue);"_s.arg(field);
+    }
+    // A Mapper in an Iterator collects a list, which an edit must not turn into the last value.
+    if (!scope.levels.empty())
+        return invalid(u"only a Mapper step can set a variable inside a loop"_s);
+    if (std::ranges::none_of(variableMaps, [&](const auto &map) {
+            return assignment.map == QLatin1String(map.second);
+        }))
+        return invalid(u"there is no map %1"_s.arg(literal(assignment.map)));
+    return u"%1.put(%2, mappedValue);"_s.arg(assignment.map, literal(assignment.variable));
+}
+
+Result<QString> assignmentScript(const Assignment &assignment, const Scope &scope)
+{
+    if (assignment.sources.empty())
+        return invalid(u"there is no source"_s);
+    if (assignment.copy == Assignment::Copy::Whole)
+        return wholeCopyScript(assignment, scope);
+    QString script;
+    for (const Source &source : assignment.sources) {
+        ASSIGN_OR_RETURN(const QString value, sourceScript(source, scope));
+        script += script.isEmpty() ? u"var mappedValue = %1;\n"_s.arg(value)
+                                   : u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(
+                                         literal(assignment.separator), value);
+    }
+    for (const Conversion &conversion : assignment.conversions) {
+        const bool givesText = conversion.kind != Conversion::Kind::Number
+            && conversion.kind != Conversion::Kind::Boolean;
+        if (!givesText
+            && (&conversion != &assignment.conversions.back()
+                || scope.format(Side::Target).kind != Format::Kind::Json))
+            return invalid(u"a number or Boolean must be the last conversion for JSON"_s);
+        ASSIGN_OR_RETURN(const QString value, conversionScript(conversion));
+        script += u"mappedValue = %1;\n"_s.arg(value);
+    }
+    ASSIGN_OR_RETURN(const QString store, storeScript(assignment, scope));
+    return QString(script + store);
+}
+
+Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &scope)
+{
+    const QString target = assignment.variable.isEmpty() ? pathText(assignment.target)
+                                                         : assignment.variable;
+    const Result<QString> script = assignmentScript(assignment, scope);
+    if (!script)
+        return invalid(u"Cannot set %1: %2"_s.arg(target, script.error().message));
+    return javaScriptStep(u"Set %1"_s.arg(target), *script);
+}
+
+Result<QString> itemsScript(const Loop &loop, const Scope &scope)
+{
+    ASSIGN_OR_RETURN(const QString list,
+                     reference(loop.source, PathUse::List, Side::Source, scope));
+    const QString all = u"Mapping.inbound.all(%1)"_s.arg(list);
+    if (!loop.condition)
+        return all;
+    if (loop.condition->subject.kind == Source::Kind::Counter)
+        return invalid(u"a condition cannot use the counter"_s);
+    ASSIGN_OR_RETURN(const QString subject,
+                     sourceScript(loop.condition->subject, scope.inside({loop.source})));
+    QStringList values;
+    for (const QString &value : loop.condition->values)
+        values << literal(value);
+    return u"%1.filter(function (%2) { return [%3].indexOf(%4) %5 0; })"_s.arg(
+        all, numbered("inItem", scope.levels.size()), values.join(u", "_s), subject,
+        loop.condition->test == Condition::Test::OneOf ? u">="_s : u"<"_s);
+}
+
+Result<QString> newItemScript(const Loop &loop, const Scope &scope)
+{
+    ASSIGN_OR_RETURN(const QString list,
+                     reference(loop.target, PathUse::List, Side::Target, scope));
+    if (!loop.templateItem)
+        return u"Mapping.outbound.add(%1)"_s.arg(list);
+    if (scope.table.isInPlace)
+        return invalid(u"there is no template to take an item from"_s);
+    // The item is inside those that the enclosing loops take from the template.
+    Path item = loop.target;
+    item.back().index = *loop.templateItem;
+    for (size_t at = 0; at < item.size(); ++at) {
+        if (item[at].index == PathPart::current) {
+            const auto level = scope.levelOf(firstParts(loop.target, at + 1), Side::Target);
+            item[at].index = level ? scope.levels[*level].loop.templateItem.value_or(0) : 0;
+        }
+    }
+    ASSIGN_OR_RETURN(const QString pattern, reference(item, PathUse::List, Side::Target, scope));
+    return u"Mapping.outbound.add(%1, Mapping.templateItem(%2))"_s.arg(
+        list, pattern.mid(pattern.indexOf(u'[')));
+}
+
+Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
+{
+    for (const Path *list : {&loop.source, &loop.target}) {
+        if (!list->empty() && list->back().index != PathPart::current)
+            return invalid(u"%1 is not a list"_s.arg(pathText(*list)));
+    }
+    const size_t level = scope.levels.size();
+    const QString items = numbered("inItems", level);
+    const QString index = numbered("itemIndex", level);
+    ASSIGN_OR_RETURN(const QString all, itemsScript(loop, scope));
+    QString fetch = u"var %1, %2 = %1[%3];"_s.arg(items, numbered("inItem", level), index);
+    QString name = u"For each %1"_s.arg(pathText(loop.source));
+    if (!loop.target.empty()) {
+        ASSIGN_OR_RETURN(const QString added, newItemScript(loop, scope));
+        fetch += u"\nvar %1 = %2;"_s.arg(numbered("outItem", level), added);
+        name = u"One %1 for each %2"_s.arg(pathText(loop.target), pathText(loop.source));
+    }
+    PropertyTree step = newStep(iteratorStepClass, name);
+    // An Iterator evaluates its target before every pass, but the items are collected only once.
+    step.set("properties/target", u"%1 = %2 > 0 ? %1 : %3"_s.arg(items, index, all).toUtf8());
+    step.set("properties/indexVariable", index.toUtf8());
+    step.set("properties/prefixSubstitutions", {});
+    step.set("properties/children", {});
+    step.find("properties/children")->children = {javaScriptStep(u"Next item"_s, fetch)};
+    return step;
+}
+
+} // namespace
+
+PropertyTree javaScriptStep(const QString &name, const QString &script)
+{
+    PropertyTree step = newStep(javaScriptStepClass, name);
+    step.set("script", script.toUtf8());
+    return step;
+}
+
+Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scope)
+{
+    if (const auto *assignment = std::get_if<Assignment>(&content))
+        return assignmentStep(*assignment, scope);
+    if (const auto *loop = std::get_if<Loop>(&content)) {
+        Result<PropertyTree> step = loopStep(*loop, scope);
+        if (!step) {
+            return invalid(
+                u"Cannot loop over %1: %2"_s.arg(pathText(loop->source), step.error().message));
+        }
+        return step;
+    }
+    if (std::holds_alternative<Script>(content))
+        return invalid(u"A script row has no step"_s);
+    if (scope.format(Side::Target).kind != Format::Kind::Json || !scope.levels.empty())
+        return invalid(u"Empty values can be removed only from JSON, and outside loops"_s);
+    return javaScriptStep(
+        u"Remove empty values"_s,
+        QString::fromLatin1(removeEmptyValuesScript).arg(scope.root(Side::Target)));
+}
+
+Result<void> checkPath(const Path &path, PathUse use, const Format &format)
+{
+    if (path.empty())
+        return invalid(u"a field is missing"_s);
+    bool isValid = false;
+    switch (format.kind) {
+    case Format::Kind::Hl7: isValid = isHl7Path(path, use); break;
+    case Format::Kind::Csv: isValid = isCsvPath(path, use); break;
+    case Format::Kind::Xml: isValid = isXmlPath(path, use); break;
+    case Format::Kind::Json: isValid = isJsonPath(path); break;
+    case Format::Kind::Other: break;
+    }
+    if (!isValid) {
+        return invalid(u"%1 is not a %2 of this data type"_s.arg(
+            pathText(path), use == PathUse::List ? u"list"_s : u"field"_s));
+    }
+    return {};
+}
+
+Result<void> checkExpression(const QString &text)
+{
+    if (text.contains(u'\n') || text.contains(u'\r'))
+        return invalid(u"an expression must be on one line"_s);
+    if (const auto problem = millrace::checkScript(u"var value = (%1);"_s.arg(text)))
+        return invalid(u"the expression has a syntax error: %1"_s.arg(problem->text));
+    return {};
+}
+
+} // namespace millrace::authoring::mapping

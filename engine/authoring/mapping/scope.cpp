@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/scope.h"
+
+#include "engine/base/literals.h"
+
+namespace millrace::authoring::mapping {
+
+Scope Scope::inside(const Loop &loop, const QString &indexVariable) const
+{
+    Scope inner = *this;
+    inner.levels.push_back({loop, indexVariable});
+    return inner;
+}
+
+const Format &Scope::format(Side side) const
+{
+    return side == Side::Source ? table.inbound : table.targetFormat();
+}
+
+QString Scope::root(Side side) const
+{
+    return side == Side::Source || table.isInPlace ? u"msg"_s : u"tmp"_s;
+}
+
+std::optional<size_t> Scope::levelOf(const Path &item, Side side) const
+{
+    for (size_t level = levels.size(); level-- > 0;) {
+        const Loop &loop = levels[level].loop;
+        if ((side == Side::Target && loop.target == item)
+            || ((side == Side::Source || table.isInPlace) && loop.source == item))
+            return level;
+    }
+    return std::nullopt;
+}
+
+Scope scopeInside(const Table &table, const RowPath &path)
+{
+    Scope scope{table};
+    const std::vector<Row> *rows = &table.rows;
+    for (const int position : path) {
+        const Row &row = rows->at(size_t(position));
+        scope.levels.push_back({std::get<Loop>(row.content)});
+        rows = &row.rows;
+    }
+    return scope;
+}
+
+Path firstParts(const Path &path, size_t count)
+{
+    return {path.begin(), path.begin() + qsizetype(count)};
+}
+
+namespace {
+
+// Binds the paths of a moved row. The loops in that row are not entered: what was a particular
+// item in them stays one.
+struct Binder
+{
+    size_t firstEntered;
+    size_t firstMoved;
+
+    void bind(Path &path, size_t count, Side side, const Scope &scope) const
+    {
+        Scope outer = scope;
+        outer.levels.resize(firstMoved);
+        for (size_t at = 0; at < count; ++at) {
+            int &index = path[at].index;
+            if (index == PathPart::single)
+                continue;
+            Path item = firstParts(path, at + 1);
+            item.back().index = PathPart::current;
+            if (index == PathPart::current && !scope.levelOf(item, side))
+                index = 0;
+            else if (const auto level = outer.levelOf(item, side); level && *level >= firstEntered)
+                index = PathPart::current;
+        }
+    }
+
+    void bind(Row &row, const Scope &scope) const
+    {
+        if (auto *assignment = std::get_if<Assignment>(&row.content)) {
+            bind(assignment->target, assignment->target.size(), Side::Target, scope);
+            for (Source &source : assignment->sources)
+                bind(source.field, source.field.size(), Side::Source, scope);
+        } else if (auto *loop = std::get_if<Loop>(&row.content)) {
+            bind(loop->source, std::max<size_t>(loop->source.size(), 1) - 1, Side::Source, scope);
+            bind(loop->target, std::max<size_t>(loop->target.size(), 1) - 1, Side::Target, scope);
+            if (loop->condition) {
+                Path &field = loop->condition->subject.field;
+                bind(field, field.size(), Side::Source, scope.inside({loop->source}));
+            }
+            for (Row &inner : row.rows)
+                bind(inner, scope.inside(*loop));
+        }
+    }
+};
+
+} // namespace
+
+void bindToLoops(Row &row, const Scope &scope, size_t firstEntered)
+{
+    Binder{firstEntered, scope.levels.size()}.bind(row, scope);
+}
+
+} // namespace millrace::authoring::mapping

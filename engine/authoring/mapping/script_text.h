@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Writes and reads the JavaScript literals in the steps of a table. Internal to this folder.
+/// Reentrant.
+
+#include <QStringList>
+
+#include <optional>
+
+namespace millrace::authoring::mapping {
+
+/// Returns `text` as a string literal on one line.
+QString literal(const QString &text);
+
+/// Reads a text from left to right. A function that finds something else than it expects consumes
+/// nothing.
+class TextCursor
+{
+public:
+    explicit TextCursor(QString text) : m_rest(std::move(text)) {}
+
+    const QString &rest() const { return m_rest; }
+    /// Consumes `text` at the start.
+    bool skip(QStringView text);
+    /// Consumes `text` at the end.
+    bool skipLast(QStringView text);
+    /// Returns the value of a string literal.
+    std::optional<QString> string();
+    /// Returns an identifier or a number, or else an empty string.
+    QString word();
+    /// Returns the values of consecutive string literals, whatever brackets and commas they are in.
+    QStringList strings();
+
+private:
+    QString m_rest;
+};
+
+} // namespace millrace::authoring::mapping

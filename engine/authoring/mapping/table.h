@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// A transformer's steps as a table of targets, sources and conversions. All types are plain
+/// values. See docs/internals/mapping_table.md.
+
+#include "engine/model/property_tree.h"
+
+#include <QStringList>
+
+#include <optional>
+#include <variant>
+
+namespace millrace::authoring::mapping {
+
+/// One level of a Path.
+struct PathPart
+{
+    static constexpr int single = -1; ///< The index of something that does not repeat.
+    static constexpr int current = -2; ///< The index of the item that a loop has reached.
+
+    QString name; ///< Empty for a JSON array that is the root or an item of another.
+    int index = single; ///< Counted from 0, or one of the constants.
+
+    bool operator==(const PathPart &) const = default;
+};
+
+/// The way from the root of a message to a field. With `*` for PathPart::current:
+///
+/// - HL7 v2: OBR[*], OBX[*], OBX.3, OBX.3.1. A segment after a segment is in the same group.
+/// - CSV: row[*], and then a title from the header row or a name such as "column2".
+/// - XML: local names below the root element. The last may be an attribute, such as "@id".
+/// - JSON: keys. A part with an index is an array.
+using Path = std::vector<PathPart>;
+
+/// Where a text comes from.
+struct Source
+{
+    enum class Kind {
+        Field, ///< Unescaped. A missing one is empty.
+        Variable, ///< From any map, as with `$()`.
+        Constant,
+        Counter, ///< The number of the innermost loop's item, from 1.
+        Expression, ///< One line of JavaScript.
+    };
+
+    Kind kind = Kind::Constant;
+    Path field = {}; ///< Only for Field.
+    QString text = {}; ///< Only for Variable, Constant and Expression.
+
+    bool operator==(const Source &) const = default;
+};
+
+/// Inbound codes, each with its outbound code.
+using CodeTable = std::vector<std::pair<QString, QString>>;
+
+/// A change of a text. What Date, Number or Boolean cannot convert passes unchanged, so that the
+/// mistake shows in the output.
+struct Conversion
+{
+    enum class Kind {
+        Date,
+        UpperCase,
+        LowerCase,
+        Trim,
+        Default, ///< Replaces an empty text with `fallback`.
+        Codes, ///< Other codes become `fallback` if it is set. An empty text is not a code.
+        Number, ///< Only as the last conversion for a JSON target.
+        Boolean, ///< Likewise.
+    };
+
+    Kind kind = Kind::Trim;
+    /// Only for Date: "HL7", "ISO", or a pattern of yyyy, MM, M, dd, d, HH, H, mm and ss. The first
+    /// two keep the precision and the zone. In ISO, a time without a zone gets the engine's.
+    QString from = {};
+    QString to = {};
+    CodeTable codes = {}; ///< Only for Codes.
+    std::optional<QString> fallback = {}; ///< Only for Default and Codes.
+
+    bool operator==(const Conversion &) const = default;
+};
+
+/// Gives a field or a variable a value. An empty value clears a field, but creates none.
+struct Assignment
+{
+    enum class Copy {
+        Text, ///< The text is converted, and escaped for the target.
+        /// One field is copied with its parts, within one format. An HL7 field without an index
+        /// stands for all its repetitions.
+        Whole,
+    };
+
+    Path target = {}; ///< Empty if `variable` is set.
+    std::vector<Source> sources = {}; ///< At least one. Those that are not empty are joined.
+    QString separator = {}; ///< Only for several sources.
+    std::vector<Conversion> conversions = {}; ///< Applied in order.
+    Copy copy = Copy::Text;
+    QString variable = {};
+    QString map = {}; ///< Only for a variable: the name in scripts, such as "channelMap".
+
+    bool operator==(const Assignment &) const = default;
+};
+
+/// Selects the items of a loop. To test for an empty field, compare it with an empty text.
+struct Condition
+{
+    enum class Test { OneOf, NoneOf };
+
+    Source subject;
+    Test test = Test::OneOf;
+    QStringList values = {};
+
+    bool operator==(const Condition &) const = default;
+};
+
+/// Runs its rows for each item of an inbound list. Blank CSV rows and blank repetitions of HL7
+/// fields are not items.
+struct Loop
+{
+    Path source; ///< Its last index is PathPart::current.
+    Path target = {}; ///< Likewise. If set, this outbound list gets a new item each time.
+    /// The item of `target` that is taken out of the template, and copied for each new item.
+    std::optional<int> templateItem = {};
+    std::optional<Condition> condition = {};
+
+    bool operator==(const Loop &) const = default;
+};
+
+/// Removes empty strings, arrays and objects from JSON output, as FHIR requires.
+struct RemoveEmptyValues
+{
+    bool operator==(const RemoveEmptyValues &) const = default;
+};
+
+/// Any other step. It is in Row::step, and is never rewritten.
+struct Script
+{
+    bool operator==(const Script &) const = default;
+};
+
+/// One step of the transformer.
+struct Row
+{
+    using Content = std::variant<Assignment, Loop, RemoveEmptyValues, Script>;
+
+    Content content;
+    std::vector<Row> rows = {}; ///< Only for a Loop.
+    QString name = {}; ///< Empty unless the user has named the step.
+    bool isEnabled = true;
+    /// The step that the row was read from. It is written again as long as it means `content`.
+    PropertyTree step = {};
+
+    /// Compares `step` only for a Script, and without its sequence numbers.
+    bool operator==(const Row &other) const;
+};
+
+/// The format of the inbound or outbound message.
+struct Format
+{
+    enum class Kind { Hl7, Csv, Xml, Json, Other }; ///< The fields of Other cannot be mapped.
+
+    Kind kind = Kind::Other;
+    /// Only for Hl7: the result of hl7Structure(). If empty, the most common groups are assumed.
+    QString structure = {};
+    bool hasHeader = false; ///< Only for Csv: the first row has titles, and is not counted.
+
+    bool operator==(const Format &) const = default;
+};
+
+/// The steps of a transformer. The kinds of the formats and `isInPlace` follow from its data types
+/// and template, which writing a table does not change.
+struct Table
+{
+    Format inbound;
+    Format outbound; ///< Unused if `isInPlace`.
+    bool isInPlace = false; ///< There is no outbound template, so targets are in `msg`.
+    std::vector<Row> rows = {};
+
+    const Format &targetFormat() const { return isInPlace ? inbound : outbound; }
+    bool operator==(const Table &) const = default;
+};
+
+/// A row's position in the table, followed by its position in each nested loop, from 0.
+using RowPath = std::vector<int>;
+
+/// Returns the row at `path`, or null.
+const Row *rowAt(const Table &table, const RowPath &path);
+Row *rowAt(Table &table, const RowPath &path);
+
+/// Returns `path` for names and errors, such as "OBR[2]/OBX/OBX.3.1". Items count from 1.
+QString pathText(const Path &path);
+
+/// Returns whether `path` is `prefix` or leads through it.
+bool startsWith(const Path &path, const Path &prefix);
+
+} // namespace millrace::authoring::mapping

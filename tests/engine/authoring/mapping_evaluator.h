@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// What a mapping table means, on plain trees. It shares only the types of the table with the
+/// code that it checks, and knows nothing of steps, scripts or delimiters.
+
+#include "engine/authoring/mapping/table.h"
+#include "engine/base/literals.h"
+
+#include <QDate>
+#include <QHash>
+
+#include <algorithm>
+#include <memory>
+
+namespace millrace::test::evaluation {
+
+using namespace authoring::mapping;
+
+struct Node;
+using NodePointer = std::shared_ptr<Node>;
+using Nodes = std::vector<NodePointer>;
+
+/// A part of a message in any format. An HL7 segment contains the other segments of its group.
+struct Node
+{
+    QString name;
+    bool repeats = false;
+    QString text = {};
+    Nodes children = {};
+
+    /// A component is known by its number, whichever field it was copied from.
+    static QString keyOf(const QString &name) { return name.section(u'.', -1); }
+
+    Nodes named(const QString &wanted) const
+    {
+        Nodes found = children;
+        std::erase_if(found, [&](const auto &node) { return keyOf(node->name) != keyOf(wanted); });
+        return found;
+    }
+    bool isBlank() const { return text.isEmpty() && std::ranges::all_of(children, &Node::isBlank); }
+    NodePointer append(const PathPart &part)
+    {
+        const Nodes same = named(part.name);
+        return *children.insert(
+            same.empty() ? children.end() : std::ranges::find(children, same.back()) + 1,
+            std::make_shared<Node>(Node{part.name, part.index != PathPart::single}));
+    }
+    void fillFrom(Node other)
+    {
+        text = other.text;
+        children.clear();
+        for (const NodePointer &child : other.children) {
+            children.push_back(std::make_shared<Node>(Node{child->name, child->repeats}));
+            children.back()->fillFrom(*child);
+        }
+    }
+    NodePointer copy() const
+    {
+        const auto node = std::make_shared<Node>(Node{name, repeats});
+        node->fillFrom(*this);
+        return node;
+    }
+};
+
+class Evaluator
+{
+public:
+    Evaluator(const Table &table, const Node &input, const Node &outboundTemplate)
+        : m_table(table), m_kind(table.targetFormat().kind), m_input(input.copy()),
+          m_output(table.isInPlace ? m_input : outboundTemplate.copy())
+    {}
+
+    NodePointer output()
+    {
+        std::vector<std::pair<NodePointer, NodePointer>> taken;
+        findTemplateItems(m_table.rows, taken);
+        for (const auto &[parent, item] : taken)
+            std::erase(parent->children, item);
+        run(m_table.rows);
+        return m_output;
+    }
+
+private:
+    enum class Access { Read, Clear, Create };
+    struct Pass
+    {
+        const Loop *loop;
+        NodePointer source;
+        NodePointer target;
+        int number;
+    };
+
+    static Path parentOf(const Path &path) { return {path.begin(), path.end() - 1}; }
+
+    NodePointer find(const Path &path, Access access) const
+    {
+        if (path.empty())
+            return access == Access::Read ? m_input : m_output;
+        if (path.back().index == PathPart::current) {
+            for (auto pass = m_passes.rbegin(); pass != m_passes.rend(); ++pass) {
+                if (access != Access::Read && pass->loop->target == path)
+                    return pass->target;
+                if ((access == Access::Read || m_table.isInPlace) && pass->loop->source == path)
+                    return pass->source;
+            }
+            qFatal("A path has no loop");
+        }
+        const NodePointer parent = find(parentOf(path), access);
+        const size_t index = size_t(std::max(path.back().index, 0));
+        while (access == Access::Create && parent->named(path.back().name).size() <= index)
+            parent->append(path.back());
+        const Nodes items = parent ? parent->named(path.back().name) : Nodes();
+        return index < items.size() ? items[index] : nullptr;
+    }
+
+    void findTemplateItems(const std::vector<Row> &rows,
+                           std::vector<std::pair<NodePointer, NodePointer>> &taken)
+    {
+        for (const Row &row : rows) {
+            const auto *loop = std::get_if<Loop>(&row.content);
+            if (!loop || !row.isEnabled || m_table.isInPlace)
+                continue;
+            Path path = loop->target;
+            NodePointer item;
+            if (!path.empty()) {
+                path.back().index = loop->templateItem.value_or(0);
+                item = find(path, Access::Clear);
+            }
+            if (item && loop->templateItem) {
+                taken.emplace_back(find(parentOf(path), Access::Clear), item);
+                m_templateItems[loop] = item;
+            }
+            m_passes.push_back({loop, nullptr, item, 0});
+            findTemplateItems(row.rows, taken);
+            m_passes.pop_back();
+        }
+    }
+
+    QString textOf(const Source &source) const
+    {
+        switch (source.kind) {
+        case Source::Kind::Field: {
+            const NodePointer node = find(source.field, Access::Read);
+            return node ? node->text : QString();
+        }
+        case Source::Kind::Variable: return m_variables.value(source.text);
+        case Source::Kind::Counter: return QString::number(m_passes.back().number);
+        case Source::Kind::Expression: // These have the form "6 * 7".
+            return QString::number(source.text.section(u' ', 0, 0).toInt()
+                                   * source.text.section(u' ', 2).toInt());
+        default: return source.text;
+        }
+    }
+
+    static QString converted(const QString &text, const Conversion &conversion)
+    {
+        const auto pattern = [](const QString &format) {
+            return format == u"HL7" ? u"yyyyMMdd"_s : format == u"ISO" ? u"yyyy-MM-dd"_s : format;
+        };
+        switch (conversion.kind) {
+        case Conversion::Kind::UpperCase: return text.toUpper();
+        case Conversion::Kind::LowerCase: return text.toLower();
+        case Conversion::Kind::Trim: return text.trimmed();
+        case Conversion::Kind::Default: return text.isEmpty() ? *conversion.fallback : text;
+        case Conversion::Kind::Date: {
+            const QDate date = QDate::fromString(text, pattern(conversion.from));
+            return date.isValid() ? date.toString(pattern(conversion.to)) : text;
+        }
+        default:
+            for (const auto &[from, to] : conversion.codes) {
+                if (from == text)
+                    return to;
+            }
+            return text.isEmpty() ? text : conversion.fallback.value_or(text);
+        }
+    }
+
+    void assignText(const Assignment &assignment)
+    {
+        QStringList parts;
+        for (const Source &source : assignment.sources)
+            parts << textOf(source);
+        parts.removeAll(QString());
+        QString text = parts.join(assignment.separator);
+        for (const Conversion &conversion : assignment.conversions)
+            text = converted(text, conversion);
+        const bool creates = !text.isEmpty() || m_kind == Format::Kind::Csv;
+        if (!assignment.variable.isEmpty())
+            m_variables[assignment.variable] = text;
+        else if (const auto node = find(assignment.target,
+                                        creates ? Access::Create : Access::Clear))
+            node->text = text;
+    }
+
+    void copyWhole(const Path &from, const Path &to)
+    {
+        const auto isAll = [this](const Path &path) {
+            return m_kind == Format::Kind::Hl7 && path.back().index == PathPart::single;
+        };
+        Nodes items;
+        if (const NodePointer first = find(from, Access::Read)) {
+            for (const NodePointer &item : isAll(from)
+                     ? find(parentOf(from), Access::Read)->named(from.back().name)
+                     : Nodes{first})
+                items.push_back(item->copy());
+        }
+        if ((m_kind == Format::Kind::Hl7 && std::ranges::all_of(items, &Node::isBlank))
+            || (m_kind == Format::Kind::Json && !items.empty() && items[0]->children.empty()))
+            items.clear();
+        const NodePointer target = find(to, items.empty() ? Access::Clear : Access::Create);
+        if (!target)
+            return;
+        target->fillFrom(items.empty() ? Node() : *items[0]);
+        if (isAll(to)) {
+            const NodePointer parent = find(parentOf(to), Access::Clear);
+            std::erase_if(parent->children, [&](const NodePointer &node) {
+                return node->name == target->name && node != target;
+            });
+            for (size_t at = 1; at < items.size(); ++at)
+                parent->append(to.back())->fillFrom(*items[at]);
+        }
+    }
+
+    static bool isHl7Field(Format::Kind kind, const Path &path)
+    {
+        return kind == Format::Kind::Hl7 && path.back().name.contains(u'.');
+    }
+
+    NodePointer newItem(const Loop &loop)
+    {
+        const NodePointer parent = find(parentOf(loop.target), Access::Create);
+        const Nodes items = parent->named(loop.target.back().name);
+        // An empty field cannot be told from one with an empty repetition.
+        const NodePointer item = isHl7Field(m_kind, loop.target) && items.size() == 1
+                && items[0]->isBlank()
+            ? items[0]
+            : parent->append(loop.target.back());
+        if (const NodePointer pattern = m_templateItems.value(&loop))
+            item->fillFrom(*pattern);
+        return item;
+    }
+
+    void runLoop(const Loop &loop, const std::vector<Row> &rows)
+    {
+        const NodePointer parent = find(parentOf(loop.source), Access::Read);
+        Nodes items = parent ? parent->named(loop.source.back().name) : Nodes();
+        const Format::Kind kind = m_table.inbound.kind;
+        std::erase_if(items, [&](const NodePointer &item) {
+            if (item->isBlank() && (kind == Format::Kind::Csv || isHl7Field(kind, loop.source)))
+                return true;
+            if (!loop.condition)
+                return false;
+            const Loop reading{loop.source};
+            m_passes.push_back({&reading, item, nullptr, 0});
+            const bool isListed = loop.condition->values.contains(textOf(loop.condition->subject));
+            m_passes.pop_back();
+            return isListed == (loop.condition->test == Condition::Test::NoneOf);
+        });
+        int number = 0;
+        for (const NodePointer &item : items) {
+            m_passes.push_back(
+                {&loop, item, loop.target.empty() ? nullptr : newItem(loop), ++number});
+            run(rows);
+            m_passes.pop_back();
+        }
+    }
+
+    static void removeBlank(Node &node)
+    {
+        std::erase_if(node.children, [](const NodePointer &child) { return child->isBlank(); });
+        for (const NodePointer &child : node.children)
+            removeBlank(*child);
+    }
+
+    void run(const std::vector<Row> &rows)
+    {
+        for (const Row &row : rows) {
+            if (!row.isEnabled)
+                continue;
+            const auto *assignment = std::get_if<Assignment>(&row.content);
+            if (assignment && assignment->copy == Assignment::Copy::Whole)
+                copyWhole(assignment->sources[0].field, assignment->target);
+            else if (assignment)
+                assignText(*assignment);
+            else if (const auto *loop = std::get_if<Loop>(&row.content))
+                runLoop(*loop, row.rows);
+            else if (std::holds_alternative<RemoveEmptyValues>(row.content))
+                removeBlank(*m_output);
+            else // The scripts put their own name into a variable.
+                m_variables[u"v"_s] = row.name;
+        }
+    }
+
+    const Table &m_table;
+    const Format::Kind m_kind;
+    const NodePointer m_input;
+    const NodePointer m_output;
+    std::vector<Pass> m_passes;
+    QHash<QString, QString> m_variables;
+    QHash<const Loop *, NodePointer> m_templateItems;
+};
+
+} // namespace millrace::test::evaluation

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/authoring/mapping/steps.h"
+#include "engine/channel/filter_transformer.h"
+#include "engine/model/script_elements.h"
+#include "engine/script/portability/script_portability.h"
+#include "engine/script/step_generator.h"
+#include "tests/engine/script/script_fixture.h"
+#include "tests/support/need.h"
+
+namespace millrace::test {
+
+/// Returns a `<transformer>` without steps. The types are OIE's names, such as "HL7V2".
+inline PropertyTree newTransformer(const QByteArray &inbound, const QByteArray &outbound,
+                                   const QString &outboundTemplate = {})
+{
+    PropertyTree transformer{"transformer", {}, {}, {}};
+    transformer.set("elements", {});
+    transformer.set("outboundTemplate", outboundTemplate.toUtf8());
+    transformer.set("inboundDataType", inbound);
+    transformer.set("outboundDataType", outbound);
+    return transformer;
+}
+
+/// Runs messages through a transformer as a channel does.
+class TransformerRunner
+{
+public:
+    /// Returns the encoded content for each input, or else its error or warnings.
+    QStringList run(const PropertyTree &transformer, const QStringList &inputs)
+    {
+        const TransformerConfig config{readScriptElements(*transformer.child("elements")),
+                                       {transformer.string("inboundDataType"), {}},
+                                       {transformer.string("outboundDataType"), {}},
+                                       {},
+                                       transformer.value("outboundTemplate")};
+        const auto compiled = FilterTransformer::create(
+            {u"Source"_s, CodeContext::SourceFilterTransformer}, {}, config, *m_scripts.pool,
+            m_types);
+        QStringList outputs;
+        for (const QString &input : inputs)
+            outputs << (compiled ? process(**compiled, input) : compiled.error().message);
+        return outputs;
+    }
+
+    /// Returns what the steps use that OIE lacks.
+    static QStringList portabilityWarnings(const PropertyTree &transformer)
+    {
+        using portability::ValueType;
+        const auto typeOf = [&](const char *property) {
+            return transformer.value(property) == "JSON" ? ValueType::JsonOutput : ValueType::Xml;
+        };
+        portability::Environment environment;
+        environment.variables["msg"] = {typeOf("inboundDataType")};
+        environment.variables["tmp"] = {typeOf("outboundDataType")};
+        QStringList warnings;
+        for (const ScriptElement &step : readScriptElements(*transformer.child("elements"))) {
+            for (const auto &finding :
+                 portability::checkScript(need(stepScript(step)), environment).findings)
+                warnings << u"%1, line %2: %3"_s.arg(step.name).arg(finding.line).arg(finding.text);
+        }
+        return warnings;
+    }
+
+private:
+    QString process(const FilterTransformer &transformer, const QString &input)
+    {
+        ConnectorMessage message;
+        message.raw = Content{input.toUtf8(), transformer.inbound().name()};
+        m_scripts.channelMap.clear();
+        Timings timings;
+        if (transformer.run(message, m_scripts.context, {}, timings)
+            != FilterTransformer::Verdict::Accepted)
+            return message.processingError;
+        return message.warnings.isEmpty() ? QString::fromUtf8(message.encoded->data)
+                                          : message.warnings.join(u'\n');
+    }
+
+    ScriptFixture m_scripts;
+    DataTypeRegistry m_types;
+};
+
+} // namespace millrace::test

@@ -1,0 +1,386 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes tables from random drags, edits, moves and deletions, and compares what the engine makes of
+// their steps with an independent evaluation. Every value is unique, so one that lands in the wrong
+// place cannot go unnoticed.
+//
+// MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed.
+#include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/inputs.h"
+#include "tests/engine/authoring/mapping_fixture.h"
+#include "tests/engine/authoring/mapping_messages.h"
+#include "tests/support/test_main.h"
+
+#include <QRandomGenerator>
+
+namespace tst_generated_mappings {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::test::evaluation;
+
+// A table with the messages to try it on.
+class GeneratedMapping
+{
+public:
+    explicit GeneratedMapping(int seed) : m_random(quint32(seed))
+    {
+        inbound = anyDialect();
+        const bool isInPlace = oneIn(5);
+        outbound = isInPlace ? inbound : anyDialect();
+        // As in OIE, a template without a namespace gets that of the message.
+        if (inbound.format.kind == Format::Kind::Xml && inbound.isUnusual)
+            outbound.isUnusual = true;
+        outboundTemplate = *anyMessage(outbound, 2);
+        m_values.clear();
+        inputs = {anyMessage(inbound, 4), anyMessage(inbound, 4)};
+        transformer = newTransformer(inbound.dataType(), outbound.dataType(),
+                                     isInPlace ? QString() : outbound.write(outboundTemplate));
+        table = readTable(transformer);
+        table.inbound = inbound.format;
+        if (!isInPlace)
+            table.outbound = outbound.format;
+        if (outbound.format.kind == Format::Kind::Json && oneIn(2))
+            table.rows.push_back({RemoveEmptyValues()});
+    }
+
+    // Makes one change as a user would. Returns false if the table refuses it.
+    bool edit()
+    {
+        Table edited = table;
+        std::vector<RowPath> paths;
+        collectPaths(table.rows, {}, paths);
+        const int action = paths.size() < 2 ? 0 : below(16);
+        if (action < 7) {
+            const Assignment dropped = anyDrop();
+            const auto choices = planDrop(table, dropped);
+            if (!choices && dropped.copy == Assignment::Copy::Text
+                && dropped.sources[0].kind != Source::Kind::Counter)
+                qFatal("An ordinary drop is refused: %s", qPrintable(choices.error().message));
+            if (choices) // The later choices have more loops.
+                edited = (oneIn(2) ? choices->back() : any(*choices)).table;
+        } else if (action < 12) {
+            change(*rowAt(edited, any(paths)));
+        } else if (action < 14) {
+            RowPath to = any(paths);
+            to.back() += below(2);
+            if (!moveRow(edited, any(paths), to))
+                return false;
+        } else if (action < 15) {
+            need(removeRow(edited, any(paths)));
+        } else {
+            edited.rows.insert(edited.rows.begin(), oneIn(2) ? scriptRow() : variableRow());
+        }
+        if (!writeTable(transformer, edited))
+            return false;
+        table = edited;
+        return true;
+    }
+
+    Dialect inbound;
+    Dialect outbound;
+    Node outboundTemplate;
+    Nodes inputs;
+    PropertyTree transformer;
+    Table table;
+
+private:
+    enum class Wanted { Leaf, Composite };
+
+    int below(int limit) { return m_random.bounded(limit); }
+    bool oneIn(int count) { return below(count) == 0; }
+    template<typename List>
+    typename List::value_type any(const List &list)
+    {
+        return list.at(below(int(list.size())));
+    }
+
+    Dialect anyDialect()
+    {
+        const Format::Kind kind = oneIn(4) ? Format::Kind::Hl7 : Format::Kind(below(4));
+        Dialect dialect{{kind}, oneIn(3)};
+        dialect.format.hasHeader = kind == Format::Kind::Csv && oneIn(2);
+        if (kind == Format::Kind::Hl7 && oneIn(2))
+            dialect.format.structure = need(hl7Structure(oneIn(2) ? "2.5.1" : "2.4", "ORU_R01"));
+        return dialect;
+    }
+
+    QString newText()
+    {
+        static const QStringList special =
+            u"| ^ ~ \\ & , \" ' < ]]> # $ % ! @ ü \\F\\ %1 ;"_s.split(u' ')
+            << u"\n"_s << u";\n"_s << u" "_s;
+        return u"v%1%2Z"_s.arg(QString::number(++m_count), oneIn(2) ? any(special) : QString());
+    }
+
+    QString newValue()
+    {
+        const QDate date = QDate(1990, 1, 1).addDays(++m_count);
+        m_values << (oneIn(4) ? date.toString(oneIn(2) ? u"yyyyMMdd" : u"yyyy-MM-dd") : newText());
+        return m_values.last();
+    }
+
+    void fill(Node &node, const Shape &shape, int mostItems)
+    {
+        if (shape.children.empty())
+            node.text = newValue();
+        for (const Shape &part : shape.children) {
+            const int count = part.repeats ? below(mostItems + 1) : oneIn(mostItems + 1) ? 0 : 1;
+            for (int item = 0; item < count; ++item)
+                fill(*node.append({part.name, part.repeats ? 0 : PathPart::single}), part,
+                     mostItems);
+        }
+    }
+
+    NodePointer anyMessage(const Dialect &dialect, int mostItems)
+    {
+        const auto root = std::make_shared<Node>();
+        if (dialect.format.kind == Format::Kind::Json)
+            root->append({u"resourceType"_s})->text = u"Bundle"_s;
+        // Without a header, CSV without rows would be no message at all.
+        do
+            fill(*root, dialect.shape(), mostItems);
+        while (dialect.write(*root).isEmpty());
+        return root;
+    }
+
+    // Returns an empty path if the random walk finds nothing of the kind.
+    Path anyField(const Dialect &dialect, Wanted wanted)
+    {
+        Path path;
+        for (Shape shape = dialect.shape(); !shape.children.empty();) {
+            // The last children have the nested lists.
+            shape = oneIn(3) ? Shape(shape.children.back()) : any(shape.children);
+            path.push_back({shape.name, !shape.repeats ? PathPart::single : oneIn(5) ? 1 : 0});
+            if (wanted == Wanted::Composite && shape.isComposite)
+                return path;
+        }
+        return wanted == Wanted::Leaf ? path : Path();
+    }
+
+    Source anySource()
+    {
+        switch (below(12)) {
+        case 0: return {Source::Kind::Constant, {}, oneIn(4) ? QString() : newText()};
+        case 1: return {Source::Kind::Variable, {}, u"v"_s};
+        case 2: return {Source::Kind::Counter};
+        case 3: return {Source::Kind::Expression, {}, u"%1 * 7"_s.arg(++m_count + 100000000)};
+        default: return {Source::Kind::Field, anyField(inbound, Wanted::Leaf)};
+        }
+    }
+
+    Assignment anyDrop()
+    {
+        Assignment whole{anyField(outbound, Wanted::Composite),
+                         {{Source::Kind::Field, anyField(inbound, Wanted::Composite)}}};
+        whole.copy = Assignment::Copy::Whole;
+        if (whole.target.empty() || whole.sources[0].field.empty()
+            || inbound.format.kind != outbound.format.kind)
+            return {anyField(outbound, Wanted::Leaf), {anySource()}};
+        if (inbound.format.kind == Format::Kind::Hl7 && oneIn(2))
+            whole.target.back().index = whole.sources[0].field.back().index = PathPart::single;
+        return whole;
+    }
+
+    QStringList someValues()
+    {
+        QStringList values;
+        for (const QString &value : std::as_const(m_values)) {
+            if (oneIn(2) && values.size() < 60)
+                values << value;
+        }
+        return values;
+    }
+
+    Conversion anyConversion()
+    {
+        static const QStringList dates{u"HL7"_s, u"ISO"_s, u"dd.MM.yyyy"_s};
+        Conversion conversion{Conversion::Kind(below(int(Conversion::Kind::Codes) + 1))};
+        if (conversion.kind == Conversion::Kind::Date) {
+            conversion.from = dates[below(2)];
+            conversion.to = any(dates);
+        } else if (conversion.kind == Conversion::Kind::Codes) {
+            for (const QString &value : someValues())
+                conversion.codes.emplace_back(value, newText());
+        }
+        if (conversion.kind == Conversion::Kind::Default
+            || (conversion.kind == Conversion::Kind::Codes && oneIn(2)))
+            conversion.fallback = newText();
+        return conversion;
+    }
+
+    // Returns any field of the current item of `list`.
+    Source fieldIn(const Path &list)
+    {
+        for (;;) {
+            Path field = anyField(inbound, Wanted::Leaf);
+            if (std::ranges::mismatch(list, field, {}, &PathPart::name, &PathPart::name).in1
+                == list.end()) {
+                std::ranges::copy(list, field.begin());
+                return {Source::Kind::Field, field};
+            }
+        }
+    }
+
+    void change(Row &row)
+    {
+        auto *assignment = std::get_if<Assignment>(&row.content);
+        auto *loop = std::get_if<Loop>(&row.content);
+        if (oneIn(8)) {
+            row.isEnabled = !row.isEnabled;
+        } else if (loop && oneIn(4)) {
+            loop->templateItem.reset();
+        } else if (loop) {
+            loop->condition = {fieldIn(loop->source), Condition::Test(below(2)),
+                               oneIn(4) ? QStringList{QString()} : someValues()};
+        } else if (assignment && oneIn(8)) {
+            row.name = newText();
+        } else if (assignment && oneIn(3)) {
+            assignment->sources.push_back(oneIn(3) ? Source{Source::Kind::Counter} : anySource());
+            assignment->separator = oneIn(2) ? u", "_s : u"^"_s;
+        } else if (assignment) {
+            assignment->conversions.push_back(anyConversion());
+        }
+    }
+
+    Row scriptRow()
+    {
+        Row row{Script(), {}, u"script%1"_s.arg(++m_count)};
+        row.step.name = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep";
+        row.step.set("script", u"channelMap.put('v', '%1');"_s.arg(row.name).toUtf8());
+        return row;
+    }
+
+    Row variableRow()
+    {
+        Assignment assignment{{}, {anySource()}};
+        if (oneIn(2)) {
+            assignment.sources = {{Source::Kind::Constant, {}, u' ' + newText() + u' '}};
+            assignment.conversions = {{Conversion::Kind::Trim}};
+        }
+        assignment.variable = u"v"_s;
+        assignment.map = u"channelMap"_s;
+        return {assignment};
+    }
+
+    static void collectPaths(const std::vector<Row> &rows, RowPath path, std::vector<RowPath> &all)
+    {
+        path.push_back(0);
+        for (const Row &row : rows) {
+            all.push_back(path);
+            collectPaths(row.rows, path, all);
+            ++path.back();
+        }
+    }
+
+    QRandomGenerator m_random;
+    int m_count = 0;
+    QStringList m_values; // Those of the inputs.
+};
+
+// A mistake in the steps: `right` is replaced with `wrong`.
+struct Fault
+{
+    QByteArray right = {};
+    QByteArray wrong = {};
+
+    void plantIn(PropertyTree &element) const
+    {
+        element.text.replace(right, wrong);
+        for (PropertyTree &child : element.children)
+            plantIn(child);
+    }
+};
+
+// Returns what is wrong with the table of `seed`, or an empty string.
+QString problemOf(int seed, const Fault &fault = {})
+{
+    GeneratedMapping mapping(seed);
+    for (int edits = 0; edits < 14; ++edits) {
+        if (!mapping.edit())
+            continue;
+        const Table read = readTable(mapping.transformer);
+        PropertyTree again = mapping.transformer;
+        if (read != mapping.table || !writeTable(again, read) || again != mapping.transformer)
+            return u"These steps are not read back:\n"_s
+                + QString::fromUtf8(writeProperties(mapping.transformer));
+        mapping.table = read;
+    }
+    if (const QStringList warnings = TransformerRunner::portabilityWarnings(mapping.transformer);
+        !warnings.isEmpty())
+        return warnings.join(u'\n');
+    if (!fault.right.isEmpty())
+        fault.plantIn(mapping.transformer);
+
+    QStringList inputs;
+    for (const NodePointer &input : mapping.inputs)
+        inputs << mapping.inbound.write(*input);
+    const QStringList outputs = TransformerRunner().run(mapping.transformer, inputs);
+    for (qsizetype at = 0; at < inputs.size(); ++at) {
+        Evaluator evaluator(mapping.table, *mapping.inputs[size_t(at)], mapping.outboundTemplate);
+        const QString expected = mapping.outbound.normalized(
+            mapping.outbound.write(*evaluator.output()));
+        const QString actual = mapping.outbound.normalized(outputs[at]);
+        if (actual != expected) {
+            const qsizetype start = std::max<qsizetype>(
+                0, std::ranges::mismatch(actual, expected).in1 - actual.begin() - 100);
+            return u"The output for input %1 differs.\nEngine:    %2\nEvaluator: %3"_s
+                .arg(QString::number(at), actual.mid(start, 400), expected.mid(start, 400))
+                .replace(u'\r', u"\\r"_s);
+        }
+    }
+    return {};
+}
+
+class TestGeneratedMappings : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void engineAgreesWithEvaluator()
+    {
+        const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
+        const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
+        int failures = 0;
+        for (int seed = first; seed < first + (asked > 0 ? asked : 50) && failures < 5; ++seed) {
+            if (const QString problem = problemOf(seed); !problem.isEmpty()) {
+                qWarning("Seed %d: %s", seed, qPrintable(problem));
+                ++failures;
+            }
+        }
+        QCOMPARE(failures, 0);
+    }
+
+    void catchesPlantedFaults_data()
+    {
+        QTest::addColumn<QByteArray>("right");
+        QTest::addColumn<QByteArray>("wrong");
+        const auto row = [](const char *name, const char *right, const char *wrong) {
+            QTest::newRow(name) << QByteArray(right) << QByteArray(wrong);
+        };
+        row("HL7 text is not escaped", "encode(text, delimitersOf(node))", "text");
+        row("every item gets the first values", "inItems1[itemIndex1]", "inItems1[0]");
+        row("an order gets the results of all orders", "var scope = scopeOf(node, name), found",
+            "var scope = scopeOf(node.parent(), name), found");
+        row("a new segment splits a group", "at = itemAt(last).to", "at = last + 1");
+        row("the header row becomes an item", ".slice(skipped(parent))", "");
+        row("the value for other codes is ignored", "? text : other", "? text : text");
+    }
+
+    void catchesPlantedFaults()
+    {
+        QFETCH(QByteArray, right);
+        QFETCH(QByteArray, wrong);
+        int seed = 0;
+        while (seed < 60 && problemOf(seed, {right, wrong}).isEmpty())
+            ++seed;
+        QVERIFY(seed < 60);
+        QCOMPARE(problemOf(seed), QString());
+        qInfo("Caught by seed %d", seed);
+    }
+};
+
+MILLRACE_TEST(TestGeneratedMappings)
+
+} // namespace tst_generated_mappings
+
+#include "tst_generated_mappings.moc"
