@@ -751,6 +751,14 @@
         <source>cause: expects the key of a group in Errors by cause; use error: to search for text</source>
         <translation>cause: erwartet den Schlüssel einer Gruppe aus „Fehler nach Ursache“; error: sucht nach Text</translation>
     </message>
+    <message>
+        <source>processed by this revision of the channel</source>
+        <translation>von dieser Revision des Kanals verarbeitet</translation>
+    </message>
+    <message>
+        <source>id: takes one list of numbers, as in id:5,8,13</source>
+        <translation>id: erwartet eine einzige Liste von Zahlen, etwa id:5,8,13</translation>
+    </message>
 </context>
 <context>
     <name>MessageText</name>
@@ -917,6 +925,26 @@
     <message>
         <source>failed, and was resolved</source>
         <translation>fehlgeschlagen und erledigt</translation>
+    </message>
+    <message>
+        <source>failed, and was reprocessed</source>
+        <translation>fehlgeschlagen und neu verarbeitet</translation>
+    </message>
+    <message>
+        <source>Not sent</source>
+        <translation>Nicht gesendet</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Abgelehnt</translation>
+    </message>
+    <message>
+        <source>May have arrived</source>
+        <translation>Möglicherweise angekommen</translation>
+    </message>
+    <message>
+        <source>Accepted</source>
+        <translation>Angenommen</translation>
     </message>
 </context>
 <context>
@@ -4441,6 +4469,18 @@
     <message>
         <source>A destination that is not selected has never had these messages. It will not get them, and they will no longer count as failed. Messages affected: %1.</source>
         <translation>Ein nicht ausgewähltes Ziel hat diese Nachrichten nie erhalten. Es wird sie nicht erhalten, und sie zählen nicht mehr als fehlgeschlagen. Betroffene Nachrichten: %1.</translation>
+    </message>
+    <message>
+        <source>%1 not chosen above</source>
+        <translation>%1 oben nicht gewählt</translation>
+    </message>
+    <message>
+        <source>%1 that a Channel Writer’s target has (repair them there)</source>
+        <translation>%1, die das Ziel eines Channel Writers hat (dort neu verarbeiten)</translation>
+    </message>
+    <message>
+        <source>%1 copies of selected messages</source>
+        <translation>%1 Kopien ausgewählter Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -11076,6 +11116,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <source>The revisions were not deleted.</source>
         <translation>Die Revisionen wurden nicht gelöscht.</translation>
     </message>
+    <message>
+        <source>Show its messages</source>
+        <translation>Ihre Nachrichten anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ImportReviewDialog</name>
@@ -13268,6 +13312,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Changes %1</source>
         <translation>Änderungen %1</translation>
     </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
@@ -15302,6 +15354,57 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Script reference</source>
         <translation>Skriptreferenz</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RepairChoices</name>
+    <message>
+        <source>The receiver never got them.</source>
+        <translation>Der Empfänger hat sie nie erhalten.</translation>
+    </message>
+    <message>
+        <source>The receiver answered with an error.</source>
+        <translation>Der Empfänger hat mit einem Fehler geantwortet.</translation>
+    </message>
+    <message>
+        <source>No answer says whether the receiver has them. Sending again can duplicate them.</source>
+        <translation>Keine Antwort sagt, ob der Empfänger sie hat. Erneutes Senden kann sie verdoppeln.</translation>
+    </message>
+    <message>
+        <source>The receiver has them. They failed afterwards, as in the response transformer.</source>
+        <translation>Der Empfänger hat sie. Sie schlugen danach fehl, etwa im Antwort-Transformer.</translation>
+    </message>
+    <message>
+        <source>Look for newer messages with the same</source>
+        <translation>Neuere Nachrichten suchen mit gleichem Wert in</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>List these messages, up to %1 of a channel</source>
+        <translation>Diese Nachrichten auflisten, bis zu %1 eines Kanals</translation>
+    </message>
+    <message>
+        <source>Left out where a newer message with the same %2 has been delivered since: %1.</source>
+        <translation>Ausgelassen, weil inzwischen eine neuere Nachricht mit gleichem Wert in %2 zugestellt wurde: %1.</translation>
+    </message>
+    <message>
+        <source>For %1 of the chosen messages, a newer one with the same %2 has been delivered since.</source>
+        <translation>Zu %1 der gewählten Nachrichten wurde inzwischen eine neuere mit gleichem Wert in %2 zugestellt.</translation>
+    </message>
+    <message>
+        <source>Send anyway</source>
+        <translation>Trotzdem senden</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>Auslassen</translation>
+    </message>
+    <message>
+        <source>(no column)</source>
+        <translation>(keine Spalte)</translation>
     </message>
 </context>
 <context>

@@ -199,6 +199,7 @@ void MessageSearch::reloadMatches(Cursor &cursor)
     MessageQuery query = cursor.query;
     query.before = cursor.upperBound;
     query.limit = maxReloadedMatches;
+    query.ids.clear();
     for (const Match &match : m_matches) {
         if (match.channelId == query.channelId && query.ids.size() < maxReloadedMatches)
             query.ids.push_back(match.message.messageId);

@@ -120,16 +120,31 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
                         ResponseCheck::None};
     };
     const Result<ScriptId> script = findScript(key);
-    if (!script)
-        return failure(script.error().message);
+    if (!script) {
+        Response response = failure(script.error().message);
+        response.failure = SendResult::NotSent;
+        return response;
+    }
     if (!script->valid())
         return std::nullopt;
     ScriptContext scope = message.scriptScope();
     scope.loggerName = responses.loggerName;
+    // Only the script knows its receiver. But until it reaches outside, it cannot have sent
+    // anything.
+    const auto result = std::make_shared<std::atomic<SendResult>>(SendResult::NotSent);
+    scope.noteEffect = [result] { *result = SendResult::MayHaveArrived; };
+    if (scope.router) {
+        scope.router = [route = scope.router, note = scope.noteEffect](
+                           const QString &target, bool byId, RawMessage routed) {
+            note();
+            return route(target, byId, std::move(routed));
+        };
+    }
     auto outcome = channel().compiled().scripts->runWriter(*script, scope);
     if (!outcome.failure) {
         if (!outcome.value->isScriptsOwn && !responses.successText.isEmpty())
             outcome.value->response.statusMessage = responses.successText;
+        outcome.value->response.failure = *result;
         return outcome.value->response;
     }
     Response response = failure(outcome.failure->text(transport));
@@ -139,6 +154,7 @@ std::optional<Response> ChannelConnectorContext::runDestinationScript(
     else
         response.status = responses.failureStatus;
     response.errorLocation = outcome.failure->location;
+    response.failure = *result;
     return response;
 }
 

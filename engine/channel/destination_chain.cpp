@@ -23,6 +23,7 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.chainId = destination.position().chainId;
     message.orderId = destination.position().orderId;
     message.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    message.revision = source.revision;
     message.raw = source.encoded;
     message.sourceMap = source.sourceMap;
     message.channelMap = before.channelMap;

@@ -60,8 +60,10 @@ void explainFailure(Response &response, const QString &sentence)
 {
     const QString addition = (response.statusMessage.endsWith(u'.') ? u" "_s : u". "_s) + sentence;
     const qsizetype summary = response.error.indexOf(response.statusMessage);
-    response.error.insert(
-        summary < 0 ? response.error.size() : summary + response.statusMessage.size(), addition);
+    const qsizetype end = summary < 0
+        ? -1
+        : response.error.indexOf(u'\n', summary + response.statusMessage.size());
+    response.error.insert(end < 0 ? response.error.size() : end, addition);
     response.statusMessage += addition;
 }
 
@@ -415,7 +417,8 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
                     .message = {},
                     .statusMessage = reason,
                     .error = reason,
-                    .retry = SendRetry::Never};
+                    .retry = SendRetry::Never,
+                    .failure = SendResult::NotSent};
         }
         m_wasSendable = reattached.ok();
         if (m_wasSendable)
@@ -424,6 +427,7 @@ Response DestinationProcessor::sendWithAttachments(const PropertyTree &propertie
     const Error &error = reattached.error();
     Response response;
     response.status = isOutage(error) ? MessageStatus::Queued : MessageStatus::Error;
+    response.failure = SendResult::NotSent;
     response.statusMessage = u"Attachments can't be reattached"_s;
     response.error = response.statusMessage + u": "_s + error.message;
     return response;
@@ -467,6 +471,9 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     const Budget::Scope budgetScope;
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
+    // This stays if the message exceeds its budget in the middle of the send.
+    const SendResult earlier = m_message.sendResult;
+    m_message.sendResult = std::max(earlier, SendResult::MayHaveArrived);
     Response response = sendWithAttachments(properties);
     m_wasDelivered = response.status == MessageStatus::Sent;
     Budget::addInput(response.message.size());
@@ -490,11 +497,16 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
                 u"The message was sent, but its response cannot be validated"_s;
             response.error = response.statusMessage + u". "_s + templates.error()->message;
             response.retry = SendRetry::Never;
+            response.failure = SendResult::MayHaveArrived;
         }
+        // A channel that answers with an error may have passed the message to some destinations.
+        if (m_destination.connector().onlyRoutes())
+            response.failure = SendResult::MayHaveArrived;
         if (response.status != MessageStatus::Sent)
             publishError(m_compiled, m_message, ErrorEventType::ResponseValidation,
                          response.error.isEmpty() ? response.statusMessage : response.error);
     }
+    m_message.sendResult = std::max(earlier, response.sendResult());
     normalizeStatus(response, m_settings.queueEnabled);
     if (response.status == MessageStatus::Sent && hasUndecodableBytes(response.message))
         m_message.addWarning(
@@ -629,6 +641,7 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
 {
     const FilterTransformer &transformer = m_destination.responseTransformer();
     const QString sendError = response.error;
+    const bool wasAccepted = response.status == MessageStatus::Sent;
     auto verdict = FilterTransformer::Verdict::Accepted;
     if (transformer.isActiveFor(response)) {
         verdict = transformResponse(response);
@@ -655,6 +668,10 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         m_message.setError(ErrorKind::Processing, response.error,
                            response.error == sendError ? response.errorLocation : SourceLocation());
         m_message.responseMap.insert(responseKey(m_message.metaDataId), response);
+        // A response transformer that fails the message on purpose may have found a refusal in the
+        // response, or may report a problem of its own.
+        if (wasAccepted && response.status != MessageStatus::Sent)
+            m_message.sendResult = SendResult::MayHaveArrived;
         fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
         batch.storeMetaData(m_message);
         batch.storeMaps(m_message);

@@ -138,6 +138,7 @@ Result<void> MessageProcessor::process(ConnectorMessage received)
     m_processing.messageId = received.messageId;
     m_processing.storage = storageToFinish(m_compiled, received);
     m_source = std::move(received);
+    m_source.revision = m_compiled.config.revision; // For its destinations.
     MessageTrail trail = *m_processing.trail;
     trail.isFromSourceQueue = true;
     m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
@@ -217,6 +218,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.channelId = m_compiled.config.id;
     m_source.channelName = m_compiled.config.name;
     m_source.connectorName = u"Source"_s;
+    m_source.revision = m_compiled.config.revision;
     m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
     m_source.warnings = inputWarnings(raw);
     m_source.sourceMap = std::move(raw.sourceMap);
@@ -552,6 +554,7 @@ void MessageProcessor::takeStored(const Message &stored)
             m_ended.push_back(message);
     }
     m_processing.storage = storageToFinish(m_compiled, m_source);
+    m_source.revision = m_compiled.config.revision; // For the destinations that are yet to come.
 }
 
 // Resumes each chain at its RECEIVED or PENDING destination. The channel may have been edited
@@ -577,6 +580,11 @@ void MessageProcessor::resumeChains(const std::vector<MetaDataId> &set)
         };
         addIfEnabled(message.metaDataId);
         const bool isGone = run.destinations.empty();
+        // No commit precedes a send to say that it has begun, so it may have been interrupted.
+        if (message.status == MessageStatus::Received
+            && (isGone || !run.destinations.front()->queue()
+                || run.destinations.front()->settings().sendFirst))
+            message.sendResult = SendResult::MayHaveArrived;
         if (auto next = std::ranges::find(set, message.metaDataId); next != set.end()) {
             while (++next != set.end() && !begun.contains(*next))
                 addIfEnabled(*next);

@@ -50,6 +50,9 @@ Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMess
     for (ConnectorMessage &part : failing) {
         const MessageStatus previous = std::exchange(part.status, MessageStatus::Error);
         part.setError(ErrorKind::Processing, reason);
+        if (!part.isSource()
+            && previous != MessageStatus::Pending) // A send may have been under way.
+            part.sendResult = std::max(part.sendResult, SendResult::MayHaveArrived);
         batch.storeErrors(part, ErrorKind::Processing);
         batch.updateStatus(part, previous);
     }

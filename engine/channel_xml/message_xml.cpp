@@ -173,6 +173,8 @@ Result<ConnectorMessage> exportedRow(const PropertyTree &tree)
     row.chainId = tree.value("chainId").toInt();
     row.orderId = tree.value("orderId").toInt();
     row.sendAttempts = tree.value("sendAttempts").toInt();
+    if (!row.isSource())
+        row.sendResult = assumedSendResult(row.status, row.sendAttempts);
     row.receivedDate = tree.number("receivedDate/time", 0);
     row.sendDate = tree.number("sendDate/time", 0);
     row.responseDate = tree.number("responseDate/time", 0);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/send_result.h"
 #include "engine/net/http_content.h"
 
 #include <QUrl>
@@ -21,6 +22,23 @@ inline bool isGatewayResponse(const QByteArray &url, const HttpResponse &respons
 {
     return (response.statusCode == 302 && namesOtherHost(url, response))
         || hasPasswordField(response.body);
+}
+
+/// Returns whether the server has a request that it answered with `statusCode`, which is 0 if no
+/// answer came. Thread-safe.
+inline SendResult sendResultOfStatus(int statusCode)
+{
+    // Forms confirm a request with 302 or 303. With 502 and 504, a gateway has lost the answer.
+    const bool isUnclear = statusCode < 300 || statusCode == 302 || statusCode == 303
+        || statusCode == 502 || statusCode == 504;
+    return isUnclear ? SendResult::MayHaveArrived : SendResult::Refused;
+}
+
+/// Returns whether the server has the latest request of `client`, which has not succeeded.
+inline SendResult sendResultOfFailure(const HttpClient &client)
+{
+    return client.wasConnected() ? sendResultOfStatus(client.initialResponse().statusCode)
+                                 : SendResult::NotSent;
 }
 
 } // namespace millrace

@@ -6,12 +6,15 @@
 namespace millrace {
 
 /// Builds the Response for a failed send, with the error text in OIE's layout. Pass QUEUED if a
-/// retry may help, otherwise ERROR. `what` is a one-line summary and `detail` the cause.
-inline Response sendFailure(MessageStatus status, const QString &transportName, const QString &what,
-                            const QString &detail = {})
+/// retry may help, otherwise ERROR. `result` decides whether a repair sends the message again
+/// without asking, so pass MayHaveArrived if in doubt. `what` is a one-line summary and `detail`
+/// the cause.
+inline Response sendFailure(MessageStatus status, SendResult result, const QString &transportName,
+                            const QString &what, const QString &detail = {})
 {
     Response response;
     response.status = status;
+    response.failure = result;
     response.statusMessage = detail.isEmpty() ? what : what + QLatin1String(": ") + detail;
     response.error = transportName + QLatin1String(" error\nERROR MESSAGE: ")
         + response.statusMessage;

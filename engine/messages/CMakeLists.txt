@@ -19,6 +19,8 @@ millrace_add_module(millrace_messages COLD
         message_import.cpp
         message_jobs.cpp
         message_tracer.cpp
+        newer_deliveries.cpp
         prune_scheduler.cpp
+        reprocess_decision.cpp
         reprocess_planner.cpp
 )

@@ -60,6 +60,7 @@ QString searchCriteria(const MessageQuery &query)
         {!query.contents.empty(), "content"},
         {query.receivedFrom || query.receivedBefore, "date"},
         {!query.attempts.isEmpty(), "send attempts"},
+        {!query.revision.isEmpty(), "revision"},
         {!query.originalId.isEmpty(), "original ID"},
         {!query.importId.isEmpty(), "import ID"},
         {query.hasError.has_value(), "error"},

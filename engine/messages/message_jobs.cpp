@@ -43,11 +43,13 @@ void countResult(MessageReader &reader, const ChannelId &channelId, const Reproc
     MessageSummary &message = page->messages.front();
     std::erase_if(message.connectors, [&step](const ConnectorSummary &connector) {
         return connector.metaDataId != sourceMetaDataId
-            && std::ranges::count(step.destinations, connector.metaDataId) == 0;
+            && std::ranges::count(step.decision.destinations, connector.metaDataId) == 0;
     });
     const MessageOutcome result = outcomeOf(message.connectors, message.processed, {});
     outcome.endedInError += result == MessageOutcome::Failed ? 1 : 0;
-    outcome.filtered += result == MessageOutcome::Filtered && !step.destinations.empty() ? 1 : 0;
+    outcome.filtered += result == MessageOutcome::Filtered && !step.decision.destinations.empty()
+        ? 1
+        : 0;
 }
 
 // Returns the selected messages by the connectors whose failures the request names. An empty list
@@ -86,18 +88,26 @@ Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution
 
 void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
 {
-    switch (step.skip) {
-    case ReprocessStep::Skip::No: ++plan.messages; break;
-    case ReprocessStep::Skip::Delivered: ++plan.delivered; break;
-    case ReprocessStep::Skip::Resolved: ++plan.resolved; break;
-    case ReprocessStep::Skip::InProgress: ++plan.inProgress; break;
+    using Skip = ReprocessDecision::Skip;
+    const ReprocessDecision &decision = step.decision;
+    switch (decision.skip) {
+    case Skip::No: ++plan.messages; break;
+    case Skip::Delivered: ++plan.delivered; break;
+    case Skip::Resolved: ++plan.resolved; break;
+    case Skip::InProgress: ++plan.inProgress; break;
+    case Skip::NotChosen: ++plan.notChosen; break;
+    case Skip::Routed: ++plan.routed; break;
     }
-    for (const MetaDataId destination : step.destinations)
+    for (const MetaDataId destination : decision.destinations)
         ++plan.sends[destination];
-    for (const MetaDataId destination : step.repeats)
+    for (const MetaDataId destination : decision.repeats)
         ++plan.repeats[destination];
+    for (const SendResult result : decision.groups)
+        plan.groups[result].add(step.messageId);
+    if (decision.isOutdated)
+        plan.outdated.add(step.messageId);
     plan.lackingMaps += step.lacksMaps ? 1 : 0;
-    plan.droppingDestinations += step.dropsDestination ? 1 : 0;
+    plan.droppingDestinations += decision.dropsDestination ? 1 : 0;
 }
 
 // The messages of one channel that a job has yet to reprocess.
@@ -228,9 +238,12 @@ Result<std::vector<ReprocessPlan>> MessageJobs::planReprocess(
         if (!selected && selected.error().code == ErrorCode::NotFound)
             continue; // The channel has never been deployed.
         RETURN_IF_ERROR(selected);
-        const ReprocessPlanner planner(*reader, config, request);
+        ReprocessPlanner planner(*reader, config, request, m_channels.ids());
         ASSIGN_OR_RETURN(const auto ids, planner.order(*selected, control.stop));
-        plan.delivered = std::ssize(*selected) - std::ssize(ids);
+        plan.copies = std::ssize(*selected) - std::ssize(ids);
+        if (!ids.empty()) {
+            ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids.front(), control.stop));
+        }
         for (auto id = ids.begin(); id != ids.end() && !control.isStopped(); ++id) {
             if (const Result<ReprocessStep> step = planner.plan(*id))
                 addToPlan(plan, *step);
@@ -268,7 +281,7 @@ Result<void> MessageJobs::reprocessOne(const ReprocessPlanner &planner, MessageR
     if (!turn)
         return Error{ErrorCode::Stopped, JobControl::reason()};
     ASSIGN_OR_RETURN(ReprocessStep step, planner.plan(id));
-    if (step.skip != ReprocessStep::Skip::No) {
+    if (step.decision.skip != ReprocessDecision::Skip::No) {
         ++outcome.skipped;
         return {};
     }
@@ -300,8 +313,10 @@ Result<JobOutcome> MessageJobs::reprocess(const std::vector<ReprocessRequest> &r
         }
         ASSIGN_OR_RETURN(const std::vector<MessageId> selected,
                          selectMessages(*reader, request.messages, ofChannel));
-        const ReprocessPlanner planner(*reader, configs.back(), request);
+        ReprocessPlanner planner(*reader, configs.back(), request, m_channels.ids());
         ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(selected, control.stop));
+        if (!ids.empty() && request.outdated == ReprocessRequest::Outdated::LeaveOut)
+            RETURN_IF_ERROR(planner.findOutdated(ids.front(), control.stop));
         total += std::ssize(selected);
         outcome.skipped += std::ssize(selected) - std::ssize(ids);
         if (!ids.empty())

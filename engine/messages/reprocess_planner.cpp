@@ -61,14 +61,19 @@ const Message *deliveryTo(const Family &family, MetaDataId destination)
     return nullptr;
 }
 
+bool listsDestination(const Value &ids, MetaDataId destination)
+{
+    return ids.list() && std::ranges::any_of(*ids.list(), [destination](const Value &id) {
+               return int(id.toText().toDouble()) == destination;
+           });
+}
+
 // Returns whether the source has left the destination out, or it was added to the channel later.
 bool isOutsideDestinationSet(const ConnectorMessage &source, MetaDataId destination)
 {
     const Value set = source.sourceMap.value(MapKey::destinationSet);
     return source.status == MessageStatus::Transformed && set.list()
-        && std::ranges::none_of(*set.list(), [destination](const Value &id) {
-               return int(id.toText().toDouble()) == destination;
-           });
+        && !listsDestination(set, destination);
 }
 
 // Returns whether a destination got the message, although it has no row: the user has deleted that.
@@ -135,6 +140,49 @@ bool isAwaitedAt(const Family &family, MetaDataId destination)
         || !isOutsideDestinationSet(*source, destination);
 }
 
+// Returns the result of all attempts at a destination that have not ended as SENT.
+SendResult resultOfFailures(const Family &family, MetaDataId destination)
+{
+    SendResult result = SendResult::NotSent;
+    for (const Message &member : family) {
+        const ConnectorMessage *row = connectorAt(member, destination);
+        if (row && row->status != MessageStatus::Sent)
+            result = std::max(result, row->sendResult);
+        const ConnectorMessage *source = connectorAt(member, sourceMetaDataId);
+        if (source
+            && listsDestination(source->sourceMap.value(MapKey::mayHaveArrivedAt), destination))
+            result = std::max(result, SendResult::MayHaveArrived);
+    }
+    return result;
+}
+
+// The rows that say so may be overwritten or deleted before the next repair.
+void recordPossibleArrivals(const MessageFacts &facts, ValueMap &sourceMap)
+{
+    ValueList ids;
+    for (const DestinationFacts &destination : facts.destinations) {
+        if (destination.result >= SendResult::MayHaveArrived)
+            ids.emplace_back(qint32(destination.id));
+    }
+    if (!ids.empty())
+        sourceMap.insert(MapKey::mayHaveArrivedAt, ids);
+}
+
+MessageFacts::State stateOf(const Family &family, const Message &selected, const Message *failed)
+{
+    using enum MessageFacts::State;
+    if (!std::ranges::all_of(family, &Message::processed))
+        return InProgress;
+    if (failed)
+        return isUnresolvedFailure(failed->connectorMessages.front()) ? FailedAtSource
+                                                                      : FailedAtDestination;
+    return std::ranges::count(selected.connectorMessages, MessageStatus::Error,
+                              &ConnectorMessage::status)
+            > 0
+        ? Resolved
+        : NeverFailed;
+}
+
 ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
 {
     const auto stored = [](const Value &value) { return mapToStored({{QString(), value}}); };
@@ -175,7 +223,7 @@ void addSkippedMaps(const Family &family, const ChannelConfig &channel, Reproces
             const MetaDataId id = position.metaDataId;
             const auto known = std::ranges::find(inherited, id, &SkippedDestination::metaDataId);
             const Message *delivery = deliveryTo(family, id);
-            if (std::ranges::count(step.destinations, id) > 0) {
+            if (std::ranges::count(step.decision.destinations, id) > 0) {
                 step.lacksMaps = step.lacksMaps || isIncomplete;
             } else if (delivery) {
                 skipped.push_back(contributionOf(*delivery, id));
@@ -273,8 +321,7 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
     };
     std::vector<MessageId> ordered = ids;
     std::ranges::stable_sort(ordered, {}, originalOf);
-    if (m_request.recipients == ReprocessRequest::Recipients::Undelivered)
-        ordered.erase(std::ranges::unique(ordered, {}, originalOf).begin(), ordered.end());
+    ordered.erase(std::ranges::unique(ordered, {}, originalOf).begin(), ordered.end());
     return ordered;
 }
 
@@ -284,69 +331,117 @@ Timestamp ReprocessPlanner::firstReceived(MessageId id) const
     return family ? family->front().receivedDate : 0;
 }
 
+Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop_token &stop)
+{
+    const std::optional<QString> &wanted = m_request.keyColumn;
+    if (m_request.recipients == ReprocessRequest::Recipients::All || (wanted && wanted->isEmpty()))
+        return QString();
+    const auto column = std::ranges::find_if(
+        m_channel.metaDataColumns, [&wanted](const MetaDataColumn &each) {
+            return wanted ? each.name.compare(*wanted, Qt::CaseInsensitive) == 0
+                          : each.name.contains("MRN"_L1) || each.name.contains("PATIENT"_L1);
+        });
+    if (column == m_channel.metaDataColumns.end()) {
+        if (!wanted)
+            return QString();
+        return Error{
+            ErrorCode::Invalid,
+            u"Channel \"%1\" has no custom metadata column %2"_s.arg(m_channel.name, *wanted)};
+    }
+    const Result<Family> family = loadFamily(oldest); // plan() reports a failure.
+    ASSIGN_OR_RETURN(m_newer,
+                     NewerDeliveries::read(m_reader, m_channel.id, column->name,
+                                           family ? family->front().messageId : oldest, stop));
+    return column->name;
+}
+
+Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
+                                              const ConnectorConfig &writer) const
+{
+    // The destination's scripts may have routed to other channels, so those count only if the
+    // target is a template.
+    const ChannelId named = writer.properties.trimmed("channelId");
+    MessageQuery query;
+    query.routedFrom = MessageOrigin{m_channel.id, row.messageId};
+    for (const ChannelId &target : named.contains(u'$') ? m_allChannels : std::vector{named}) {
+        query.channelId = target;
+        const Result<MessagePage> page = m_reader.find(query);
+        if (!page && page.error().code == ErrorCode::NotFound)
+            continue;
+        RETURN_IF_ERROR(page);
+        for (const MessageSummary &routed : page->messages) {
+            // An older one belongs to an earlier run that has been overwritten.
+            if (routed.origin->metaDataId != row.metaDataId
+                || routed.receivedDate < row.receivedDate)
+                continue;
+            const MessageOutcome outcome = routed.outcome();
+            const bool canBeRepaired = routed.rawSize >= 0;
+            if (outcome != MessageOutcome::Filtered
+                && (outcome != MessageOutcome::Failed || canBeRepaired))
+                return true;
+        }
+    }
+    return false;
+}
+
+Result<DestinationFacts> ReprocessPlanner::factsAt(const Family &family,
+                                                   const ConnectorConfig &destination) const
+{
+    using enum DestinationFacts::State;
+    const MetaDataId id = destination.metaDataId;
+    DestinationFacts facts{id, Unreached, resultOfFailures(family, id)};
+    if (const Message *delivery = deliveryTo(family, id)) {
+        facts.state = hasFailedSince(family, *delivery, id) ? FailedSinceDelivery : Delivered;
+        return facts;
+    }
+    if (!isAwaitedAt(family, id)) {
+        facts.state = Unwanted;
+        return facts;
+    }
+    for (const Message &member : family) {
+        if (const ConnectorMessage *source = connectorAt(member, sourceMetaDataId))
+            facts.hasNewer = facts.hasNewer
+                || m_newer.exist(source->metaData, id, family.front().messageId);
+        const ConnectorMessage *row = connectorAt(member, id);
+        if (!row || facts.state == Routed)
+            continue;
+        facts.state = Undelivered;
+        if (row->status == MessageStatus::Error
+            && destination.transportName == "Channel Writer"_L1) {
+            ASSIGN_OR_RETURN(const bool isKept, isKeptByTarget(*row, destination));
+            facts.state = isKept ? Routed : Undelivered;
+        }
+    }
+    return facts;
+}
+
 Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
 {
-    using Skip = ReprocessStep::Skip;
     ASSIGN_OR_RETURN(const Family family, loadFamily(id));
     const bool repairs = m_request.recipients == ReprocessRequest::Recipients::Undelivered;
-    const Message *message = &*std::ranges::find(family, id, &Message::messageId);
-    const auto failed = std::find_if(family.rbegin(), family.rend(), hasUnresolvedFailure);
-    if (repairs && !std::ranges::all_of(family, &Message::processed))
-        return ReprocessStep{Skip::InProgress};
-    if (repairs && failed != family.rend())
-        message = &*failed;
-    else if (repairs
-             && std::ranges::count(message->connectorMessages, MessageStatus::Error,
-                                   &ConnectorMessage::status)
-                 > 0)
-        return ReprocessStep{Skip::Resolved};
+    const Message &selected = *std::ranges::find(family, id, &Message::messageId);
+    const auto lastFailure = std::find_if(family.rbegin(), family.rend(), hasUnresolvedFailure);
+    const Message *failed = lastFailure == family.rend() ? nullptr : &*lastFailure;
+    const Message &message = repairs && failed ? *failed : selected;
 
-    ReprocessStep step;
-    std::vector<MetaDataId> settled;
-    bool leavesAwaited = false;
-    bool skipsUnreached = false;
-    bool isDeliveredAnywhere = false;
+    MessageFacts facts{stateOf(family, selected, failed)};
     for (const ConnectorConfig &destination : m_channel.destinations) {
-        const MetaDataId md = destination.metaDataId;
-        if (!destination.enabled)
-            continue;
-        const Message *delivery = deliveryTo(family, md);
-        const bool isDelivered = delivery;
-        const bool isAwaited = !isDelivered && isAwaitedAt(family, md);
-        const bool isChosen = !m_request.destinations
-            || std::ranges::count(*m_request.destinations, md) > 0;
-        if (isChosen && (isAwaited || !repairs)) {
-            step.destinations.push_back(md);
-            if (isDelivered)
-                step.repeats.push_back(md);
-        } else if (delivery && !hasFailedSince(family, *delivery, md)) {
-            settled.push_back(md);
+        if (destination.enabled) {
+            ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(family, destination));
         }
-        leavesAwaited = leavesAwaited || (isAwaited && !isChosen);
-        const auto hasRow = [md](const Message &member) { return connectorAt(member, md); };
-        skipsUnreached = skipsUnreached
-            || (isAwaited && !isChosen && std::ranges::none_of(family, hasRow));
-        isDeliveredAnywhere = isDeliveredAnywhere || isDelivered;
     }
-    // A channel can do all of its work in the source.
-    const bool repairsOnlySource = failed != family.rend() && !leavesAwaited && !isDeliveredAnywhere
-        && isUnresolvedFailure(failed->connectorMessages.front());
-    if (repairs && step.destinations.empty() && !repairsOnlySource)
-        return ReprocessStep{Skip::Delivered};
-    if (!leavesAwaited)
-        settled.push_back(sourceMetaDataId);
-    // A failure at the source then stays unresolved, unless it is overwritten.
-    step.dropsDestination = skipsUnreached && failed != family.rend()
-        && (m_request.target == ReprocessRequest::Target::Overwrite
-            || !isUnresolvedFailure(failed->connectorMessages.front()));
+    ReprocessStep step{message.messageId, decideReprocessing(facts, m_request)};
+    if (step.decision.skip != ReprocessDecision::Skip::No)
+        return step;
 
-    ASSIGN_OR_RETURN(step.input, inputFrom(*message, m_request.target));
-    step.input.destinationIds = repairs ? step.destinations : m_request.destinations;
-    step.input.reprocessing->settledConnectors = settled;
+    ASSIGN_OR_RETURN(step.input, inputFrom(message, m_request.target));
+    step.input.destinationIds = repairs ? step.decision.destinations : m_request.destinations;
+    step.input.reprocessing->settledConnectors = step.decision.settled;
     for (const Message &member : family) {
-        if (&member != message)
+        if (&member != &message)
             step.input.reprocessing->copies.push_back(member.messageId);
     }
+    recordPossibleArrivals(facts, step.input.sourceMap);
     if (repairs)
         addSkippedMaps(family, m_channel, step);
     return step;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/messages/newer_deliveries.h"
+#include "engine/messages/reprocess_decision.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_jobs.h"
@@ -14,35 +16,36 @@ class MessageReader;
 /// How one selected message is to be reprocessed.
 struct ReprocessStep
 {
-    /// Why the message is left out, if it is. The other members are then empty.
-    enum class Skip { No, Delivered, Resolved, InProgress };
-    Skip skip = Skip::No;
-    RawMessage input = {}; ///< For the channel.
-    std::vector<MetaDataId> destinations = {}; ///< Those that `input` goes to.
-    std::vector<MetaDataId> repeats = {}; ///< Those of `destinations` that have had it before.
+    MessageId messageId = 0; ///< The selected message, or the copy of it that has failed last.
+    ReprocessDecision decision = {};
+    RawMessage input = {}; ///< For the channel. Empty if the message is left out.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
-    bool dropsDestination = false; ///< See ReprocessPlan::droppingDestinations.
 };
 
-/// Decides in which order, and to which destinations, the messages of a ReprocessRequest go.
+/// Orders the messages of a ReprocessRequest, and reads what decideReprocessing() needs to know.
 ///
 /// A message and the copies that reprocessing has made of it are judged together, since they have
 /// the same content. Changes nothing. Use on the reader's thread. Methods fail with its errors.
 class ReprocessPlanner
 {
 public:
-    /// The arguments must outlive this object.
+    /// `allChannels` are those that a Channel Writer may have sent to. The other arguments must
+    /// outlive this object.
     ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel,
-                     const ReprocessRequest &request)
-        : m_reader(reader), m_channel(channel), m_request(request)
+                     const ReprocessRequest &request, std::vector<ChannelId> allChannels)
+        : m_reader(reader), m_channel(channel), m_request(request),
+          m_allChannels(std::move(allChannels))
     {}
 
     const ChannelConfig &channel() const { return m_channel; }
-    /// Returns `ids`, which are ascending, in the order of their originals. For
-    /// Recipients::Undelivered, only one message of each original remains. The result is incomplete
-    /// if `stop` is requested.
+    /// Returns `ids`, which are ascending, in the order of their originals. Only one message
+    /// of each original remains. The result is incomplete if `stop` is requested.
     Result<std::vector<MessageId>> order(const std::vector<MessageId> &ids,
                                          const std::stop_token &stop) const;
+    /// Lets plan() tell which messages are outdated, from `oldest` on. Returns the key column,
+    /// which is empty if there is none or the request is no repair. Fails with Invalid if the
+    /// channel does not have the requested one.
+    Result<QString> findOutdated(MessageId oldest, const std::stop_token &stop);
     /// Returns when the original of a message was received, or 0 if that cannot be read.
     Timestamp firstReceived(MessageId id) const;
     /// Plans one message from what is stored now. Also fails with NotFound or Corrupt if its raw
@@ -53,9 +56,16 @@ private:
     /// Returns the message `id` and its stored originals and copies, by ascending ID.
     Result<std::vector<Message>> loadFamily(MessageId id) const;
 
+    Result<DestinationFacts> factsAt(const std::vector<Message> &family,
+                                     const ConnectorConfig &destination) const;
+    /// Returns whether the target of a Channel Writer has taken over the message that `row` sent.
+    Result<bool> isKeptByTarget(const ConnectorMessage &row, const ConnectorConfig &writer) const;
+
     MessageReader &m_reader;
     const ChannelConfig &m_channel;
     const ReprocessRequest &m_request;
+    std::vector<ChannelId> m_allChannels;
+    NewerDeliveries m_newer;
 };
 
 } // namespace millrace

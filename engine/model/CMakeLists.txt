@@ -32,6 +32,7 @@ millrace_add_module(millrace_model
         response_xml.cpp
         script_elements.cpp
         script_text.cpp
+        send_result.cpp
         skipped_destination.cpp
         source_location.cpp
         sql_date_value.cpp

@@ -172,6 +172,10 @@ struct ConnectorMessage
     /// after `warningFileLabel`.
     QStringList warnings = {};
     ResolvedBy resolvedBy = {}; ///< For the status ERROR. Stored, but not exported.
+    SendResult sendResult = SendResult::NotSent; ///< Of all attempts. Not used for the source.
+    /// The revision of the channel when the message reached this connector, or 0 if that is not
+    /// known. Stored, but not exported.
+    int revision = 0;
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const
@@ -238,10 +242,11 @@ struct Message
     std::vector<ConnectorMessage> connectorMessages; ///< Sorted by metadata ID.
     std::vector<AttachmentInfo> attachments;
     std::vector<FailedTransfer> failedTransfers = {};
+    std::optional<MessageOutcome> unfinishedRepair = {}; ///< See outcomeOf().
 
     MessageOutcome outcome() const
     {
-        return outcomeOf(connectorMessages, processed, failedTransfers);
+        return outcomeOf(connectorMessages, processed, failedTransfers, unfinishedRepair);
     }
     /// Returns the first ConnectorMessage::damage, or an empty string if the message is intact.
     QString damage() const
@@ -262,6 +267,8 @@ inline const QString batchSequenceId = u"batchSequenceId"_s;
 inline const QString batchComplete = u"batchComplete"_s;
 inline const QString reprocessed = u"reprocessed"_s;
 inline const QString skippedDestinations = u"skippedDestinations"_s;
+/// In a reprocessed message, the failed destinations that may have had it before.
+inline const QString mayHaveArrivedAt = u"mayHaveArrivedAt"_s;
 inline const QString replaced = u"replaced"_s;
 inline const QString postprocessor = u"Postprocessor"_s;
 inline const QString alertId = u"alertId"_s; ///< Set on messages created by an alert.

@@ -116,6 +116,8 @@ QJsonObject connectorToJson(const ConnectorMessage &row)
                        {u"orderId"_s, row.orderId},
                        {u"sendAttempts"_s, row.sendAttempts}};
     const bool isSource = row.isSource();
+    if (!isSource)
+        object.insert(u"sendResult"_s, sendResultName(row.sendResult));
     for (const auto &[key, member] : dateRows)
         object.insert(key, row.*member);
     for (const auto &[key, member] : textRows) {
@@ -151,6 +153,10 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
     row.chainId = object.value(QLatin1String("chainId")).toInt();
     row.orderId = object.value(QLatin1String("orderId")).toInt();
     row.sendAttempts = object.value(QLatin1String("sendAttempts")).toInt();
+    if (!row.isSource()) {
+        row.sendResult = sendResultFromName(object.value(QLatin1String("sendResult")).toString())
+                             .value_or(assumedSendResult(row.status, row.sendAttempts));
+    }
     for (const auto &[key, member] : dateRows)
         row.*member = object.value(key).toInteger();
     for (const auto &[key, member] : textRows)

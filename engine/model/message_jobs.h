@@ -12,6 +12,7 @@
 #include <QStringList>
 
 #include <map>
+#include <set>
 
 namespace millrace {
 
@@ -22,17 +23,44 @@ struct ReprocessRequest
     std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
     enum class Target { NewMessages, Overwrite };
     Target target = Target::NewMessages;
-    /// Which of the `destinations` get a message.
+    /// Which of the `destinations` get a message. Each original goes once, however many of its
+    /// copies are selected.
     enum class Recipients {
         All,
-        /// Those that have neither sent nor queued the message or a reprocessed copy of it. Each
-        /// original then goes once, however many of its copies are selected.
+        /// Those that have neither sent nor queued the message or a reprocessed copy of it.
         Undelivered,
     };
     Recipients recipients = Recipients::All;
     /// The version of the channel that a plan assumes. Reprocessing always uses the deployed one.
     enum class Version { Deployed, Saved };
     Version plannedVersion = Version::Deployed;
+
+    // The other members apply to Recipients::Undelivered.
+
+    /// A destination gets the message only if its result so far is one of these.
+    std::set<SendResult> results = {SendResult::NotSent, SendResult::Refused};
+    /// The custom metadata column that says whom a message is about. If unset, it is the first
+    /// whose name contains MRN or PATIENT. If empty, no message counts as outdated.
+    std::optional<QString> keyColumn = {};
+    /// What to do if a destination has since sent a newer message with the same value there.
+    enum class Outdated { Send, LeaveOut };
+    Outdated outdated = Outdated::Send;
+};
+
+/// Some of the messages of a ReprocessPlan.
+struct PlannedMessages
+{
+    static constexpr size_t maxIds = 1000;
+
+    qint64 count = 0;
+    std::vector<MessageId> ids = {}; ///< At most the first `maxIds`.
+
+    void add(MessageId id)
+    {
+        ++count;
+        if (ids.size() < maxIds)
+            ids.push_back(id);
+    }
 };
 
 /// What a ReprocessRequest would do now, in numbers of messages.
@@ -41,15 +69,24 @@ struct ReprocessPlan
     ChannelId channelId;
     qint64 messages = 0; ///< Those that would be reprocessed.
     std::map<MetaDataId, qint64> sends; ///< By destination, before filters apply.
-    std::map<MetaDataId, qint64> repeats; ///< The `sends` that the destination has had before.
+    std::map<MetaDataId, qint64> repeats; ///< The `sends` that the destination has, or may have.
     /// Those of `messages` for which a later destination of a chain would not see the response and
     /// maps of a skipped one, because they are not stored.
     qint64 lackingMaps = 0;
     /// Those of `messages` that a failure has kept from a destination that is not chosen. It will
     /// not get them, and no failure will remain to say so.
     qint64 droppingDestinations = 0;
+    /// The messages that a repair could send, whether or not their result is chosen. One with
+    /// several destinations can be in several groups.
+    std::map<SendResult, PlannedMessages> groups = {};
+    QString keyColumn = {}; ///< The one that was used, or empty.
+    /// Those in the chosen groups that are outdated, whether or not they are left out.
+    PlannedMessages outdated = {};
     // These are left out.
-    qint64 delivered = 0; ///< Every chosen destination has them, or another copy goes instead.
+    qint64 delivered = 0; ///< Every chosen destination has sent or queued them.
+    qint64 copies = 0; ///< Another selected message has the same original.
+    qint64 notChosen = 0; ///< Their results are not chosen, or they are outdated.
+    qint64 routed = 0; ///< A Channel Writer has failed, but its target has them.
     qint64 resolved = 0;
     qint64 inProgress = 0;
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.

@@ -93,6 +93,10 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         {u"metaData"_s, mapToJson(m.metaData)},
         {u"errors"_s, errors},
     };
+    if (!m.isSource())
+        json.insert(u"sendResult"_s, sendResultName(m.sendResult));
+    if (m.revision > 0)
+        json.insert(u"revision"_s, m.revision);
     if (!m.warnings.isEmpty())
         json.insert(u"warnings"_s, QJsonArray::fromStringList(m.warnings));
     return json;

@@ -17,7 +17,7 @@ namespace millrace {
 enum class MessageOutcome {
     Filtered, ///< No destination was to get it.
     Delivered, ///< At least one destination has sent it.
-    Resolved, ///< It failed, and a later message or a user has taken care of that.
+    Resolved, ///< It failed, and a later message has been delivered or a user has closed it.
     Waiting, ///< It is queued or still being processed.
     Failed, ///< It has a failure that is not resolved.
 };
@@ -32,7 +32,7 @@ QString outcomeName(MessageOutcome outcome);
 std::optional<MessageOutcome> outcomeFromName(QStringView name);
 
 /// The message that has taken over a failed delivery, or `resolvedByUser`. Unset if the failure is
-/// unresolved. If that message fails too, the failure is now its own.
+/// unresolved. If that message fails too, the failure is counted and repaired there.
 using ResolvedBy = std::optional<MessageId>;
 inline constexpr MessageId resolvedByUser = 0;
 
@@ -45,9 +45,13 @@ struct FailedTransfer
 
 /// Returns the outcome of a message with these ConnectorMessage or ConnectorSummary values. The
 /// store repeats this rule in SQL; see outcomeClause().
+///
+/// `unfinishedRepair` is Failed or Waiting if that is the outcome of a message that has taken over
+/// a failure of this one. So a repair that fails again does not make its original Resolved.
 template<typename Connector>
 MessageOutcome outcomeOf(const std::vector<Connector> &connectors, bool isProcessed,
-                         const std::vector<FailedTransfer> &transfers)
+                         const std::vector<FailedTransfer> &transfers,
+                         std::optional<MessageOutcome> unfinishedRepair = {})
 {
     using enum MessageOutcome;
     MessageOutcome outcome = isProcessed ? Filtered : Waiting;
@@ -61,7 +65,7 @@ MessageOutcome outcomeOf(const std::vector<Connector> &connectors, bool isProces
     }
     for (const FailedTransfer &transfer : transfers)
         outcome = std::max(outcome, transfer.resolvedBy ? Resolved : Failed);
-    return outcome;
+    return std::max(outcome, unfinishedRepair.value_or(Filtered));
 }
 
 } // namespace millrace

@@ -11,6 +11,7 @@
 #include "engine/model/message_origin.h"
 #include "engine/model/message_outcome.h"
 #include "engine/model/message_status.h"
+#include "engine/model/send_result.h"
 #include "engine/model/source_location.h"
 #include "engine/model/value.h"
 
@@ -106,6 +107,7 @@ struct MessageQuery
     QStringList withoutCauses = {};
     /// If positive, a search stops after about this many milliseconds; see MessagePage::stoppedAt.
     int maxMillis = 0;
+    NumberRange revision = {}; ///< Applies like `attempts`; see ConnectorMessage::revision.
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
@@ -132,6 +134,7 @@ struct ConnectorSummary
     QString error = {}; ///< The errorSummary() of its first error, if any.
     QString cause = {}; ///< The errorCause() of that error.
     SourceLocation errorLocation = {};
+    SendResult sendResult = SendResult::NotSent; ///< See ConnectorMessage::sendResult.
 };
 
 /// A message without its contents: one row of the Message Browser.
@@ -148,8 +151,12 @@ struct MessageSummary
     std::optional<MessageOrigin> origin = {}; ///< Set if another channel routed it here.
     std::vector<FailedTransfer> failedTransfers = {};
     QString resolutionNote = {}; ///< What the user who resolved its failures has written.
+    std::optional<MessageOutcome> unfinishedRepair = {}; ///< See outcomeOf().
 
-    MessageOutcome outcome() const { return outcomeOf(connectors, processed, failedTransfers); }
+    MessageOutcome outcome() const
+    {
+        return outcomeOf(connectors, processed, failedTransfers, unfinishedRepair);
+    }
 };
 
 /// One page of search results.
@@ -176,9 +183,10 @@ inline bool MessageQuery::isSearch() const
                                   || status == Queued;
                           });
     return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
-        || !attempts.isEmpty() || !originalId.isEmpty() || !importId.isEmpty() || hasError
-        || hasWarning || hasAttachment || isProcessed.value_or(false) || !contents.empty()
-        || !columns.empty() || !causes.isEmpty() || !withoutCauses.isEmpty()
+        || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
+        || !importId.isEmpty() || hasError || hasWarning || hasAttachment
+        || isProcessed.value_or(false) || !contents.empty() || !columns.empty() || !causes.isEmpty()
+        || !withoutCauses.isEmpty()
         || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
 }
 

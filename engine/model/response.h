@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/message_status.h"
+#include "engine/model/send_result.h"
 #include "engine/model/source_location.h"
 
 #include <QByteArray>
@@ -31,6 +32,13 @@ struct Response
     ResponseCheck check = ResponseCheck::None; ///< Not stored.
     SourceLocation errorLocation = {}; ///< The script position that caused `error`. Not stored.
     SendRetry retry = SendRetry::Allowed; ///< Not stored.
+    /// Says whether the receiver has the message, if `status` is not SENT. Not stored.
+    SendResult failure = SendResult::MayHaveArrived;
+
+    SendResult sendResult() const
+    {
+        return status == MessageStatus::Sent ? SendResult::Accepted : failure;
+    }
 
     /// Returns the JSON object that the database stores. A message that is not valid UTF-8 is
     /// encoded as Base64.

@@ -87,6 +87,8 @@ public:
     Result<void> perform(const Cancellation &cancellation);
     /// Returns libcurl's reason for a failure.
     CURLcode code() const { return m_code; }
+    /// Returns whether a connection was made, including any TLS handshake.
+    bool wasConnected() const { return m_lastActivity.has_value(); }
     /// Returns the server's last status code, or 0.
     int responseCode() const;
 

@@ -336,6 +336,7 @@ HttpClient::~HttpClient() = default;
 Result<HttpResponse> HttpClient::send(HttpRequest request, const Cancellation &cancellation)
 {
     m_initialResponse = m_latestHead = {};
+    m_wasConnected = false;
     if (!isHttpToken(request.method)) {
         return fail(HttpFailure::InvalidRequest,
                     {ErrorCode::Invalid,
@@ -399,6 +400,7 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     transfer.set(CURLOPT_HEADERDATA, &collector);
 
     const Result<void> done = transfer.perform(cancellation);
+    m_wasConnected = m_wasConnected || transfer.wasConnected();
     m_latestHead = {};
     // An early status says nothing about a request that was not sent completely.
     if (!collector.response.statusLine.isEmpty() && feeder.position == feeder.body.size()

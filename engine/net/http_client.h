@@ -110,6 +110,8 @@ public:
     /// Returns the status and headers that answered the most recent send() before any redirect,
     /// even if it failed afterwards. The status code is 0 if none arrived.
     const HttpResponse &initialResponse() const { return m_initialResponse; }
+    /// Returns whether the most recent send() had a connection, so that it may have sent something.
+    bool wasConnected() const { return m_wasConnected; }
 
 private:
     Result<HttpResponse> sendAuthenticated(const HttpRequest &request,
@@ -121,6 +123,7 @@ private:
     HttpFailure m_lastFailure = HttpFailure::Other;
     HttpResponse m_latestHead; ///< Of the last call of sendOnce().
     HttpResponse m_initialResponse;
+    bool m_wasConnected = false;
 };
 
 /// Keeps idle clients so that their connections are reused. Thread-safe.

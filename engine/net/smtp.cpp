@@ -76,6 +76,9 @@ public:
         return perform(cancellation);
     }
 
+    // Returns how far a send() has come that has failed.
+    SendResult failure() const { return m_failure; }
+
     Result<void> check(const Cancellation &cancellation)
     {
         m_transfer.setText(CURLOPT_CUSTOMREQUEST, "NOOP");
@@ -132,9 +135,16 @@ private:
             dialog.m_transfer.noteActivity();
             dialog.m_hasLoggedIn |= QByteArrayView(line, qsizetype(size)).startsWith("235");
             const QByteArrayView reply(line, qsizetype(size));
+            const bool isRefusal = reply.startsWith('4') || reply.startsWith('5');
+            // Once the content is under way, only the reply to it can say that it was refused.
+            if (reply.startsWith("354"))
+                dialog.m_failure = SendResult::MayHaveArrived;
+            else if (isRefusal
+                     && (dialog.m_awaitsVerdict || dialog.m_failure == SendResult::NotSent))
+                dialog.m_failure = SendResult::Refused;
             if (std::exchange(dialog.m_awaitsVerdict, reply.startsWith("354")))
                 dialog.m_isAccepted = dialog.m_unsent.isEmpty() && reply.startsWith("25");
-            if (size > 0 && (line[0] == '4' || line[0] == '5'))
+            if (isRefusal)
                 dialog.m_refusal = QString::fromUtf8(line, qsizetype(size)).left(200).simplified();
         });
         return isRead ? size : 0;
@@ -158,6 +168,7 @@ private:
     bool m_isLoginMissing = false;
     bool m_awaitsVerdict = false; // The next reply answers the content.
     bool m_isAccepted = false;
+    SendResult m_failure = SendResult::NotSent;
     CurlSession m_session;
     CurlTransfer m_transfer;
 };
@@ -199,10 +210,16 @@ Result<SmtpServer> SmtpServer::from(const Settings &settings)
 }
 
 Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
-                            const Cancellation &cancellation)
+                            const Cancellation &cancellation, SendResult *failure)
 {
+    if (failure)
+        *failure = SendResult::NotSent;
     ASSIGN_OR_RETURN(const ComposedMail composed, composeMail(mail, QDateTime::currentDateTime()));
-    RETURN_IF_ERROR(SmtpDialog(server).send(composed, cancellation));
+    SmtpDialog dialog(server);
+    const Result<void> sent = dialog.send(composed, cancellation);
+    if (failure)
+        *failure = dialog.failure();
+    RETURN_IF_ERROR(sent);
     return composed.messageId;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/send_result.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/mail.h"
 #include "engine/net/socket.h"
@@ -42,9 +43,10 @@ struct SmtpServer
 
 /// Sends `mail`, waits for the server to accept it, and returns its Message-ID. If the server
 /// refuses one recipient, nobody gets the mail. Fails with Invalid (see composeMail()), Io, Timeout
-/// or Stopped. Can be called from any thread.
+/// or Stopped, and then says in `failure` whether the server may have the mail. Can be called from
+/// any thread.
 Result<QByteArray> sendMail(const SmtpServer &server, const Mail &mail,
-                            const Cancellation &cancellation);
+                            const Cancellation &cancellation, SendResult *failure = nullptr);
 
 /// Connects and logs in like sendMail(), but sends no mail.
 Result<void> checkSmtpServer(const SmtpServer &server, const Cancellation &cancellation);

@@ -263,6 +263,7 @@ ENUM(publisher::Receipt::Route, Broker, OutboundStore);
 ENUM(publisher::StorageType, Guaranteed, Volatile);
 ENUM(Reprocessing::Target, NewMessage, Overwrite);
 ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
+ENUM(ReprocessRequest::Outdated, Send, LeaveOut);
 ENUM(ReprocessRequest::Recipients, All, Undelivered);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
@@ -270,6 +271,7 @@ ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
 ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
 ENUM(RuleOperator, None, And, Or);
+ENUM(SendResult, NotSent, Refused, MayHaveArrived, Accepted);
 ENUM(SendRetry, Allowed, Never, WithBackoff);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
@@ -323,7 +325,7 @@ STRUCT(ChannelAccess, kind, target, where);
 STRUCT(ChannelReview, name, accesses);
 STRUCT(ChannelFailure, id, error);
 STRUCT(SourceLocation, context, kind, index, name, line);
-STRUCT(Response, status, message, statusMessage, error, check, errorLocation, retry);
+STRUCT(Response, status, message, statusMessage, error, check, errorLocation, retry, failure);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
 STRUCT(Reprocessing, messageId, target, copies, settledConnectors);
@@ -334,9 +336,9 @@ STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, repro
 STRUCT(FailedTransfer, id, resolvedBy);
 STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
-       cause, errorLocation);
+       cause, errorLocation, sendResult);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
-       originalId, origin, failedTransfers, resolutionNote);
+       originalId, origin, failedTransfers, resolutionNote, unfinishedRepair);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ContentCondition, text, kind, types, wanted, field);
@@ -344,24 +346,28 @@ STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
-       withoutCauses, maxMillis);
+       withoutCauses, maxMillis, revision);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,
        transformed, encoded, sent, response, responseDataType, responseTransformed,
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
-       damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy);
+       damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy, sendResult,
+       revision);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
-       connectorMessages, attachments, failedTransfers);
+       connectorMessages, attachments, failedTransfers, unfinishedRepair);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
        filtered);
 STRUCT(MessageSelection, query, ids);
-STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion);
+STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
+       keyColumn, outdated);
+STRUCT(PlannedMessages, count, ids);
 STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, droppingDestinations,
-       delivered, resolved, inProgress, unreadable);
+       groups, keyColumn, outdated, delivered, copies, notChosen, routed, resolved, inProgress,
+       unreadable);
 STRUCT(ResolveRequest, messages, action, note);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
        unresolved, first, last);

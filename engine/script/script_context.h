@@ -155,6 +155,8 @@ struct ScriptContext
     /// Called before anything that may have an effect outside the engine. Blocks until the work
     /// that has led to this run is on disk. Returns false if the script must stop. May be null.
     std::function<bool()> beforeEffect;
+    /// Called like `beforeEffect`, unless the script is only going to read files. May be null.
+    std::function<void()> noteEffect;
     ScriptReplacer replacer;
     std::shared_ptr<ScriptAttachments> attachments;
     /// In an attachment script, receives what is in `mirth_attachments` when the script ends.

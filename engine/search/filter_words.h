@@ -24,6 +24,7 @@ enum class FilterKey {
     Original,
     Import,
     Attempts,
+    Revision,
     Has,
     Processed,
     Outcome,

@@ -84,7 +84,7 @@ private:
                        "“-” negates status:, has:, processed:, columns and text, but not %1:")
                 .arg(word.word());
         const bool takesNumbers = word.key == Id || word.key == Original || word.key == Import
-            || word.key == Attempts;
+            || word.key == Attempts || word.key == Revision;
         const bool isPattern = m_term->op == FilterOperator::Matches
             || m_term->op == FilterOperator::MatchesNot;
         const bool fits = m_term->op == FilterOperator::Colon
@@ -107,6 +107,7 @@ private:
         case Original: return readRange(m_query.originalId, 1);
         case Import: return readRange(m_query.importId, 1);
         case Attempts: return readRange(m_query.attempts, 0);
+        case Revision: return readRange(m_query.revision, 1);
         case Has: return readHas();
         case Processed: return readProcessed();
         case Content: return readContent(word.types);
@@ -265,8 +266,22 @@ private:
             : QString();
     }
 
+    QString readIdList()
+    {
+        std::vector<MessageId> ids;
+        for (const QString &text : m_term->choices) {
+            ids.push_back(text.toLongLong());
+            if (ids.back() < 1 || m_term->op != FilterOperator::Colon || !m_query.ids.empty())
+                return MessageFilterTr::tr("id: takes one list of numbers, as in id:5,8,13");
+        }
+        m_query.ids = ids;
+        return {};
+    }
+
     QString readId()
     {
+        if (m_term->choices.size() > 1)
+            return readIdList();
         NumberRange range{m_query.since, {}};
         if (m_query.before)
             range.to = *m_query.before - 1;

@@ -44,6 +44,11 @@ void bindOptional(SqlStatement &statement, int parameter, std::optional<qint64> 
         statement.bindNull(parameter);
 }
 
+void bindResult(SqlStatement &statement, int parameter, std::optional<SendResult> result)
+{
+    bindOptional(statement, parameter, result ? std::optional(qint64(*result)) : std::nullopt);
+}
+
 void bindValue(SqlStatement &statement, int parameter, const Value &value)
 {
     if (value.isNull())
@@ -295,6 +300,9 @@ Result<void> BatchApplier::run(const WriteBatch::InsertConnectorMessage &operati
     bindTime(*sql, 10, operation.sendDate);
     bindTime(*sql, 11, operation.responseDate);
     sql->bind(12, qint64(operation.errorCode));
+    bindResult(*sql, 13, operation.sendResult);
+    bindOptional(*sql, 14,
+                 operation.revision > 0 ? std::optional<qint64>(operation.revision) : std::nullopt);
     return sql->post();
 }
 
@@ -361,6 +369,7 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateStatus &operation)
         (*sql)->bind(4, qint64(operation.send->attempts));
         bindTime(**sql, 5, operation.send->sendDate);
         bindTime(**sql, 6, operation.send->responseDate);
+        bindResult(**sql, 7, operation.send->result);
     }
     return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
 }
@@ -383,6 +392,7 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateSend &operation)
     sql->bind(3, qint64(operation.attempts));
     bindTime(*sql, 4, operation.sendDate);
     bindTime(*sql, 5, operation.responseDate);
+    bindResult(*sql, 6, operation.result);
     return sql->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
@@ -566,8 +576,8 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::InsertConnectorMessage:
         return "INSERT INTO d_mm@ (message_id, id, server_id, received_date, status, "
                "connector_name, chain_id, order_id, send_attempts, send_date, response_date, "
-               "error_code)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)";
+               "error_code, send_result, revision)"
+               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14)";
     case Sql::StoreContent:
         return "INSERT INTO d_mc@ (message_id, metadata_id, content_type, data_type, "
                "content) VALUES (?1, ?2, ?3, ?4, ?5)"
@@ -578,12 +588,13 @@ QByteArray BatchApplier::templateText(Sql which) const
     case Sql::UpdateStatus: return "UPDATE d_mm@ SET status = ?3 WHERE message_id = ?1 AND id = ?2";
     case Sql::UpdateStatusAndSend:
         return "UPDATE d_mm@ SET status = ?3, send_attempts = ?4, send_date = ?5, response_date = "
-               "?6 WHERE message_id = ?1 AND id = ?2";
+               "?6, send_result = ?7 WHERE message_id = ?1 AND id = ?2";
     case Sql::UpdateErrorCode:
         return "UPDATE d_mm@ SET error_code = (error_code & ?4) | ?3 WHERE message_id = ?1 AND id "
                "= ?2";
     case Sql::UpdateSend:
-        return "UPDATE d_mm@ SET send_attempts = ?3, send_date = ?4, response_date = ?5 WHERE "
+        return "UPDATE d_mm@ SET send_attempts = ?3, send_date = ?4, response_date = ?5, "
+               "send_result = ?6 WHERE "
                "message_id = ?1 AND id = ?2";
     case Sql::MarkProcessed: return "UPDATE d_m@ SET processed = TRUE WHERE id = ?1";
     case Sql::LockMessage:

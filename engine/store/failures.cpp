@@ -26,10 +26,40 @@ QString failedConnectorMessages(LocalChannelId local)
     return u"SELECT message_id FROM d_mm%1 WHERE status = 'E' AND resolved_by IS NULL"_s.arg(local);
 }
 
+// Extends the query `messages` by those whose failures they have taken over, directly or not.
+QString withRepairedOriginals(LocalChannelId local, const QString &messages)
+{
+    return u"WITH RECURSIVE r(id) AS (SELECT message_id FROM (%2) s UNION SELECT o.message_id FROM "
+           u"r"
+           " JOIN d_mm%1 o ON o.resolved_by = r.id WHERE o.resolved_by > 0) SELECT id FROM r"_s.arg(
+               QString::number(local), messages);
+}
+
 QString failedMessages(LocalChannelId local)
 {
-    return failedConnectorMessages(local) + u" UNION "_s
-        + transferMessages(local, u"t.resolved_by IS NULL"_s);
+    return withRepairedOriginals(local,
+                                 failedConnectorMessages(local) + u" UNION "_s
+                                     + transferMessages(local, u"t.resolved_by IS NULL"_s));
+}
+
+// Returns the condition that the message whose ID is the expression `id` is queued or unfinished.
+QString isWaiting(LocalChannelId local, const QString &id)
+{
+    return u"(EXISTS (SELECT 1 FROM d_m%1 w WHERE w.id = %2 AND w.processed = FALSE) OR EXISTS"
+           " (SELECT 1 FROM d_mm%1 w WHERE w.message_id = %2 AND w.status IN ('P', 'Q')))"_s.arg(
+               QString::number(local), id);
+}
+
+// Returns the start of a query with the table `repairs`. It pairs each message in the list `ids`,
+// as `original`, with each that has taken over a failure from it, directly or not, as `repair`.
+QString withRepairsOf(LocalChannelId local, const QString &ids)
+{
+    return u"WITH RECURSIVE repairs(original, repair) AS (SELECT message_id, resolved_by FROM "
+           u"d_mm%1"
+           " WHERE message_id IN (%2) AND +resolved_by > 0 UNION SELECT r.original, x.resolved_by "
+           "FROM"
+           " repairs r JOIN d_mm%1 x ON x.message_id = r.repair WHERE +x.resolved_by > 0) "_s.arg(
+               QString::number(local), ids);
 }
 
 Result<void> storeResolutionNote(const ChannelRows &channel, MessageId id, const QString &note)
@@ -88,8 +118,13 @@ Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const Message
     const QString hasFailed = isForAll
         ? u"status = 'E'"_s
         : u"status = 'E' AND id IN (%1)"_s.arg(sqlList(resolution.connectors));
+    ASSIGN_OR_RETURN(
+        std::vector<MessageId> withRepairs,
+        channel.idList(withRepairsOf(channel.local, sqlList(ids)) + u"SELECT repair FROM repairs"_s,
+                       {}));
+    withRepairs.insert(withRepairs.end(), ids.begin(), ids.end());
     const QString where = u"resolved_by %1 AND message_id IN (%2)"_s.arg(
-        note ? u"IS NULL"_s : u"= "_s + user, sqlList(ids));
+        note ? u"IS NULL"_s : u"= "_s + user, sqlList(withRepairs));
     QString sql = u"SELECT DISTINCT message_id FROM d_mm%1 WHERE %2 AND %3"_s.arg(local, hasFailed,
                                                                                   where);
     if (isForAll)
@@ -127,9 +162,15 @@ QString outcomeClause(const ChannelRows &channel, const std::vector<MessageOutco
         return u"EXISTS (SELECT 1 FROM d_mm%1 x WHERE x.message_id = m.id AND x.status IN (%2))"_s
             .arg(QString::number(channel.local), letters);
     };
+    const QString awaitingRepair = withRepairedOriginals(
+        channel.local,
+        u"SELECT y.message_id FROM d_mm%1 y WHERE y.resolved_by > 0 AND %2"_s.arg(
+            QString::number(channel.local), isWaiting(channel.local, u"y.resolved_by"_s)));
     const std::pair<MessageOutcome, QString> rules[] = {
         {Failed, hasFailed},
-        {Waiting, u"m.processed = FALSE OR "_s + hasStatus(u"'P', 'Q'"_s)},
+        {Waiting,
+         u"m.processed = FALSE OR %1 OR m.id IN (%2)"_s.arg(hasStatus(u"'P', 'Q'"_s),
+                                                            awaitingRepair)},
         {Resolved,
          u"%1 OR m.id IN (%2)"_s.arg(hasStatus(u"'E'"_s),
                                      transferMessages(channel.local, u"TRUE"_s))},
@@ -154,6 +195,28 @@ Result<std::map<MessageId, std::vector<FailedTransfer>>> failedTransfers(const C
             {rows.value(1).toLongLong(), optionalNumber(rows.value(2))});
     }
     return transfers;
+}
+
+Result<std::map<MessageId, MessageOutcome>> unfinishedRepairs(const ChannelRows &channel,
+                                                              const QString &ids)
+{
+    using enum MessageOutcome;
+    const QString hasFailed = u"EXISTS (%1 AND message_id = repair) OR EXISTS (%2)"_s.arg(
+        failedConnectorMessages(channel.local),
+        transferMessages(channel.local, u"t.message_id = repair AND t.resolved_by IS NULL"_s));
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            withRepairsOf(channel.local, ids)
+            + u"SELECT original, max(CASE WHEN %1 THEN %2 WHEN %3 THEN %4 END) FROM repairs GROUP BY original"_s
+                  .arg(hasFailed, QString::number(int(Failed)),
+                       isWaiting(channel.local, u"repair"_s), QString::number(int(Waiting)))));
+    std::map<MessageId, MessageOutcome> outcomes;
+    while (rows.next()) {
+        if (!rows.isNull(1))
+            outcomes[rows.value(0).toLongLong()] = MessageOutcome(rows.value(1).toInt());
+    }
+    return outcomes;
 }
 
 Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)

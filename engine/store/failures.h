@@ -18,7 +18,8 @@ namespace millrace {
 Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
                               const ChannelId &channelId,
                               const WriteBatch::ResolveFailures &operation);
-/// Applies `resolution` to `ids`, a part of its messages that must not be empty.
+/// Applies `resolution` to `ids`, a part of its messages that must not be empty, and to the
+/// messages that have taken over their failures.
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
                              const UserResolution &resolution);
 
@@ -27,6 +28,10 @@ QString outcomeClause(const ChannelRows &channel, const std::vector<MessageOutco
 /// Returns the failed transfers of the messages in `ids`, a non-empty list such as "7,5,4".
 Result<std::map<MessageId, std::vector<FailedTransfer>>> failedTransfers(const ChannelRows &channel,
                                                                          const QString &ids);
+
+/// Returns the Message::unfinishedRepair of those messages in the list `ids` that have one.
+Result<std::map<MessageId, MessageOutcome>> unfinishedRepairs(const ChannelRows &channel,
+                                                              const QString &ids);
 
 /// Returns the channels that have failed messages or warnings. Reads only indexes.
 Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection);

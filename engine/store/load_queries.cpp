@@ -45,17 +45,25 @@ Error damagedAttachment(const QString &id, const Error &cause)
             u"The stored attachment %1 is damaged: %2"_s.arg(id, cause.message)};
 }
 
+// Takes ConnectorMessage or ConnectorSummary values.
+bool hasBeenTakenOver(const auto &connectors)
+{
+    return std::ranges::any_of(connectors, [](const auto &connector) {
+        return connector.resolvedBy.value_or(resolvedByUser) != resolvedByUser;
+    });
+}
+
 using Summaries = std::map<MessageId, MessageSummary>;
 
 Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    ASSIGN_OR_RETURN(
-        QSqlQuery connectors,
-        channel.connection.query(
-            u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
-            "send_attempts, error_code, send_date,"
-            " response_date, received_date, resolved_by FROM d_mm%1 WHERE message_id IN (%2) ORDER "
-            "BY message_id, id"_s.arg(QString::number(channel.local), ids)));
+    ASSIGN_OR_RETURN(QSqlQuery connectors,
+                     channel.connection.query(
+                         u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
+                         "send_attempts, error_code, send_date,"
+                         " response_date, received_date, resolved_by, send_result FROM d_mm%1 "
+                         "WHERE message_id IN (%2) ORDER "
+                         "BY message_id, id"_s.arg(QString::number(channel.local), ids)));
     while (connectors.next()) {
         const auto row = rows.find(connectors.value(0).toLongLong());
         if (row == rows.end()) // removed since its id was found
@@ -72,6 +80,7 @@ Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summa
         connector.responseDate = connectors.value(9).toLongLong();
         connector.receivedDate = connectors.value(10).toLongLong();
         connector.resolvedBy = optionalNumber(connectors.value(11));
+        connector.sendResult = sendResultOf(connectors.value(12), connector);
         row->second.connectors.push_back(std::move(connector));
     }
     return {};
@@ -194,7 +203,7 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
                 .arg(connectorMessageColumns, QString::number(channel.local), ids)));
     while (rows.next()) {
         ConnectorMessage connector = connectorMessageOf(rows);
-        connector.resolvedBy = optionalNumber(rows.value(10));
+        connector.resolvedBy = optionalNumber(rows.value(12));
         connector.channelId = channel.id;
         connector.channelName = name;
         if (const auto message = messages.find(connector.messageId); message != messages.end())
@@ -324,6 +333,11 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
         loaded = loadMetaData(channel, message);
     if (loaded)
         loaded = loadAttachments(channel, message);
+    if (loaded && hasBeenTakenOver(message.connectorMessages)) {
+        ASSIGN_OR_RETURN(const auto repairs, unfinishedRepairs(channel, id));
+        if (!repairs.empty())
+            message.unfinishedRepair = repairs.begin()->second;
+    }
     if (!loaded) {
         if (loaded.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
             return Error{
@@ -380,6 +394,14 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
         }
     }
     RETURN_IF_ERROR(addConnectors(channel, ids, rows));
+    if (std::ranges::any_of(
+            rows, [](const auto &row) { return hasBeenTakenOver(row.second.connectors); })) {
+        ASSIGN_OR_RETURN(const auto repairs, unfinishedRepairs(channel, ids));
+        for (const auto &[id, outcome] : repairs) {
+            if (const auto row = rows.find(id); row != rows.end())
+                row->second.unfinishedRepair = outcome;
+        }
+    }
     // A damaged page of content must not hide the list. load() reports it for each message.
     for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows),
                                       addRemarks(channel, ids, rows)}) {

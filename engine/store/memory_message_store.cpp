@@ -82,6 +82,7 @@ private:
         connector.message.sendAttempts = update.attempts;
         connector.message.sendDate = update.sendDate;
         connector.message.responseDate = update.responseDate;
+        connector.message.sendResult = update.result.value_or(SendResult::NotSent);
     }
     static void change(Connector &connector, const WriteBatch::UpdateStatus &update)
     {

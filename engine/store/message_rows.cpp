@@ -45,6 +45,8 @@ ConnectorMessage connectorMessageOf(const QSqlQuery &row)
     message.receivedDate = row.value(7).toLongLong();
     message.sendDate = row.value(8).toLongLong();
     message.responseDate = row.value(9).toLongLong();
+    message.sendResult = sendResultOf(row.value(10), message);
+    message.revision = row.value(11).toInt();
     return message;
 }
 

@@ -20,7 +20,7 @@ namespace millrace {
 inline const QString connectorMessageColumns =
     u"c.message_id, c.id, c.connector_name, c.status, c.chain_id, c.order_id, c.send_attempts, "
     "c.received_date, c.send_date,"
-    " c.response_date"_s;
+    " c.response_date, c.send_result, c.revision"_s;
 /// Reads a row that starts with connectorMessageColumns. Content and maps stay empty.
 ConnectorMessage connectorMessageOf(const QSqlQuery &row);
 
@@ -38,6 +38,17 @@ QString sqlList(const Numbers &numbers)
     for (const auto number : numbers)
         list += QString::number(qint64(number));
     return list.join(u',');
+}
+
+/// Converts the send_result column of a ConnectorMessage or ConnectorSummary, whose ID, status and
+/// attempts must have been read.
+SendResult sendResultOf(const QVariant &stored, const auto &connector)
+{
+    if (connector.metaDataId == sourceMetaDataId)
+        return SendResult::NotSent;
+    return stored.isNull()
+        ? assumedSendResult(connector.status, connector.sendAttempts)
+        : std::clamp(SendResult(stored.toInt()), SendResult::NotSent, SendResult::Accepted);
 }
 
 /// Converts a stored status letter. An unknown letter gives ERROR.

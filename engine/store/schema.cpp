@@ -51,7 +51,7 @@ CREATE INDEX IF NOT EXISTS d_m@_open ON d_m@ (processed) WHERE processed = FALSE
 CREATE TABLE IF NOT EXISTS d_mm@ (message_id BIGINT NOT NULL, id INT NOT NULL, server_id VARCHAR(36) NOT NULL,
     received_date BIGINT NOT NULL, status CHAR(1) NOT NULL, connector_name TEXT, send_attempts INT NOT NULL DEFAULT 0,
     send_date BIGINT, response_date BIGINT, error_code INT NOT NULL DEFAULT 0, chain_id INT NOT NULL, order_id INT NOT NULL,
-    resolved_by BIGINT, PRIMARY KEY (message_id, id)) CLUSTERED;
+    resolved_by BIGINT, send_result INT, revision INT, PRIMARY KEY (message_id, id)) CLUSTERED;
 CREATE INDEX IF NOT EXISTS d_mm@_status ON d_mm@ (status, message_id) WHERE status IN ('E', 'F', 'P', 'Q');
 CREATE INDEX IF NOT EXISTS d_mm@_queue ON d_mm@ (id, status, server_id, message_id) WHERE status IN ('P', 'Q');
 CREATE TABLE IF NOT EXISTS d_mc@ (message_id BIGINT NOT NULL, metadata_id INT NOT NULL, content_type INT NOT NULL,
@@ -82,6 +82,11 @@ constexpr const char *outcomeIndexes = R"sql(
 CREATE INDEX IF NOT EXISTS d_m@_original ON d_m@ (original_id) WHERE original_id IS NOT NULL;
 CREATE INDEX IF NOT EXISTS d_mm@_failed ON d_mm@ (message_id) WHERE status = 'E' AND resolved_by IS NULL;
 CREATE INDEX IF NOT EXISTS d_mc@_warned ON d_mc@ (message_id) WHERE content_type = 17;
+)sql";
+
+// Added in version 9. It leads from a reprocessed message to the failures that it has taken over.
+constexpr const char *repairIndex = R"sql(
+CREATE INDEX IF NOT EXISTS d_mm@_repaired ON d_mm@ (resolved_by) WHERE resolved_by > 0;
 )sql";
 
 constexpr const char *workspaceTables = R"sql(
@@ -184,6 +189,12 @@ constexpr const char *channelChanges3 = R"sql(
 ALTER TABLE d_m@ ADD COLUMN origin_channel_id TEXT;
 ALTER TABLE d_m@ ADD COLUMN origin_message_id BIGINT;
 ALTER TABLE d_m@ ADD COLUMN origin_metadata_id INT;
+)sql";
+
+// The changes from version 8 to version 9.
+constexpr const char *channelChanges9 = R"sql(
+ALTER TABLE d_mm@ ADD COLUMN send_result INT;
+ALTER TABLE d_mm@ ADD COLUMN revision INT;
 )sql";
 
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
@@ -388,6 +399,16 @@ Result<void> alterToVersion7(SqlConnection &connection)
                               + "UPDATE schema_version SET version = 7;");
 }
 
+Result<void> alterToVersion9(SqlConnection &connection)
+{
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    QByteArray sql;
+    for (const auto &[id, local] : channels)
+        sql +=
+            QByteArray(channelChanges9).append(repairIndex).replace('@', QByteArray::number(local));
+    return connection.execute(sql + "UPDATE schema_version SET version = 9;");
+}
+
 Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local)
 {
     return connection.execute(QByteArray(earlierRepairs).replace('@', QByteArray::number(local)));
@@ -448,7 +469,8 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
         if (!inserted)
             return inserted.error();
     }
-    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes;
+    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
+        + repairIndex;
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

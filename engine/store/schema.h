@@ -6,7 +6,8 @@
 ///
 /// Each channel has a local number N and these tables:
 /// - d_mN: messages
-/// - d_mmN: connector messages; resolved_by holds a ResolvedBy
+/// - d_mmN: connector messages; resolved_by holds a ResolvedBy, and send_result a SendResult or,
+///   if none was recorded, null
 /// - d_mcN: content, maps and errors; for an error, data_type holds its SourceLocation
 /// - d_mcmN: custom metadata, in one column each or together in millrace_encrypted
 /// - d_maN: attachments
@@ -32,7 +33,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 8;
+inline constexpr int currentVersion = 9;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -53,6 +54,8 @@ Result<void> alterToVersion5(SqlConnection &connection);
 Result<void> alterToVersion6(SqlConnection &connection);
 /// Adds the resolution of failures to the tables of version 6.
 Result<void> alterToVersion7(SqlConnection &connection);
+/// Adds the send results and revisions to the tables of version 7 or 8, which are the same.
+Result<void> alterToVersion9(SqlConnection &connection);
 /// Resolves the failures of a channel that were reprocessed before version 7.
 Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local);
 /// Returns the SecretKey::id() of the workspace key.

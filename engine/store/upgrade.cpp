@@ -180,8 +180,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion6(connection);
     if (state && version >= 1 && version <= 6)
         state = Schema::alterToVersion7(connection);
-    if (state) // Version 8 has the same tables. Older programs would take a delta for its content.
-        state = connection.execute("UPDATE schema_version SET version = 8");
+    if (state && version >= 1 && version <= 8)
+        state = Schema::alterToVersion9(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

@@ -7,6 +7,17 @@
 
 namespace millrace {
 
+namespace {
+
+WriteBatch::UpdateSend sendUpdateOf(const ConnectorMessage &owner)
+{
+    return {owner.messageId,    owner.metaDataId,
+            owner.sendAttempts, owner.sendDate,
+            owner.responseDate, owner.isSource() ? std::nullopt : std::optional(owner.sendResult)};
+}
+
+} // namespace
+
 // A visitor that folds an operation into an earlier one, and returns whether it has.
 class WriteBatch::Absorber
 {
@@ -35,6 +46,7 @@ public:
             row->attempts = operation.attempts;
             row->sendDate = operation.sendDate;
             row->responseDate = operation.responseDate;
+            row->sendResult = operation.result;
         }
         return row;
     }
@@ -206,7 +218,7 @@ void WriteBatch::insertConnectorMessage(const ConnectorMessage &message)
 {
     m_operations.push_back(InsertConnectorMessage{
         message.messageId, message.metaDataId, message.receivedDate, message.status,
-        message.connectorName, message.chainId, message.orderId, true});
+        message.connectorName, message.chainId, message.orderId, true, message.revision});
 }
 
 void WriteBatch::storeContent(const ConnectorMessage &owner, ContentType type,
@@ -306,6 +318,8 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
         update.send = std::get<UpdateSend>(*send);
         m_operations.erase(send);
     }
+    if (m_settings.enabled && owner.sendResult != SendResult::NotSent)
+        update.send = sendUpdateOf(owner);
     m_operations.push_back(std::move(update));
     if (owner.status == MessageStatus::Filtered && !owner.filteredBy.empty())
         storeContent(owner, ContentType::FilteredBy, rulesToStored(owner.filteredBy));
@@ -314,8 +328,7 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
 void WriteBatch::updateSend(const ConnectorMessage &owner)
 {
     if (m_settings.enabled)
-        m_operations.push_back(UpdateSend{owner.messageId, owner.metaDataId, owner.sendAttempts,
-                                          owner.sendDate, owner.responseDate});
+        m_operations.push_back(sendUpdateOf(owner));
 }
 
 void WriteBatch::markProcessed(MessageId messageId)

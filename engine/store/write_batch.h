@@ -100,8 +100,9 @@ public:
     void storeMetaData(const ConnectorMessage &owner);
     /// Stores the status and moves the count from `previous` to it. The batch fails with NotFound
     /// if the connector message is missing. FILTERED is stored with the rules that caused it.
+    /// Includes updateSend() unless the result is NotSent, so that no ERROR is stored without it.
     void updateStatus(const ConnectorMessage &owner, MessageStatus previous);
-    /// Stores the number of send attempts, the send date and the response date.
+    /// Stores the number of send attempts, their result, the send date and the response date.
     void updateSend(const ConnectorMessage &owner);
     void markProcessed(MessageId messageId);
 
@@ -189,11 +190,13 @@ public:
         int chainId;
         int orderId;
         bool isCounted;
+        int revision = 0;
         // These are set by absorb().
         int attempts = 0;
         Timestamp sendDate = 0;
         Timestamp responseDate = 0;
         int errorCode = 0;
+        std::optional<SendResult> sendResult = {};
     };
     struct StoreContent
     {
@@ -230,6 +233,7 @@ public:
         int attempts;
         Timestamp sendDate;
         Timestamp responseDate;
+        std::optional<SendResult> result = {}; ///< Unset for the source.
     };
     struct UpdateStatus
     {

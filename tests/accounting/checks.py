@@ -333,12 +333,15 @@ def check_repairs(workspace, channel):
             return
         workspace.repair(channel)
         after = workspace.messages(channel)
+        # Messages are read one at a time, so a queue can finish a copy after its original was read.
+        is_settled = all(row.outcome != "waiting" for row in after.values())
         copies = [row for number, row in after.items() if number not in before]
         if [row.original for row in copies] != failed:
             yield Rule.REPAIR, f"{channel.name} repaired {[c.original for c in copies]}, not {failed}"
         for row in copies:
             original = after[row.original]
-            if original.outcome != "resolved" and not original.failed_transfers:
+            expected = row.outcome if row.outcome in ("failed", "waiting") else "resolved"
+            if original.outcome != expected and is_settled and not original.failed_transfers:
                 yield Rule.OUTCOME, f"{row.id} is {original.outcome} after its repair"
             earlier = row
             while earlier := after.get(earlier.original):

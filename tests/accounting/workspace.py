@@ -18,6 +18,8 @@ from .configuration import as4_json, channel_xml, login_xml
 from .peers import FolderPeer, NetworkPeer, Sender, http_request
 from .scenario import BROKERED, Message, Transport, id_in
 
+EVERY_RESULT = "--include", "may-have-arrived", "--include", "accepted"
+
 
 class StoredMessage:
     """A line of `millrace messages`. `id` is the scenario's, or None if nothing stored reveals it."""
@@ -214,7 +216,7 @@ class Workspace(contextlib.ExitStack):
     def repair(self, channel):
         """Reprocesses the failures. The command fails for those whose content is not stored."""
         with contextlib.suppress(RuntimeError):
-            self.run("reprocess", "--channel", channel.name, "--status", "ERROR")
+            self.run("reprocess", "--channel", channel.name, "--status", "ERROR", *EVERY_RESULT)
 
     def status(self):
         return json.loads(self.run("status"))

@@ -76,14 +76,17 @@ def repair(box, *arguments):
     return job(box, "reprocess", "--status", "ERROR", *arguments)
 
 
-def outcomes(box):
-    """Returns the outcome of each message, after checking that searches and counts agree."""
+def outcomes(box, failed_again=0):
+    """Returns the outcome of each message, after checking that searches and counts agree.
+
+    `failed_again` messages are Failed because their repair is, and are counted only there.
+    """
     found = {each["messageId"]: each["outcome"] for each in box.engine.messages("lab")}
     for outcome in "failed", "waiting", "resolved", "delivered", "filtered":
         matches = box.json("messages", "--channel", "lab", "--query", f"outcome:{outcome}")
         expect([each["messageId"] for each in matches], [i for i in found if found[i] == outcome])
     attention = json.loads(box.output("status"))["attention"]
-    expect(attention["unresolved"], list(found.values()).count("failed"))
+    expect(attention["unresolved"], list(found.values()).count("failed") - failed_again)
     return list(found.values())
 
 
@@ -93,7 +96,7 @@ def a_repair_sends_each_message_once_and_in_order(box):
     set_faults(box, "two")
     send(box, "a", "b", "c")
     expect(job(box, "reprocess", "--id", 1)["endedInError"], 1)
-    expect(outcomes(box), ["resolved", "failed", "failed", "failed"])
+    expect(outcomes(box, failed_again=1), ["failed"] * 4)
     set_faults(box)
     box.serve(write_channel(box, ward="B"))
     plan = repair(box, "--dry-run")
@@ -200,6 +203,20 @@ def an_edited_message_resolves_the_failed_copies_of_its_original(box):
     box.send_all("lab", ["edited"], reprocessing={"messageId": 1})
     expect(outcomes(box), ["resolved", "resolved", "delivered"])
     expect(repair(box)["done"], 0)
+
+
+@check
+def resolving_an_original_resolves_its_failed_repairs(box):
+    box.serve(write_channel(box))
+    set_faults(box, "two")
+    send(box, "a")
+    repair(box)
+    repair(box)
+    expect(outcomes(box, failed_again=2), ["failed"] * 3)
+    job(box, "resolve", "--id", 1, "--note", "Faxed")
+    expect(outcomes(box), ["resolved"] * 3)
+    job(box, "resolve", "--id", 1, "--reopen")
+    expect(outcomes(box, failed_again=2), ["failed"] * 3)
 
 
 @check

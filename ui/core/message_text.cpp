@@ -178,8 +178,11 @@ QString connectorNote(const ConnectorSummary &connector)
     case MessageStatus::Queued: return MessageTextTr::tr("in the queue") + attempts;
     case MessageStatus::Pending: return MessageTextTr::tr("response transformer pending");
     case MessageStatus::Error:
-        return (connector.resolvedBy ? MessageTextTr::tr("failed, and was resolved")
-                                     : MessageTextTr::tr("failed"))
+        if (!connector.resolvedBy)
+            return MessageTextTr::tr("failed") + attempts;
+        return (connector.resolvedBy == resolvedByUser
+                    ? MessageTextTr::tr("failed, and was resolved")
+                    : MessageTextTr::tr("failed, and was reprocessed"))
             + attempts;
     case MessageStatus::Received:
         return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet")
@@ -194,6 +197,17 @@ QString connectorNote(const ConnectorSummary &connector)
     if (!connector.warnings.isEmpty())
         return MessageTextTr::tr("Warning: %1").arg(connector.warnings.join(u' '));
     return connector.sendAttempts > 1 ? attemptsText(connector.sendAttempts) : QString();
+}
+
+QString sendResultLabel(SendResult result)
+{
+    switch (result) {
+    case SendResult::NotSent: return MessageTextTr::tr("Not sent");
+    case SendResult::Refused: return MessageTextTr::tr("Refused");
+    case SendResult::MayHaveArrived: return MessageTextTr::tr("May have arrived");
+    case SendResult::Accepted: return MessageTextTr::tr("Accepted");
+    }
+    Q_UNREACHABLE();
 }
 
 QString messageNote(const MessageSummary &message)

@@ -45,5 +45,7 @@ QString rulesText(const std::vector<SourceLocation> &rules);
 QString attemptsText(int attempts);
 /// Returns the text of the Note column for a connector row.
 QString connectorNote(const ConnectorSummary &connector);
+/// Returns a label such as "May have arrived".
+QString sendResultLabel(SendResult result);
 
 } // namespace millrace::ui

@@ -51,12 +51,22 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
                         {u"messages"_s, count},
                         {u"repeated"_s, plan.repeats.contains(id) ? plan.repeats.at(id) : 0}});
     }
+    QJsonObject groups;
+    for (const SendResult result : allSendResults)
+        groups.insert(sendResultName(result),
+                      plan.groups.contains(result) ? plan.groups.at(result).count : 0);
     return {{u"messages"_s, plan.messages},
+            {u"groups"_s, groups},
+            {u"keyColumn"_s, plan.keyColumn},
+            {u"outdated"_s, plan.outdated.count},
             {u"destinations"_s, destinations},
             {u"lackingMaps"_s, plan.lackingMaps},
             {u"droppingDestinations"_s, plan.droppingDestinations},
             {u"skipped"_s,
              QJsonObject{{u"delivered"_s, plan.delivered},
+                         {u"copies"_s, plan.copies},
+                         {u"notChosen"_s, plan.notChosen},
+                         {u"routed"_s, plan.routed},
                          {u"resolved"_s, plan.resolved},
                          {u"inProgress"_s, plan.inProgress},
                          {u"unreadable"_s, plan.unreadable}}}};
@@ -137,6 +147,61 @@ void warnOfUndelivered(const DeleteRequest &request, const ConnectorCounts &unde
     }
 }
 
+// Applies the options that choose among the messages of a repair.
+Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &request)
+{
+    for (const QString &option : {u"--include"_s, u"--exclude"_s}) {
+        for (const QString &name : line.values(option)) {
+            const std::optional<SendResult> result = sendResultFromName(name);
+            if (!result)
+                return Error{ErrorCode::Invalid,
+                             option + u" takes not-sent, refused, may-have-arrived or accepted"_s};
+            if (option == "--include"_L1)
+                request.results.insert(*result);
+            else
+                request.results.erase(*result);
+        }
+    }
+    if (line.has(u"--key-column"_s))
+        request.keyColumn = line.value(u"--key-column"_s);
+    if (line.has(u"--leave-out-outdated"_s))
+        request.outdated = ReprocessRequest::Outdated::LeaveOut;
+    return {};
+}
+
+// Says what a repair leaves out, and what is risky about it.
+void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
+{
+    const auto warn = [](qint64 count, const QString &text) {
+        if (count > 0)
+            printError(u"warning: "_s + text.arg(count), LogLevel::Warning);
+    };
+    for (const auto &[result, group] : plan.groups) {
+        const QString name = sendResultName(result);
+        if (!request.results.contains(result))
+            warn(group.count,
+                 u"%1 messages with the result "_s + name + u" are left out; --include "_s + name
+                     + u" sends them"_s);
+    }
+    warn(
+        plan.routed,
+        u"%1 messages are left out because a Channel Writer's target has them; reprocess them in that channel"_s);
+    const bool sendsOutdated = request.outdated == ReprocessRequest::Outdated::Send;
+    warn(plan.outdated.count,
+         u"for %1 messages, a newer one with the same "_s + plan.keyColumn
+             + u" has been delivered since; "_s
+             + (sendsOutdated ? u"--leave-out-outdated would leave them out"_s
+                              : u"they are left out"_s));
+    warn(plan.lackingMaps,
+         u"for %1 messages, later destinations of a chain will not see the "
+         "responses and maps of skipped ones, which are not stored"_s);
+    warn(plan.droppingDestinations,
+         u"%1 messages will not reach a destination that is left "
+         "out, and will no longer count as failed"_s);
+    warn(plan.messages == 0 ? plan.delivered + plan.resolved : 0,
+         u"%1 messages are already delivered or resolved; --resend sends them again"_s);
+}
+
 Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
 {
     const auto selection = messageSelection(line);
@@ -145,16 +210,18 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
-    const bool onlyPlans = line.has(u"--dry-run"_s);
-    ASSIGN_OR_RETURN(
-        const EngineServices services,
-        engine.open(onlyPlans ? Need::Read : Need::RunningEngine, subscriptionForSelection(line)));
     using enum ReprocessRequest::Target;
     using enum ReprocessRequest::Recipients;
     ReprocessRequest request{{},
                              unlessEmpty(*destinations),
                              line.has(u"--overwrite"_s) ? Overwrite : NewMessages,
                              line.has(u"--resend"_s) ? All : Undelivered};
+    if (const Result<void> read = readRepairChoices(line, request); !read)
+        return misused(read.error());
+    const bool onlyPlans = line.has(u"--dry-run"_s);
+    ASSIGN_OR_RETURN(
+        const EngineServices services,
+        engine.open(onlyPlans ? Need::Read : Need::RunningEngine, subscriptionForSelection(line)));
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     if (request.recipients == All && !onlyPlans)
         return finishJob(services.messages.reprocess(request));
@@ -164,22 +231,11 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         printJson(reprocessPlanJson(plan));
         return ExitCode::Done;
     }
-    if (plan.lackingMaps > 0) {
-        printError(
-            u"warning: for %1 messages, later destinations of a chain will not see the "
-            "responses and maps of skipped ones, which are not stored"_s.arg(plan.lackingMaps),
-            LogLevel::Warning);
-    }
-    if (plan.droppingDestinations > 0) {
-        printError(u"warning: %1 messages will not reach a destination that --destination leaves "
-                   "out, and will no longer count as failed"_s.arg(plan.droppingDestinations),
-                   LogLevel::Warning);
-    }
-    if (plan.messages == 0 && plan.delivered + plan.resolved > 0) {
-        printError(u"warning: these messages are already delivered or resolved; --resend sends "
-                   "them again"_s,
-                   LogLevel::Warning);
-    }
+    if (request.outdated == ReprocessRequest::Outdated::LeaveOut && plan.keyColumn.isEmpty()
+        && plan.messages > 0)
+        return misused(
+            {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
+    warnOfPlan(request, plan);
     return finishJob(services.messages.reprocess(request));
 }
 
@@ -343,7 +399,14 @@ void addMessageJobCommands(CommandList &list)
         .destinations()
         .flag("--overwrite", "Replace the messages instead of adding new ones")
         .flag("--resend", "Also send to destinations that have sent or queued the message")
-        .flag("--dry-run", "Only say what would go where");
+        .option("--include", "RESULT",
+                "Also send what is may-have-arrived or accepted (repeatable)")
+        .option("--exclude", "RESULT", "Leave out what is not-sent or refused (repeatable)")
+        .option("--key-column", "NAME", "The metadata column that identifies the patient")
+        .flag("--leave-out-outdated", "Leave out what a newer delivered message has overtaken")
+        .flag("--dry-run", "Only say what would go where")
+        .exclusive("--resend", "--exclude")
+        .exclusive("--resend", "--leave-out-outdated");
     list.add(Topic::Message, "resolve", resolveMessages, "Mark failed messages as resolved")
         .selection()
         .option("--note", "TEXT", "How the failure was resolved")

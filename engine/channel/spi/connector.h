@@ -67,8 +67,8 @@ public:
     using Connector::Connector;
 
     /// Sends `message` and waits for the outcome. A failure is a Response with status QUEUED if a
-    /// retry may help, otherwise ERROR. Must return promptly when `stop` is requested. Called from
-    /// several threads at once.
+    /// retry may help, otherwise ERROR, and with Response::failure. Must return promptly when
+    /// `stop` is requested. Called from several threads at once.
     virtual Response send(const OutgoingMessage &message, std::stop_token stop) = 0;
     /// Returns whether send() does nothing at all with these settings. The message's earlier steps
     /// then need not be committed first. Thread-safe.

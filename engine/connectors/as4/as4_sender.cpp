@@ -175,8 +175,11 @@ Response As4Sender::send(const OutgoingMessage &message, std::stop_token)
     const auto fail = [](const Error &error) {
         const bool mayPass = error.code == ErrorCode::Exhausted || error.code == ErrorCode::Io
             || error.code == ErrorCode::Busy;
-        return sendFailure(mayPass ? MessageStatus::Queued : MessageStatus::Error, u"AS4 Sender"_s,
-                           u"Error submitting the message"_s, error.message);
+        // A commit that has failed may still have reached the database.
+        const SendResult result = error.code == ErrorCode::Io ? SendResult::MayHaveArrived
+                                                              : SendResult::NotSent;
+        return sendFailure(mayPass ? MessageStatus::Queued : MessageStatus::Error, result,
+                           u"AS4 Sender"_s, u"Error submitting the message"_s, error.message);
     };
     if (!m_access.submit)
         return fail({ErrorCode::Invalid, u"there is no workspace"_s});

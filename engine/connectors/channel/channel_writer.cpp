@@ -161,7 +161,10 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
                                message.message->metaDataId};
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {
-        return sendFailure(MessageStatus::Queued, u"Channel Writer"_s,
+        // The target may have begun to process a message whose results it could not store.
+        const SendResult result = routed.error().code == ErrorCode::Io ? SendResult::MayHaveArrived
+                                                                       : SendResult::NotSent;
+        return sendFailure(MessageStatus::Queued, result, u"Channel Writer"_s,
                            u"Error routing message to channel id: "_s + target,
                            routed.error().message);
     }

@@ -130,13 +130,18 @@ Result<ScriptDatabase *> DatabaseConnection::open(const PropertyTree &properties
 Result<int> DatabaseConnection::update(const PropertyTree &properties, const QByteArray &statement,
                                        const ValueList &parameters, const std::stop_token &stop)
 {
+    m_updateFailure = SendResult::NotSent;
     if (statement.trimmed().isEmpty()) // PostgreSQL would report success.
         return Error{ErrorCode::Invalid, u"The SQL statement is empty"_s};
     ASSIGN_OR_RETURN(ScriptDatabase *const database, open(properties, stop));
     const Result<int> count = database->update(
         QString::fromUtf8(statement.constData(), statement.size()), parameters);
-    if (!count) // It may be broken, or inside a failed transaction.
-        close();
+    if (count)
+        return count;
+    // The drivers fail with Invalid if the server has rejected the statement.
+    m_updateFailure = count.error().code == ErrorCode::Invalid ? SendResult::Refused
+                                                               : SendResult::MayHaveArrived;
+    close(); // It may be broken, or inside a failed transaction.
     return count;
 }
 

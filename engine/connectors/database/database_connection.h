@@ -22,6 +22,9 @@ public:
     /// Opens the connection and runs ScriptDatabase::update(). Closes it after a failure.
     Result<int> update(const PropertyTree &properties, const QByteArray &statement,
                        const ValueList &parameters, const std::stop_token &stop);
+    /// Returns whether the latest update(), which has failed, may have taken effect.
+    SendResult updateFailure() const { return m_updateFailure; }
+
     /// Replaces the token that was passed to open().
     void interruptOn(const std::stop_token &stop) { m_stop = stop; }
     /// Closes the connection, if it is open.
@@ -32,6 +35,7 @@ private:
 
     const ConnectorContext &m_context;
     std::stop_token m_stop;
+    SendResult m_updateFailure = SendResult::NotSent;
     ScriptDatabases::Address m_address;
     QDeadlineTimer m_untilCheck;
     QDeadlineTimer m_untilStale;

@@ -63,8 +63,9 @@ Response DatabaseWriter::send(const OutgoingMessage &message, std::stop_token st
     const Result<int> count = connection->update(*message.properties, message.value("query"),
                                                  values, stop);
     if (!count) {
-        return sendFailure(MessageStatus::Queued, context().config().transportName,
-                           u"Error writing to database"_s, count.error().message);
+        return sendFailure(MessageStatus::Queued, connection->updateFailure(),
+                           context().config().transportName, u"Error writing to database"_s,
+                           count.error().message);
     }
     Response response;
     response.statusMessage = u"Database write success"_s;

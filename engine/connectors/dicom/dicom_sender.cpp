@@ -91,12 +91,14 @@ std::vector<PresentationContext> contextsFor(const DicomObject &object,
 }
 
 Result<DicomAssociation::Reply> storeObject(DicomAssociation &association,
-                                            const DicomObject &object, const QString &priority)
+                                            const DicomObject &object, const QString &priority,
+                                            SendResult &progress)
 {
     const quint8 id = association.syntaxOf(mainContextId).isEmpty() ? implicitContextId
                                                                     : mainContextId;
     const QByteArray syntax = association.syntaxOf(id);
     if (syntax.isEmpty()) {
+        progress = SendResult::Refused;
         return Error{ErrorCode::Io,
                      u"the server does not accept SOP class %1 in transfer syntax %2"_s.arg(
                          QString::fromLatin1(object.sopClass), QString::fromLatin1(object.syntax))};
@@ -111,6 +113,7 @@ Result<DicomAssociation::Reply> storeObject(DicomAssociation &association,
         dicomNumberElement(DimseTag::priority,
                            priority == "high"_L1 ? 1 : (priority == "low"_L1 ? 2 : 0)),
     };
+    progress = SendResult::MayHaveArrived;
     const Budget::Suspension suspension; // The response is small, and must not be lost.
     return association.call(DimseCommand::Store, {id, command, *data});
 }
@@ -122,7 +125,7 @@ Response responseToStore(quint16 status)
     if (status == 0xb000 || status == 0xb006 || status == 0xb007) {
         response.statusMessage += u" with warning status code: "_s + dimseStatusText(status);
     } else if (status != 0) {
-        return sendFailure(MessageStatus::Queued, u"DICOM Sender"_s,
+        return sendFailure(MessageStatus::Queued, SendResult::Refused, u"DICOM Sender"_s,
                            u"Error status code received from DICOM server"_s,
                            dimseStatusText(status));
     }
@@ -227,19 +230,20 @@ QString DicomSender::endpoint() const
 Response DicomSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
     context().connectionChanged(ConnectionState::Sending, endpoint());
-    const Result<Response> response = transfer(*message.properties, stop);
+    SendResult progress = SendResult::NotSent;
+    const Result<Response> response = transfer(*message.properties, stop, progress);
     context().connectionChanged(response ? ConnectionState::Idle : ConnectionState::Failure,
                                 endpoint());
     if (response)
         return *response;
     const bool isPermanent = response.error().code == ErrorCode::Invalid;
-    return sendFailure(isPermanent ? MessageStatus::Error : MessageStatus::Queued,
+    return sendFailure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, progress,
                        u"DICOM Sender"_s, u"Error sending DICOM message"_s,
                        response.error().message);
 }
 
-Result<Response> DicomSender::transfer(const PropertyTree &settings,
-                                       const std::stop_token &halted) const
+Result<Response> DicomSender::transfer(const PropertyTree &settings, const std::stop_token &halted,
+                                       SendResult &progress) const
 {
     const std::optional<QByteArray> file = bytesFromBase64(settings.value("template"));
     if (!file)
@@ -259,16 +263,16 @@ Result<Response> DicomSender::transfer(const PropertyTree &settings,
     if (needsCommitment && association.syntaxOf(commitmentContextId).isEmpty())
         return Error{ErrorCode::Io, u"the server does not offer Storage Commitment"_s};
     ASSIGN_OR_RETURN(const auto reply,
-                     storeObject(association, object, settings.trimmed("priority")));
+                     storeObject(association, object, settings.trimmed("priority"), progress));
 
     const Budget::Suspension suspension; // Giving up now would send the object again.
     Response response = responseToStore(reply.status);
     if (needsCommitment && response.status == MessageStatus::Sent) {
         if (const auto kept = commitment.confirm(association, commitmentContextId, stop); !kept) {
-            response = sendFailure(MessageStatus::Queued, u"DICOM Sender"_s,
-                                   response.statusMessage
-                                       + u" but Storage Commitment failed with reason"_s,
-                                   kept.error().message);
+            response = sendFailure(
+                MessageStatus::Queued, SendResult::MayHaveArrived, u"DICOM Sender"_s,
+                response.statusMessage + u" but Storage Commitment failed with reason"_s,
+                kept.error().message);
         }
         stop.reset();
         if (halted.stop_requested())

@@ -24,7 +24,9 @@ public:
     QString endpoint() const override;
 
 private:
-    Result<Response> transfer(const PropertyTree &settings, const std::stop_token &halted) const;
+    /// Raises `progress` as the object gets closer to the server.
+    Result<Response> transfer(const PropertyTree &settings, const std::stop_token &halted,
+                              SendResult &progress) const;
 
     SharedTls m_tls; ///< Constant while started.
 };

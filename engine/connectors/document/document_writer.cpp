@@ -233,17 +233,18 @@ QString DocumentWriter::endpoint() const
 
 Response DocumentWriter::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    const Result<Response> response = write(message, stop);
+    SendResult progress = SendResult::NotSent;
+    const Result<Response> response = write(message, stop, progress);
     if (response)
         return *response;
     const Error &error = response.error();
     const bool isFinal = error.code == ErrorCode::Invalid || error.code == ErrorCode::Exhausted;
-    return sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued, u"Document Writer"_s,
-                       u"Error writing document"_s, error.message);
+    return sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued, progress,
+                       u"Document Writer"_s, u"Error writing document"_s, error.message);
 }
 
-Result<Response> DocumentWriter::write(const OutgoingMessage &message,
-                                       const std::stop_token &stop) const
+Result<Response> DocumentWriter::write(const OutgoingMessage &message, const std::stop_token &stop,
+                                       SendResult &progress) const
 {
     const PropertyTree &settings = *message.properties;
     ASSIGN_OR_RETURN(const QByteArray document, render(settings, stop));
@@ -252,6 +253,7 @@ Result<Response> DocumentWriter::write(const OutgoingMessage &message,
     // The file comes first, because a retry replaces it but would add a second attachment.
     if (outputOf(settings) != DocumentOutput::Attachment) {
         RETURN_IF_ERROR(writeFile(settings, document));
+        progress = SendResult::MayHaveArrived;
         places.append(u"file: "_s + documentPath(settings));
     }
     if (outputOf(settings) != DocumentOutput::File) {

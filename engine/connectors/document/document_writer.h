@@ -23,7 +23,9 @@ public:
     QString endpoint() const override;
 
 private:
-    Result<Response> write(const OutgoingMessage &message, const std::stop_token &stop) const;
+    /// Raises `progress` once the file exists.
+    Result<Response> write(const OutgoingMessage &message, const std::stop_token &stop,
+                           SendResult &progress) const;
     Result<QByteArray> render(const PropertyTree &settings, const std::stop_token &stop) const;
     Result<QByteArray> loadLink(const QByteArray &link, const std::stop_token &stop) const;
     Result<void> writeFile(const PropertyTree &settings, const QByteArray &document) const;

@@ -55,9 +55,12 @@ QString recoveryStem(const ConnectorContext &context)
 class FileWriter::Output
 {
 public:
-    Output(std::vector<Attachment> parts, std::stop_token stop)
-        : m_parts(std::move(parts)), m_stop(std::move(stop))
+    Output(std::vector<Attachment> parts, std::stop_token stop, SendResult &failure)
+        : m_parts(std::move(parts)), m_stop(std::move(stop)), m_failure(failure)
     {}
+
+    // Returns what send() reports if it fails. It is to be raised if bytes are left behind.
+    SendResult &failure() const { return m_failure; }
 
     Blob blob() const
     {
@@ -137,6 +140,7 @@ private:
 
     const std::vector<Attachment> m_parts;
     const std::stop_token m_stop;
+    SendResult &m_failure;
 };
 
 // A file that is open for appending. Thread-safe.
@@ -186,9 +190,10 @@ public:
         }
         // The message will be retried, so remove it unless another writer has appended too.
         struct stat status = {};
-        if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == start + written) {
-            [[maybe_unused]] const int result = ftruncate(m_file.fd(), start);
-        }
+        if (written > 0
+            && (fstat(m_file.fd(), &status) != 0 || status.st_size != start + written
+                || ftruncate(m_file.fd(), start) != 0))
+            content.failure() = SendResult::MayHaveArrived;
         return outcome;
     }
 
@@ -390,7 +395,8 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     const QString folder = message.properties->string("host").trimmed();
     const QString name = message.properties->string("outputPattern");
     if (folder.isEmpty() || name.trimmed().isEmpty())
-        return sendFailure(MessageStatus::Queued, transport, u"Error writing file"_s,
+        return sendFailure(MessageStatus::Queued, SendResult::NotSent, transport,
+                           u"Error writing file"_s,
                            folder.isEmpty() ? u"host (the folder) is empty"_s
                                             : u"outputPattern (the file name) is empty"_s);
 
@@ -405,11 +411,12 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
             message.properties->flag("binary", false) ? ContentForm::Binary : ContentForm::Text,
             m_charset);
         if (!bytes)
-            return sendFailure(MessageStatus::Error, transport, u"Error writing file"_s,
-                               bytes.error().message);
+            return sendFailure(MessageStatus::Error, SendResult::NotSent, transport,
+                               u"Error writing file"_s, bytes.error().message);
         part.content = *bytes;
     }
-    const Output content(std::move(*parts), stop);
+    SendResult result = SendResult::NotSent;
+    const Output content(std::move(*parts), stop, result);
 
     const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
                                                            : folder + QLatin1Char('/') + name;
@@ -419,7 +426,7 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
         const ErrorCode code = written.error().code;
         const bool isFinal = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
         const Response failure = sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued,
-                                             transport, u"Error writing file"_s,
+                                             result, transport, u"Error writing file"_s,
                                              written.error().message);
         return code == ErrorCode::Corrupt ? withoutRetry(failure) : failure;
     }
@@ -437,7 +444,7 @@ Result<void> FileWriter::writeRemotely(const OutgoingMessage &message, const Out
     if (!remote)
         return Error{ErrorCode::Stopped, u"the connector is stopped"_s};
     const Result<QByteArray> bytes = content.read(context().limits().maxFrameBytes);
-    return bytes ? remote->write(message, *bytes, stop) : bytes.error();
+    return bytes ? remote->write(message, *bytes, stop, content.failure()) : bytes.error();
 }
 
 Result<void> FileWriter::writeLocally(const OutgoingMessage &message, const QString &path,
@@ -488,6 +495,7 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
             errno = EEXIST;
             return fileError(isTemporary ? "cannot write" : "cannot open", path);
         case WriteClaims::Progress::Complete:
+            content.failure() = SendResult::MayHaveArrived;
             return durability == Durability::Durable ? syncFile(QFile::decodeName(path))
                                                      : Result<void>();
         }
@@ -512,6 +520,7 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
     }
     if (isTemporary && ::rename(target.constData(), path.constData()) != 0)
         return fileError("cannot rename to", path);
+    content.failure() = SendResult::MayHaveArrived; // The file can be collected from now on.
     lock.unlock();
     if (durability == Durability::Durable)
         written = syncFolderOf(QFile::decodeName(path));

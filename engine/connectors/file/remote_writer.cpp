@@ -41,6 +41,16 @@ bool isUnusableRemoteName(FileSystem &files, const QByteArray &folder, const QBy
     return false;
 }
 
+Result<ValueMap> uploadFile(RemoteFileSystem &files, const QByteArray &path, const FileUpload &file,
+                            SendResult &sendResult)
+{
+    Result<ValueMap> written = files.write(path, file);
+    const bool isRefused = !written && !files.isOutage(written.error())
+        && written.error().code != ErrorCode::Corrupt;
+    sendResult = std::max(sendResult, isRefused ? SendResult::Refused : SendResult::MayHaveArrived);
+    return written;
+}
+
 QByteArray claimTarget(const RemoteFileSystem &files, const QByteArray &path)
 {
     return files.server().userName + '@' + files.server().authority() + '/' + path;
@@ -84,7 +94,7 @@ RemoteWriter::RemoteWriter(const ConnectorContext &context, SharedTls tls, Write
 }
 
 Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArray &content,
-                                 const std::stop_token &stop)
+                                 const std::stop_token &stop, SendResult &sendResult)
 {
     // A wrong address is usually a missing variable, so the message waits to be readdressed.
     const auto location = RemoteLocation::from(m_context, *message.properties, m_tls);
@@ -99,9 +109,9 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
     std::unique_lock lock(m_pathLocks[qHash(path) % m_pathLocks.size()]);
     const FileUpload file = uploadFor(*files, message, content);
     const Result<ValueMap> written = file.mode == UploadMode::Create
-        ? create(*files, path, file, *message.message)
-        : file.mode == UploadMode::Append ? append(*files, path, file, *message.message)
-                                          : files->write(path, file);
+        ? create(*files, path, file, *message.message, sendResult)
+        : file.mode == UploadMode::Append ? append(*files, path, file, *message.message, sendResult)
+                                          : uploadFile(*files, path, file, sendResult);
     lock.unlock();
     if (!written && written.error().code == ErrorCode::Corrupt)
         return written.error();
@@ -118,7 +128,8 @@ Result<void> RemoteWriter::write(const OutgoingMessage &message, const QByteArra
 }
 
 Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray &path,
-                                      FileUpload file, const ConnectorMessage &message)
+                                      FileUpload file, const ConnectorMessage &message,
+                                      SendResult &sendResult)
 {
     const QByteArray target = claimTarget(files, path);
     if (const Result<FileEntry> existing = files.entryAt(path)) {
@@ -136,12 +147,13 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
         return existing.error();
     }
     m_claims.add(target, message, 0, Blob(file.content));
-    return files.write(path, file);
+    return uploadFile(files, path, file, sendResult);
 }
 
 // Not every protocol can shorten a file, so a fragment is completed instead of removed.
 Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray &path,
-                                      FileUpload file, const ConnectorMessage &message)
+                                      FileUpload file, const ConnectorMessage &message,
+                                      SendResult &sendResult)
 {
     const Result<qint64> existing = files.sizeOf(path);
     if (!existing && files.isOutage(existing.error()))
@@ -167,7 +179,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
     if (*progress == WriteClaims::Progress::Partial) {
         FileUpload rest = file;
         rest.content = file.content.mid(size - own->offset);
-        const Result<ValueMap> completed = files.write(path, rest);
+        const Result<ValueMap> completed = uploadFile(files, path, rest, sendResult);
         if (!completed)
             return completed;
         m_claims.remove(target);
@@ -176,7 +188,8 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         if (after && *after == size + rest.content.size())
             return completed;
         reportFragment(u"at offset %1"_s.arg(own->offset));
-        return append(files, path, std::move(file), message); // Without a claim, this writes all.
+        return append(files, path, std::move(file), message,
+                      sendResult); // Without a claim, this writes all.
     }
     // A complete copy may be another writer's, so it does not count as this message.
     const auto unfinished = m_claims.remove(target);
@@ -185,7 +198,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
     else if (unfinished && !existing && existing.error().code != ErrorCode::NotFound)
         reportFragment(u"at an unknown offset"_s);
     m_claims.add(target, message, size, Blob(file.content));
-    Result<ValueMap> written = files.write(path, file);
+    Result<ValueMap> written = uploadFile(files, path, file, sendResult);
     if (written)
         m_claims.remove(target);
     return written;

@@ -21,9 +21,9 @@ public:
     RemoteWriter(const ConnectorContext &context, SharedTls tls, WriteClaims &claims);
 
     /// Writes `content` where the properties of `message` say. Fails with Invalid or Corrupt if
-    /// retrying cannot help, and otherwise with Io.
+    /// retrying cannot help, and otherwise with Io. Sets `sendResult` if an upload fails.
     Result<void> write(const OutgoingMessage &message, const QByteArray &content,
-                       const std::stop_token &stop);
+                       const std::stop_token &stop, SendResult &sendResult);
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -35,9 +35,9 @@ private:
 
     /// These continue what an earlier attempt at `message` has written.
     Result<ValueMap> create(RemoteFileSystem &files, const QByteArray &path, FileUpload file,
-                            const ConnectorMessage &message);
+                            const ConnectorMessage &message, SendResult &sendResult);
     Result<ValueMap> append(RemoteFileSystem &files, const QByteArray &path, FileUpload file,
-                            const ConnectorMessage &message);
+                            const ConnectorMessage &message, SendResult &sendResult);
     std::unique_ptr<RemoteFileSystem> take(const FileServer &server);
     void put(std::unique_ptr<RemoteFileSystem> files);
     void closeIdleSince(Clock::time_point time);

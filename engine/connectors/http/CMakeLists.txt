@@ -9,5 +9,6 @@ millrace_add_module(millrace_connector_http
         http_request_builder.cpp
         http_sender.cpp
         http_xml.cpp
+        operation_outcome.cpp
         static_resources.cpp
 )

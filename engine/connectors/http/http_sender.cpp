@@ -5,6 +5,7 @@
 #include "engine/connectors/gateway_response.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/http/http_xml.h"
+#include "engine/connectors/http/operation_outcome.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp_connect.h"
@@ -297,7 +298,8 @@ void setResponseVariables(const HttpResponse &answer, ValueMap &map)
 void setHttpFailure(Response &response, const QString &reason)
 {
     const QByteArray content = response.message;
-    response = sendFailure(MessageStatus::Queued, u"HTTP Sender"_s, reason);
+    response = sendFailure(MessageStatus::Queued, SendResult::MayHaveArrived, u"HTTP Sender"_s,
+                           reason);
     response.message = content;
 }
 
@@ -311,9 +313,10 @@ Response unreadResponse(const HttpRequest &request, const HttpResponse &head, co
             head.statusCode);
     const bool needsResponse = head.statusCode == 303 || request.method == "GET"
         || message.properties->flag("destinationConnectorProperties/validateResponse", false);
+    // A status of 2xx is not the last word if the response was to be validated.
     if (needsResponse)
-        return withoutRetry(
-            sendFailure(MessageStatus::Error, u"HTTP Sender"_s, what, error.message));
+        return withoutRetry(sendFailure(MessageStatus::Error, SendResult::MayHaveArrived,
+                                        u"HTTP Sender"_s, what, error.message));
     message.message->addWarning(what + u'.');
     Response response;
     response.statusMessage = what + u": "_s + error.message;
@@ -415,21 +418,22 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
     Result<HttpRequest> request = buildHttpRequest(context(), message);
     if (!request)
-        return failure(MessageStatus::Error, request.error().message);
+        return failure(MessageStatus::Error, SendResult::NotSent, request.error().message);
     request->tls = m_tls;
     context().connectionChanged(ConnectionState::Sending, endpoint());
     std::unique_ptr<HttpClient> client = m_clients.take();
     Result<HttpResponse> answer = client->send(*request, {.token = stop});
     const HttpResponse initial = client->initialResponse();
+    const SendResult result = sendResultOfFailure(*client);
     m_clients.put(std::move(client)); // Also after a failure, because it holds the cookies.
     if (!answer && (initial.statusCode / 100 == 2 || initial.statusCode == 303)) {
         context().connectionChanged(ConnectionState::Idle, endpoint());
         return unreadResponse(*request, initial, answer.error(), message);
     }
     if (!answer && answer.error().code == ErrorCode::Stopped)
-        return failure(MessageStatus::Queued, u"the channel was halted"_s);
+        return failure(MessageStatus::Queued, result, u"the channel was halted"_s);
     if (!answer)
-        return failure(MessageStatus::Queued, answer.error().message);
+        return failure(MessageStatus::Queued, result, answer.error().message);
     context().connectionChanged(ConnectionState::Idle, endpoint());
     if (hasHeader(answer->headers, "Content-Encoding")) { // These describe the compressed body.
         for (const char *name : {"Content-Encoding", "Content-Length", "Content-MD5"})
@@ -449,6 +453,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
         message.message->addWarning(
             u"The server answered with status 303 and a web page on another host, which may be a gateway's."_s);
     }
+    response.failure = result;
     // Forms confirm a request with these, and login gateways turn it away with them.
     const bool mayBeAccepted = initial.statusCode == 303 || answer->statusCode == 302;
     if (!mayBeAccepted || response.status == MessageStatus::Sent)
@@ -486,16 +491,19 @@ Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessag
     response.status = MessageStatus::Queued;
     response.statusMessage = u"Received error response from HTTP server: "_s
         + QString::fromUtf8(answer.statusLine);
+    const QString reason = operationOutcomeReason(answer.body);
     response.error = u"HTTP Sender error\nERROR MESSAGE: "_s + response.statusMessage
-        + QLatin1Char('\n') + QString::fromUtf8(response.message);
+        + (reason.isEmpty() ? reason : u": "_s + reason) + QLatin1Char('\n')
+        + QString::fromUtf8(response.message);
     return response;
 }
 
-Response HttpSender::failure(MessageStatus status, const QString &detail)
+Response HttpSender::failure(MessageStatus status, SendResult result, const QString &detail)
 {
     context().connectionChanged(ConnectionState::Failure,
                                 endpoint() + QLatin1String(": ") + detail);
-    return sendFailure(status, u"HTTP Sender"_s, u"Error connecting to HTTP server"_s, detail);
+    return sendFailure(status, result, u"HTTP Sender"_s, u"Error connecting to HTTP server"_s,
+                       detail);
 }
 
 } // namespace millrace

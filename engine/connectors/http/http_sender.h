@@ -35,7 +35,7 @@ private:
     static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
 
     Response responseOf(const HttpResponse &answer, const OutgoingMessage &message) const;
-    Response failure(MessageStatus status, const QString &detail);
+    Response failure(MessageStatus status, SendResult result, const QString &detail);
 
     SharedTls m_tls; ///< Set by start().
     HttpClientPool m_clients;

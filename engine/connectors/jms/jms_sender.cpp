@@ -41,6 +41,19 @@ Result<QByteArray> encodeTextMessage(const broker::DestinationName &destination,
     return amqp::encodeMessage(message);
 }
 
+SendResult sendResultOfOutcome(const amqp::SendOutcome &outcome)
+{
+    using enum amqp::SendOutcome::Kind;
+    switch (outcome.kind) {
+    case Accepted: return SendResult::Accepted;
+    case Rejected:
+    case Released: return SendResult::Refused;
+    case Unknown: return SendResult::MayHaveArrived;
+    case NotSent: break;
+    }
+    return SendResult::NotSent;
+}
+
 // Other refusals, such as a full or missing queue, end when somebody attends to the broker.
 bool isFaultOfMessage(const amqp::SendOutcome &outcome)
 {
@@ -104,15 +117,16 @@ Response JmsSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
     const auto destination = m_provider.destination(message.properties->trimmed("destinationName"));
     if (!destination)
-        return failure(MessageStatus::Error, destination.error().message);
+        return failure(MessageStatus::Error, SendResult::NotSent, destination.error().message);
     const Result<QByteArray> encoded = encodeTextMessage(*destination, message.value("template"));
     if (!encoded)
-        return failure(MessageStatus::Error, encoded.error().message);
+        return failure(MessageStatus::Error, SendResult::NotSent, encoded.error().message);
 
     context().connectionChanged(ConnectionState::Sending, endpoint());
     Connection connection = takeConnection();
     const bool wasKept = connection.client != nullptr;
     amqp::SendOutcome outcome = sendOn(connection, *destination, *encoded, stop);
+    const SendResult first = sendResultOfOutcome(outcome);
     using Kind = amqp::SendOutcome::Kind;
     const bool isUndecided = outcome.kind == Kind::NotSent || outcome.kind == Kind::Unknown;
     if (wasKept && isUndecided && !connection.client->isConnected() && !stop.stop_requested()) {
@@ -122,7 +136,7 @@ Response JmsSender::send(const OutgoingMessage &message, std::stop_token stop)
     keepConnection(std::move(connection));
     if (outcome.kind != Kind::Accepted) {
         return failure(isFaultOfMessage(outcome) ? MessageStatus::Error : MessageStatus::Queued,
-                       outcome.error);
+                       std::max(first, sendResultOfOutcome(outcome)), outcome.error);
     }
     context().connectionChanged(ConnectionState::Idle, {});
     Response response;
@@ -172,11 +186,11 @@ amqp::SendOutcome JmsSender::sendOn(Connection &connection,
     return connection.client->send({{connection.senders.at(destination), encoded}}, stop).front();
 }
 
-Response JmsSender::failure(MessageStatus status, const QString &error)
+Response JmsSender::failure(MessageStatus status, SendResult result, const QString &error)
 {
     // The error may quote a name from the message, so it stays out of the connection log.
     context().connectionChanged(ConnectionState::Failure, endpoint());
-    return sendFailure(status, u"JMS Sender"_s, u"Error sending JMS message"_s, error);
+    return sendFailure(status, result, u"JMS Sender"_s, u"Error sending JMS message"_s, error);
 }
 
 } // namespace millrace

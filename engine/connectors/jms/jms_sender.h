@@ -37,7 +37,7 @@ private:
     void keepConnection(Connection connection);
     amqp::SendOutcome sendOn(Connection &connection, const broker::DestinationName &destination,
                              const QByteArray &encoded, const std::stop_token &stop);
-    Response failure(MessageStatus status, const QString &error);
+    Response failure(MessageStatus status, SendResult result, const QString &error);
 
     const JmsProvider m_provider;
     const amqp::ConnectLocally m_connectLocally;

@@ -55,25 +55,30 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
 
 Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    const auto fail = [](MessageStatus status, const QString &detail) {
-        return sendFailure(status, u"Document Publisher"_s, u"Error publishing the document"_s,
-                           detail);
+    const auto fail = [](MessageStatus status, SendResult result, const QString &detail) {
+        return sendFailure(status, result, u"Document Publisher"_s,
+                           u"Error publishing the document"_s, detail);
     };
     if (!m_publish)
-        return fail(MessageStatus::Error, u"there is no workspace"_s);
+        return fail(MessageStatus::Error, SendResult::NotSent, u"there is no workspace"_s);
     const publisher::PublishRequest request{
         message.properties->trimmed("documentType"), message.value("template"),
         message.properties->trimmed("recipient"),
         u"%1 / %2"_s.arg(context().channelName(), context().config().name)};
     // A document that is meant for one client must not go to all subscribers.
     if (request.recipient.isEmpty() && !properties().trimmed("recipient").isEmpty())
-        return fail(MessageStatus::Error, u"the recipient is empty for this message"_s);
+        return fail(MessageStatus::Error, SendResult::NotSent,
+                    u"the recipient is empty for this message"_s);
     const Result<publisher::Receipt> receipt = m_publish(request, stop);
     if (!receipt) {
         const ErrorCode code = receipt.error().code;
         const bool mayPass = code == ErrorCode::Busy || code == ErrorCode::Io
             || (code == ErrorCode::Stopped && stop.stop_requested());
+        // These can end the wait for a commit or for the broker.
+        const bool isUnclear = code == ErrorCode::Io || code == ErrorCode::Stopped
+            || code == ErrorCode::Timeout;
         return fail(mayPass ? MessageStatus::Queued : MessageStatus::Error,
+                    isUnclear ? SendResult::MayHaveArrived : SendResult::Refused,
                     receipt.error().message);
     }
     ValueMap &map = message.message->connectorMap;

@@ -346,14 +346,16 @@ Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
     const Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls);
     if (!server)
-        return failure(MessageStatus::Queued, server.error());
+        return failure(MessageStatus::Queued, SendResult::NotSent, server.error());
     const Result<Mail> mail = mailOf(message);
     context().connectionChanged(ConnectionState::Sending, endpoint());
-    const Result<QByteArray> id = mail ? sendMail(*server, *mail, {.token = stop})
+    SendResult result = SendResult::NotSent;
+    const Result<QByteArray> id = mail ? sendMail(*server, *mail, {.token = stop}, &result)
                                        : Result<QByteArray>(mail.error());
     if (!id) {
         const bool isPermanent = id.error().code == ErrorCode::Invalid;
-        return failure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, id.error());
+        return failure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, result,
+                       id.error());
     }
     context().connectionChanged(ConnectionState::Idle, endpoint());
     Response response;
@@ -415,11 +417,12 @@ Result<std::vector<MailPart>> SmtpSender::attachmentsOf(const OutgoingMessage &m
     return parts;
 }
 
-Response SmtpSender::failure(MessageStatus status, const Error &error)
+Response SmtpSender::failure(MessageStatus status, SendResult result, const Error &error)
 {
     // The server's reply may quote a recipient, so it stays out of the connection log.
     context().connectionChanged(ConnectionState::Failure, endpoint());
-    return sendFailure(status, u"SMTP Sender"_s, u"Error sending email message"_s, error.message);
+    return sendFailure(status, result, u"SMTP Sender"_s, u"Error sending email message"_s,
+                       error.message);
 }
 
 } // namespace millrace

@@ -26,7 +26,7 @@ private:
     Result<Mail> mailOf(const OutgoingMessage &message) const;
     Result<std::vector<MailPart>> attachmentsOf(const OutgoingMessage &message,
                                                 const Charset &charset) const;
-    Response failure(MessageStatus status, const Error &error);
+    Response failure(MessageStatus status, SendResult result, const Error &error);
 
     SharedTls m_tls; ///< Constant while started.
 };

@@ -362,17 +362,18 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
         ? Result<ConnectionKey>(ConnectionKey{m_clients->address(), {}})
         : readKey(*message.properties);
     if (!key)
-        return failure(MessageStatus::Queued, endpoint(), u"Error sending message"_s,
-                       key.error().message);
+        return failure(MessageStatus::Queued, SendResult::NotSent, endpoint(),
+                       u"Error sending message"_s, key.error().message);
     const QByteArray text = message.value("template");
     const Result<QByteArray> content = templateBytes(
         message, text, m_settings.dataTypeBinary ? ContentForm::Binary : ContentForm::Text,
         m_charset);
     if (!content)
-        return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
-                       content.error().message);
+        return failure(MessageStatus::Error, SendResult::NotSent, key->remote.text(),
+                       u"Error sending message"_s, content.error().message);
     if (!m_settings.frame.canCarry(*content))
-        return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
+        return failure(MessageStatus::Error, SendResult::NotSent, key->remote.text(),
+                       u"Error sending message"_s,
                        u"the content contains the start or end bytes of the frame"_s);
 
     StopSignal stopSignal;
@@ -399,7 +400,7 @@ Response TcpSender::sendToServer(const ConnectionKey &key, const Request &reques
     if (!connection) {
         Result<Socket> connected = connect(key, stop);
         if (!connected)
-            return failure(MessageStatus::Queued, key.remote.text(),
+            return failure(MessageStatus::Queued, SendResult::NotSent, key.remote.text(),
                            u"Error connecting to "_s + key.remote.text(),
                            connected.error().message);
         connection = PooledConnection{std::move(connected).value()};
@@ -439,7 +440,8 @@ Response TcpSender::sendToClients(ConnectorMessage &message, const Request &requ
     map.insert(u"numberOfClients"_s, qint32(responses.size()));
     map.insert(u"successfulSends"_s, sentCount);
     if (responses.empty())
-        return failure(MessageStatus::Queued, address.text(), u"No client is connected"_s);
+        return failure(MessageStatus::Queued, SendResult::NotSent, address.text(),
+                       u"No client is connected"_s);
 
     // A halt must not make the remaining clients miss the message.
     const auto queued = std::ranges::find(responses, MessageStatus::Queued, &Response::status);
@@ -476,14 +478,16 @@ Response TcpSender::exchange(PooledConnection &connection, const Request &reques
     switch (socket.send(request.frame, m_settings.responseTimeout, stop)) {
     case SocketOutcome::Done: break;
     case SocketOutcome::TimedOut:
-        return failure(MessageStatus::Queued, peer, what,
+        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
                        u"the peer did not accept the data within %1 ms"_s.arg(
                            m_settings.responseTimeout.count()));
     case SocketOutcome::Stopped:
-        return failure(MessageStatus::Queued, peer, what, u"the channel was halted"_s);
+        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
+                       u"the channel was halted"_s);
     case SocketOutcome::Closed:
     case SocketOutcome::Failed:
-        return failure(MessageStatus::Queued, peer, what, socket.errorText());
+        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
+                       socket.errorText());
     }
     if (m_settings.ignoreResponse) {
         isReusable = true;
@@ -543,7 +547,8 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     // message, or it has not acknowledged this one. Only the user can find out which.
     if (!content && repeated && outcome == SocketOutcome::TimedOut && !reader.isInFrame()) {
         Response response = failure(
-            MessageStatus::Error, socket.peerAddress().text(), u"Error receiving response"_s,
+            MessageStatus::Error, SendResult::MayHaveArrived, socket.peerAddress().text(),
+            u"Error receiving response"_s,
             u"the only response repeats the acknowledgment of an earlier message; check whether "
             "the peer has this one before you send it again"_s);
         response.retry = SendRetry::Never;
@@ -565,33 +570,36 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     if (const ByteExcerpt frame = reader.unfinishedFrame(); frame.size > 0)
         context().reportBadFrame(peer + u": the frame of the response is incomplete"_s, frame);
     if (reader.isTooLong())
-        return failure(MessageStatus::Queued, peer, what,
+        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
                        u"a frame of more than %1 bytes, the limit"_s.arg(m_settings.maxFrameBytes));
     switch (outcome) {
     case SocketOutcome::TimedOut: {
         const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued
                                                                        : MessageStatus::Error;
-        Response response = failure(status, peer, u"Timeout waiting for response"_s);
+        Response response = failure(status, SendResult::MayHaveArrived, peer,
+                                    u"Timeout waiting for response"_s);
         response.error += u": no data received for %1 ms"_s.arg(m_settings.responseTimeout.count());
         return response;
     }
     case SocketOutcome::Stopped:
-        return failure(MessageStatus::Queued, peer, what, u"the channel was halted"_s);
+        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
+                       u"the channel was halted"_s);
     case SocketOutcome::Closed:
-        return failure(MessageStatus::Queued, peer, what,
+        return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
                        reader.isInFrame()
                            ? u"the peer closed the connection in the middle of its response"_s
                            : u"the peer closed the connection without a response"_s);
     case SocketOutcome::Done:
     case SocketOutcome::Failed: break;
     }
-    return failure(MessageStatus::Queued, peer, what, socket.errorText());
+    return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
+                   socket.errorText());
 }
 
-Response TcpSender::failure(MessageStatus status, const QString &peer, const QString &what,
-                            const QString &detail)
+Response TcpSender::failure(MessageStatus status, SendResult result, const QString &peer,
+                            const QString &what, const QString &detail)
 {
-    const Response response = sendFailure(status, transport(), what, detail);
+    const Response response = sendFailure(status, result, transport(), what, detail);
     Log::debug("connector.tcp", u"A message could not be sent"_s,
                {{"channel", context().channelId()},
                 {"connector", QString::number(context().config().metaDataId)},

@@ -75,8 +75,8 @@ private:
                       bool &isReusable);
     Response receiveReply(PooledConnection &connection, ConnectorMessage &message,
                           const StopSignal &stop, bool &isReusable);
-    Response failure(MessageStatus status, const QString &peer, const QString &what,
-                     const QString &detail = {});
+    Response failure(MessageStatus status, SendResult result, const QString &peer,
+                     const QString &what, const QString &detail = {});
 
     const TcpSenderSettings m_settings;
     const Charset m_charset;

@@ -274,9 +274,10 @@ Result<MimePart> buildSoapRequest(const ConnectorContext &context, const Outgoin
     return request;
 }
 
-Response invocationFailure(MessageStatus status, const QString &detail)
+Response invocationFailure(MessageStatus status, SendResult result, const QString &detail)
 {
-    return sendFailure(status, u"Web Service Sender"_s, u"Error invoking web service"_s, detail);
+    return sendFailure(status, result, u"Web Service Sender"_s, u"Error invoking web service"_s,
+                       detail);
 }
 
 // Whether the service may have acted on a request that got this status.
@@ -291,19 +292,21 @@ Response soapResponse(const QByteArray &url, const HttpResponse &answer,
     const Result<SoapEnvelope> envelope = SoapEnvelope::read({answer.headers, answer.body});
     Response response;
     if (const XmlElement *fault = envelope ? envelope->fault() : nullptr) {
-        response = invocationFailure(MessageStatus::Error, faultReason(*fault));
+        response = invocationFailure(MessageStatus::Error, SendResult::Refused,
+                                     faultReason(*fault));
         response.message = fault->toXml();
     } else if (answer.statusCode / 100 != 2) {
-        response = invocationFailure(MessageStatus::Queued, QString::fromUtf8(answer.statusLine));
+        response = invocationFailure(MessageStatus::Queued, sendResultOfStatus(answer.statusCode),
+                                     QString::fromUtf8(answer.statusLine));
     } else if (!envelope && startsLikeHtml(answer.body)) {
-        response = invocationFailure(MessageStatus::Queued,
+        response = invocationFailure(MessageStatus::Queued, sendResultOfStatus(answer.statusCode),
                                      u"the response is not SOAP but a web page"_s);
     } else if (settings.flag("oneWay", false) && (envelope || answer.body.trimmed().isEmpty())) {
         response.statusMessage = u"Invoked one way operation successfully."_s;
     } else if (answer.body.isEmpty() && (answer.statusCode == 202 || answer.statusCode == 204)) {
         response.statusMessage = u"The service accepted the request without a response."_s;
     } else if (!envelope) {
-        response = invocationFailure(MessageStatus::Queued,
+        response = invocationFailure(MessageStatus::Queued, sendResultOfStatus(answer.statusCode),
                                      u"the response is not SOAP: "_s + envelope.error().message);
     } else {
         response.statusMessage = u"Invoked two way operation successfully."_s;
@@ -386,7 +389,7 @@ Response WebServiceSender::send(const OutgoingMessage &message, std::stop_token 
 Response WebServiceSender::invoke(const OutgoingMessage &message, const std::stop_token &stop)
 {
     const auto dispatchFailure = [](MessageStatus status, const Error &error) {
-        return sendFailure(status, u"Web Service Sender"_s,
+        return sendFailure(status, SendResult::NotSent, u"Web Service Sender"_s,
                            u"Error creating web service dispatch"_s, error.message);
     };
     const SoapClient client(*message.properties, context().limits(), m_tls, stop);
@@ -404,8 +407,11 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     std::unique_ptr<HttpClient> http = m_clients.take();
     const Result<HttpResponse> answer = client.post(*http, *port, *request);
     if (!answer) {
-        const Response failure = invocationFailure(MessageStatus::Queued, answer.error().message);
+        // The client may still have the state of an earlier request if this one was never made.
         const bool wasAttempted = answer.error().code != ErrorCode::Invalid;
+        const Response failure = invocationFailure(
+            MessageStatus::Queued, wasAttempted ? sendResultOfFailure(*http) : SendResult::NotSent,
+            answer.error().message);
         return wasAttempted && mayHaveAccepted(http->initialResponse().statusCode)
             ? withoutRetry(failure)
             : failure;

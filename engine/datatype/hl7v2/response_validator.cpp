@@ -95,6 +95,10 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
             if (!detail.isEmpty())
                 statusText += QLatin1Char('\n') + QString::fromUtf8(detail);
         }
+        // A late answer to another message says nothing about this one.
+        const bool isForAnother = properties.checksControlId && !ack.controlId.isEmpty()
+            && QString::fromUtf8(ack.controlId) != controlId();
+        response.failure = isForAnother ? SendResult::MayHaveArrived : SendResult::Refused;
         return refused(std::move(response), MessageStatus::Error, statusText);
     }
     if (!matches(ack.code, properties.successCodes, replace))

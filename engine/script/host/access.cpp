@@ -10,7 +10,9 @@
 
 namespace millrace {
 
-bool prepareEffect(JSContext *context)
+namespace {
+
+bool awaitEarlierWork(JSContext *context)
 {
     const HostRun *run = Host::of(context).run();
     if (!run || !run->context->beforeEffect || run->context->beforeEffect())
@@ -20,9 +22,15 @@ bool prepareEffect(JSContext *context)
     return false;
 }
 
-bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
+void noteEffect(JSContext *context)
 {
-    if (!checkNoUnsupportedCall(context) || !prepareEffect(context))
+    if (const HostRun *run = Host::of(context).run(); run && run->context->noteEffect)
+        run->context->noteEffect();
+}
+
+bool checkReadAccess(JSContext *context, AccessKind kind, const QString &what)
+{
+    if (!checkNoUnsupportedCall(context) || !awaitEarlierWork(context))
         return false;
     Host &host = Host::of(context);
     if (host.environment().access.allows(kind))
@@ -45,6 +53,20 @@ bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
     return false;
 }
 
+} // namespace
+
+bool prepareEffect(JSContext *context)
+{
+    noteEffect(context);
+    return awaitEarlierWork(context);
+}
+
+bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
+{
+    noteEffect(context);
+    return checkReadAccess(context, kind, what);
+}
+
 std::optional<QByteArray> localPath(JSContext *context, const QByteArray &path)
 {
     const Result<QByteArray> local = Host::of(context).environment().access.pathMap().toLocal(path);
@@ -54,9 +76,11 @@ std::optional<QByteArray> localPath(JSContext *context, const QByteArray &path)
     return std::nullopt;
 }
 
-bool checkFileAccess(JSContext *context, const QByteArray &path)
+bool checkFileAccess(JSContext *context, const QByteArray &path, FileUse use)
 {
-    if (!checkAccess(context, AccessKind::Files, QString::fromUtf8(path)))
+    if (use == FileUse::Change)
+        noteEffect(context);
+    if (!checkReadAccess(context, AccessKind::Files, QString::fromUtf8(path)))
         return false;
     if (!Host::of(context).environment().access.isProtected(path))
         return true;

@@ -23,8 +23,11 @@ bool checkAccess(JSContext *context, AccessKind kind, const QString &what);
 /// java.io.IOException.
 std::optional<QByteArray> localPath(JSContext *context, const QByteArray &path);
 
+/// Whether a file operation can leave a trace; see ScriptContext::noteEffect.
+enum class FileUse { Read, Change };
+
 /// Like checkAccess() for files, and also refuses what is protected from sandboxed scripts.
-bool checkFileAccess(JSContext *context, const QByteArray &path);
+bool checkFileAccess(JSContext *context, const QByteArray &path, FileUse use = FileUse::Change);
 
 /// Throws the java.lang.SecurityException for `what`, which is protected from sandboxed scripts.
 JSValue throwProtected(JSContext *context, const QByteArray &what);

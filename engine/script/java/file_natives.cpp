@@ -67,9 +67,12 @@ int flagsFor(QByteArrayView mode)
 JSValue openFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto path = arguments.path(0);
-    const auto mode = path ? arguments.utf8(1) : std::nullopt;
+    const auto mode = arguments.utf8(1);
     if (!mode)
+        return JS_EXCEPTION;
+    const auto path = arguments.path(0,
+                                     flagsFor(*mode) == O_RDONLY ? FileUse::Read : FileUse::Change);
+    if (!path)
         return JS_EXCEPTION;
     // Open in non-blocking mode, so that a FIFO without a writer cannot block the thread.
     Descriptor file(
@@ -184,7 +187,7 @@ JSValue fileInfo(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto given = arguments.cString(0);
     if (given && !Host::of(context).environment().access.pathMap().toLocal(*given))
         return JS_NULL;
-    const auto path = given ? arguments.path(0) : std::nullopt;
+    const auto path = given ? arguments.path(0, FileUse::Read) : std::nullopt;
     if (!path)
         return JS_EXCEPTION;
     struct stat info{};
@@ -223,7 +226,7 @@ std::optional<QByteArrayList> namesIn(const QByteArray &path)
 // listFolder(path): the sorted names, or null if it is not a folder.
 JSValue listFolder(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const auto path = NativeArguments(context, argc, argv).path(0);
+    const auto path = NativeArguments(context, argc, argv).path(0, FileUse::Read);
     if (!path)
         return JS_EXCEPTION;
     const std::optional<QByteArrayList> names = namesIn(*path);

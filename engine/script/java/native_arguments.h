@@ -71,11 +71,11 @@ public:
         return result;
     }
     /// Returns the argument as a local UTF-8 path. Fails if the script may not access files.
-    std::optional<QByteArray> path(int index) const
+    std::optional<QByteArray> path(int index, FileUse use = FileUse::Change) const
     {
         const std::optional<QByteArray> given = cString(index);
         const std::optional<QByteArray> result = given ? localPath(m_context, *given) : given;
-        if (!result || !checkFileAccess(m_context, *result))
+        if (!result || !checkFileAccess(m_context, *result, use))
             return std::nullopt;
         return result;
     }

@@ -20,6 +20,10 @@ constexpr qsizetype recordSizeAt = 8;
 constexpr qsizetype recordChecksumAt = 12;
 constexpr qsizetype recordHeaderBytes = 16;
 
+// Precedes the operations since schema version 9. Records without it lack the fields that were
+// added then, and are replayed if the earlier version has crashed.
+constexpr size_t version9Mark = 100;
+
 // The index in this list is stored, so only append to it.
 using RecordedOperation =
     std::variant<WriteBatch::InsertMessage, WriteBatch::InsertConnectorMessage,
@@ -63,6 +67,13 @@ void codeFields(Coder &coder, T &v)
     else
         coder(v.channelId, v.position.inputId, v.position.firstId, v.position.sequenceId,
               v.position.bytes);
+
+    if (!coder.isVersion9)
+        return;
+    if constexpr (std::is_same_v<Type, B::InsertConnectorMessage>)
+        coder(v.revision, v.sendResult);
+    else if constexpr (std::is_same_v<Type, B::UpdateSend>)
+        coder(v.result);
 }
 
 template<typename T>
@@ -73,6 +84,7 @@ class RecordWriter
 public:
     void operator()(const auto &...fields) { (write(fields), ...); }
 
+    static constexpr bool isVersion9 = true;
     std::string bytes;
 
 private:
@@ -113,6 +125,7 @@ public:
 
     QByteArrayView rest;
     bool isIntact = true;
+    bool isVersion9 = false;
 
 private:
     QByteArrayView take(quint64 count)
@@ -252,7 +265,7 @@ QByteArray batchToRecord(const WriteBatch &batch)
     }
     writer.bytes.reserve(expectedBytes);
     writer.bytes.resize(recordHeaderBytes);
-    writer(batch.channelId());
+    writer(batch.channelId(), version9Mark);
     for (const WriteBatch::Operation &operation : batch.operations())
         writeOperation(writer, operation);
     QByteArray record = QByteArray::fromStdString(writer.bytes);
@@ -280,7 +293,10 @@ Result<WriteBatch> batchFromRecord(QByteArrayView record)
     while (reader.isIntact && !reader.rest.isEmpty()) {
         size_t kind = 0;
         reader(kind);
-        readOperation(reader, kind, batch);
+        if (kind == version9Mark)
+            reader.isVersion9 = true;
+        else
+            readOperation(reader, kind, batch);
     }
     if (!reader.isIntact)
         return Error{ErrorCode::Corrupt, u"a record of the journal can't be read"_s};

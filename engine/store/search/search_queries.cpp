@@ -119,6 +119,7 @@ QStringList connectorMessageClauses(const MessageQuery &query, QVariantList &val
     if (!query.statuses.empty())
         clauses += u"c.status IN (%1)"_s.arg(statusList(query.statuses));
     addRange(clauses, values, u"c.send_attempts"_s, query.attempts);
+    addRange(clauses, values, u"c.revision"_s, query.revision);
     if (query.hasError.value_or(false))
         clauses += u"c.error_code <> 0"_s;
     if (!query.connectors.empty())

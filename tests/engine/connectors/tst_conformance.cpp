@@ -46,6 +46,8 @@ struct Participant
         request = json[u"request"_s].toString().toLatin1();
         received = json[u"received"_s].toString(u"good"_s).toUtf8();
         maxConnections = json[u"maxConnections"_s].toInt();
+        sendsAtOnce = json[u"sendsAtOnce"_s].toBool();
+        failing = texts(u"failing"_s);
     }
 
     bool isValid = false;
@@ -56,6 +58,8 @@ struct Participant
     QByteArray request;
     QByteArray received;
     int maxConnections = 0;
+    bool sendsAtOnce = false;
+    QByteArrayList failing;
 };
 
 constexpr char secret[] = "marked-s3cret";
@@ -380,7 +384,26 @@ private Q_SLOTS:
             QVERIFY(message.connectorMessages.back().status == MessageStatus::Error);
             QVERIFY(!message.connectorMessages.back().processingError.isEmpty());
             QVERIFY(!subject.exposed(message).contains(secret));
+            const bool mayHaveIt = fault != PeerFault::Refuses && subject.participant().sendsAtOnce;
+            const SendResult result = message.connectorMessages.back().sendResult;
+            // A reset can arrive before the connection is reported as made.
+            if (fault != PeerFault::Resets || result != SendResult::NotSent)
+                QCOMPARE(sendResultName(result), mayHaveIt ? u"may-have-arrived"_s : u"not-sent"_s);
         }
+    }
+
+    // A connector that does not say what it knows has the default result, and fails here.
+    void saysThatItHasNotSent()
+    {
+        Subject &subject = *m_subject;
+        if (subject.isSource())
+            return;
+        subject.apply(subject.participant().failing);
+        QCOMPARE(subject.deploy(), QString());
+        const ConnectorMessage failed = subject.pipeline.process("good").connectorMessages.back();
+        QVERIFY2(failed.status == MessageStatus::Error, "See `failing` in conformance/README.md.");
+        QCOMPARE(failed.sendAttempts, 1);
+        QCOMPARE(sendResultName(failed.sendResult), u"not-sent"_s);
     }
 
     void servesDespiteAFloodOfSilentPeers()

@@ -487,6 +487,10 @@ void TestDataTypes::validates()
                  status == MessageStatus::Sent
                      ? QString()
                      : statusMessage + u"\n\n"_s + QString::fromUtf8(reply));
+        const SendResult failure = statusMessage.startsWith("NACK"_L1) ? SendResult::Refused
+                                                                       : SendResult::MayHaveArrived;
+        QCOMPARE(response.sendResult(),
+                 status == MessageStatus::Sent ? SendResult::Accepted : failure);
     }
 }
 

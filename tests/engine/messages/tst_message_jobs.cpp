@@ -54,6 +54,8 @@ private Q_SLOTS:
 
     void reprocessesAsNewMessages();
     void reprocessesInPlace();
+    void resendsEachOriginalOnce();
+    void findsMessagesByRevision();
     void reprocessesChannelsInOrderOfReceipt();
     void reprocessingKeepsAttachments();
     void attachmentsThatNothingNamesAreNotLost();
@@ -184,6 +186,44 @@ void TestMessageJobs::reprocessesChannelsInOrderOfReceipt()
     }
     QCOMPARE(m_engine->messages().reprocessChannels(requests).result()->done, 4);
     QCOMPARE(load(4).connectorMessages[0].channelMap.value(u"order"_s).toText(), u"abcdabcd"_s);
+}
+
+void TestMessageJobs::resendsEachOriginalOnce()
+{
+    send("one");
+    send("two");
+    QCOMPARE(m_engine->messages().reprocess({named({1})}).result()->done, 1);
+    const ReprocessPlan plan =
+        m_engine->messages().planReprocess({{matching({})}}).result()->front();
+    QCOMPARE(plan.messages, 2);
+    QCOMPARE(plan.copies, 1);
+    QCOMPARE(m_engine->messages().reprocess({matching({})}).result()->done, 2);
+}
+
+void TestMessageJobs::findsMessagesByRevision()
+{
+    const auto processedBy = [this](int revision) {
+        MessageQuery query = matching({}).query;
+        query.revision = {revision, revision};
+        const auto page = m_engine->messages().findMessages(query).result();
+        std::vector<MessageId> found;
+        for (const MessageSummary &message : page->messages)
+            found.push_back(message.messageId);
+        return found;
+    };
+    send("one");
+    send("two");
+    const int first = snapshot().deployedRevision;
+    QVERIFY(m_engine->channels().importXml(channelXml().replace("not yet", "never")).result());
+    send("saved, but not deployed");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
+    const int second = snapshot().deployedRevision;
+    send("four");
+    QVERIFY(m_engine->messages()
+                .reprocess({named({2}), {}, ReprocessRequest::Target::Overwrite})
+                .result());
+    QCOMPARE(processedBy(first), (std::vector<MessageId>{3, 1}));
+    QCOMPARE(processedBy(second), (std::vector<MessageId>{4, 2}));
 }
 
 void TestMessageJobs::reprocessesInPlace()

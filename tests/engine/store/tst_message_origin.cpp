@@ -52,6 +52,37 @@ private Q_SLOTS:
         m_store.reset();
     }
 
+    void assumesSendResultsOfVersion8()
+    {
+        using enum SendResult;
+        const std::tuple<MessageStatus, int, SendResult> rows[] = {
+            {MessageStatus::Error, 0, NotSent},
+            {MessageStatus::Error, 1, MayHaveArrived},
+            {MessageStatus::Queued, 3, MayHaveArrived},
+            {MessageStatus::Sent, 1, Accepted}};
+        WriteBatch batch(channelA, {});
+        MetaDataId id = 0;
+        for (const auto &[status, attempts, assumed] : rows) {
+            ConnectorMessage destination = connectorMessage(1, ++id);
+            batch.insertConnectorMessage(destination);
+            destination.status = status;
+            destination.sendAttempts = attempts;
+            destination.sendResult = Refused;
+            batch.updateStatus(destination, MessageStatus::Received);
+        }
+        QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
+        QCOMPARE(m_store->openReader()->load(channelA, 1)->connectorMessages[2].sendResult,
+                 Refused);
+
+        downgradeToVersion8();
+        open(m_databases.options());
+        const auto message = m_store->openReader()->load(channelA, 1);
+        QVERIFY_OK(message);
+        QCOMPARE(message->outcome(), MessageOutcome::Failed);
+        for (size_t at = 0; at < std::size(rows); ++at)
+            QCOMPARE(message->connectorMessages[at + 1].sendResult, std::get<SendResult>(rows[at]));
+    }
+
 private:
     void open(const SqlStoreOptions &options)
     {
@@ -62,9 +93,22 @@ private:
         QVERIFY_OK(m_store->openChannel(channelA, {}));
     }
 
-    void downgrade()
+    void downgradeToVersion8()
     {
         m_store.reset();
+        const auto connection = SqlConnection::open(m_databases.current(),
+                                                    DatabaseAccess::ReadWrite);
+        QVERIFY_OK(connection);
+        QVERIFY_OK((*connection)
+                       ->execute("DROP INDEX d_mm1_repaired;"
+                                 "ALTER TABLE d_mm1 DROP COLUMN send_result;"
+                                 "ALTER TABLE d_mm1 DROP COLUMN revision;"
+                                 "UPDATE schema_version SET version = 8;"));
+    }
+
+    void downgrade()
+    {
+        downgradeToVersion8();
         const auto connection = SqlConnection::open(m_databases.current(),
                                                     DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);

@@ -3,6 +3,7 @@
 // delete, saved searches and filter menus.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/model/message_document.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
 #include "tests/support/relay_channel.h"
@@ -93,6 +94,7 @@ private Q_SLOTS:
     void reprocessNeedsTheChannel();
     void deploysAndReprocesses();
     void reportsRepeatedFailure();
+    void choosesAmongTheGroupsOfARepair();
     void exportsEncryptedArchive();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
@@ -359,6 +361,78 @@ void tst_MessageActions::reportsRepeatedFailure()
     QVERIFY(model()->index(0, note).data().toString().startsWith(u"Reprocessed from 1 · "_s));
     QVERIFY(model()->index(1, note).data().toString().startsWith(u"Reprocessed as 2 · "_s));
     ui::test::keepScreen(*m_browser, u"messages-failed-again"_s);
+}
+
+void tst_MessageActions::choosesAmongTheGroupsOfARepair()
+{
+    QByteArray xml = adtChannel(m_folder->path());
+    xml.replace(
+        "<metaDataColumns>",
+        "<metaDataColumns><metaDataColumn><name>WARD</name><type>STRING</type></metaDataColumn>");
+    QVERIFY(m_engine->channels().importXml(xml).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    Message message;
+    message.connectorMessages.resize(2);
+    ConnectorMessage &source = message.connectorMessages[0];
+    source.status = MessageStatus::Transformed;
+    source.metaData = {{u"WARD"_s, u"3A"_s}};
+    ConnectorMessage &destination = message.connectorMessages[1];
+    destination.metaDataId = 1;
+    destination.connectorName = u"Pharmacy"_s;
+    QFile file(m_folder->filePath(u"failures.messages"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    using enum SendResult;
+    for (const SendResult result :
+         {NotSent, MayHaveArrived, Refused, MayHaveArrived, Accepted, NotSent}) {
+        const bool isDelivered = ++message.messageId == 5;
+        source.raw = Content{adt(int(message.messageId)), u"HL7V2"_s};
+        source.sourceMap = {{MapKey::destinationSet, ValueList{qint32(1)}}};
+        destination.status = isDelivered ? MessageStatus::Sent : MessageStatus::Error;
+        destination.processingError = isDelivered ? QString() : u"It failed"_s;
+        destination.sendResult = result;
+        file.write(messageToDocument({message, {}}) + '\n');
+    }
+    file.close();
+    QCOMPARE(m_engine->messages().importMessages(m_channel, {file.fileName()}).result()->done, 6);
+    open();
+    type(u"outcome:failed"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(
+        model()->index(1, model()->columnOf(MessageTableModel::Column::Note)).data().toString(),
+        u"Pharmacy: May have arrived · It failed"_s);
+    click("reprocess");
+    click("which1");
+    const auto startAfter = [this](const char *button) {
+        click(button);
+        return waitForIdle() ? startText() : QString();
+    };
+    QVERIFY(waitForIdle());
+    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
+    QCOMPARE(find<QLabel>("count-may-have-arrived")->text(), u"2"_s);
+    QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
+    QVERIFY(!find<QLabel>("outdatedWarning")->isVisible());
+
+    auto *columns = find<QComboBox>("keyColumn");
+    columns->setCurrentText(u"WARD"_s);
+    Q_EMIT columns->activated(columns->currentIndex());
+    QVERIFY(waitForIdle());
+    QCOMPARE(
+        find<QLabel>("outdatedWarning")->text(),
+        u"For 2 of the chosen messages, a newer one with the same WARD has been delivered since."_s);
+    ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);
+    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 2."_s);
+    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3 messages"_s);
+
+    // Looking at a group does not change what is sent.
+    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3 messages"_s);
+    QCOMPARE(m_browser->filterText(), u"id:2,4"_s);
+    QCOMPARE(model()->rowCount(), 2);
+    click("jobStart");
+    QVERIFY(waitForIdle());
+    QCOMPARE(barText().trimmed(), u"3 messages reprocessed. Left out: 2."_s);
 }
 
 void tst_MessageActions::exportsEncryptedArchive()

@@ -80,8 +80,10 @@ QString described(const MessageQuery &q)
         parts += QLatin1String("from ") + timeText(q.receivedFrom);
     if (q.receivedBefore)
         parts += QLatin1String("before ") + timeText(q.receivedBefore);
-    for (const auto &[name, range] :
-         {std::pair{"original", q.originalId}, {"import", q.importId}, {"attempts", q.attempts}}) {
+    for (const auto &[name, range] : {std::pair{"original", q.originalId},
+                                      {"import", q.importId},
+                                      {"attempts", q.attempts},
+                                      {"revision", q.revision}}) {
         if (!range.isEmpty())
             parts += QLatin1String(name) + QLatin1Char(' ') + rangeText(range);
     }
@@ -173,6 +175,7 @@ void tst_MessageFilter::asks_data()
     row("original:5", "original 5..5");
     row("import:5..", "import 5..");
     row("attempts:0", "attempts 0..0");
+    row("revision:7", "revision 7..7");
     row("attempts>2", "attempts 3..");
     row("after:today", "from 11-30 00:00:00.000");
     row("before:yesterday", "before 11-29 00:00:00.000");
@@ -267,6 +270,8 @@ void tst_MessageFilter::reportsErrors_data()
     row("id:abc", "id: expects a number or a range");
     row("id:..", "id: expects a number");
     row("id:0", "id: expects a number");
+    row("id:5,x", "id: takes one list");
+    row("id:5,6 id:6,7", "id: takes one list");
     row("id:9..1", "ends before it begins");
     row("connector:X", "“X” is not a connector of this channel: Source, Archive, D2 Lab");
     row("connector:Archive,X", "“X” is not a connector");

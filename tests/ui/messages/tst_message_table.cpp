@@ -229,7 +229,7 @@ void tst_MessageTable::formatsMessageRow()
     QCOMPARE(text(Column::Source), u"Transformed"_s);
     QCOMPARE(text(Column::Destinations), u"Error, Sent | Filtered"_s);
     QCOMPARE(text(Column::Time), u"18\u202fms"_s);
-    QCOMPARE(text(Column::Note), u"Archive: disk full"_s);
+    QCOMPARE(text(Column::Note), u"Archive: Not sent · Archive: disk full"_s);
     QVERIFY(model.index(0, 0).data(MessageTableModel::IsErrorRole).toBool());
     const QModelIndex parent = model.index(0, 0);
     QCOMPARE(model.rowCount(parent), 4);

@@ -23,6 +23,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
+        repair_choices.cpp
         reprocess_plan_text.cpp
         search_results_model.cpp
         search_scope_button.cpp

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/browser/repair_choices.h"
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/theme/fonts.h"
@@ -104,6 +105,7 @@ void JobPanel::clear()
     m_destinations.clear();
     m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = m_resends =
         nullptr;
+    m_choices = nullptr;
     m_content = m_archive = nullptr;
     m_fileName = m_path = m_password = m_note = nullptr;
     m_meaning = m_undelivered = nullptr;
@@ -233,6 +235,12 @@ void JobPanel::addScope()
 
 void JobPanel::addReprocess()
 {
+    m_choices = new RepairChoices(m_scope);
+    m_choices->hide();
+    connect(m_choices, &RepairChoices::changed, this, &JobPanel::describe);
+    connect(m_choices, &RepairChoices::filterRequested, this, &JobPanel::filterRequested);
+    addRow({}, m_choices);
+
     m_how = addChoices(
         tr("As"), u"how"_s,
         {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
@@ -517,6 +525,7 @@ std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
                                              : Request::Target::NewMessages,
              m_resends->isChecked() ? Request::Recipients::All : Request::Recipients::Undelivered,
              m_deploysFirst->isChecked() ? Request::Version::Saved : Request::Version::Deployed});
+        m_choices->applyTo(requests.back());
     }
     return requests;
 }
@@ -536,6 +545,9 @@ void JobPanel::planReprocess()
                       return;
                   }
                   m_plans = *plans;
+                  m_choices->setPlans(*plans);
+                  m_choices->setHidden(std::ranges::all_of(
+                      *plans, [](const ReprocessPlan &plan) { return plan.groups.empty(); }));
                   // A deployment that the user has not seen offered must not begin by itself.
                   const bool wasOffered = !m_deploysFirst->isHidden();
                   showPlans();

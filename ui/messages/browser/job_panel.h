@@ -25,6 +25,7 @@ class MessageService;
 namespace millrace::ui {
 
 class ColorLabel;
+class RepairChoices;
 
 /// An inline form in which the user sets up and confirms a job that reprocesses, resolves,
 /// deletes, exports or imports messages.
@@ -63,6 +64,8 @@ Q_SIGNALS:
     void deleteAllRequested(const millrace::DeleteAllRequest &request);
     void exportRequested(const millrace::ExportRequest &request);
     void importRequested(const QStringList &files, const QString &password);
+    /// The user wants the list to show some of the messages of a plan.
+    void filterRequested(const QString &filter);
     /// The user wants a file dialog. Reply with setPath() or setFiles().
     void browseRequested(millrace::ui::JobPanel::Job job, bool isFolder);
     /// open() has shown the panel, and is about to move the focus into it.
@@ -134,6 +137,7 @@ private:
     QCheckBox *m_includeCredentials = nullptr;
     QCheckBox *m_deploysFirst = nullptr;
     QCheckBox *m_resends = nullptr;
+    RepairChoices *m_choices = nullptr;
     QLineEdit *m_note = nullptr;
     QComboBox *m_content = nullptr;
     QComboBox *m_archive = nullptr;

@@ -72,6 +72,7 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
     connect(m_panel, &JobPanel::deleteAllRequested, this, &MessageActions::deleteAll);
     connect(m_panel, &JobPanel::exportRequested, this, &MessageActions::exportMessages);
     connect(m_panel, &JobPanel::importRequested, this, &MessageActions::importMessages);
+    connect(m_panel, &JobPanel::filterRequested, this, &MessageActions::filterRequested);
     connect(m_panel, &JobPanel::browseRequested, this, &MessageActions::browse);
 }
 

@@ -443,7 +443,7 @@ void MessageBrowser::connectActions()
         ValueMap sourceMap = source->sourceMap;
         // These describe an earlier run, and the edited message may be another patient's.
         for (const QString &key : {MapKey::destinationSet, MapKey::skippedDestinations,
-                                   MapKey::reprocessed, MapKey::replaced})
+                                   MapKey::mayHaveArrivedAt, MapKey::reprocessed, MapKey::replaced})
             sourceMap.remove(key);
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, m_shown);
     });

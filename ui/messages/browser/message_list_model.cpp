@@ -281,6 +281,11 @@ QString MessageListModel::noteText(int row) const
         parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
     parts += resolutionText(message);
     parts += m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote);
+    // The note is that of the first connector with an error.
+    const auto failed = std::ranges::find_if(message.connectors, &ConnectorSummary::errorCode);
+    if (failed != message.connectors.end() && failed->metaDataId != sourceMetaDataId
+        && failed->status != MessageStatus::Sent)
+        parts += u"%1: %2"_s.arg(failed->connectorName, sendResultLabel(failed->sendResult));
     if (m_texts == Texts::Shown)
         parts += messageNote(message);
     else if (message.note.isEmpty())

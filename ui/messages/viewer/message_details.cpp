@@ -331,6 +331,10 @@ void MessageDetails::fillInfo()
         add(group, tr("Sent"), time(connector.sendDate));
         add(group, tr("Response date"), time(connector.responseDate));
         add(group, tr("Attempts"), QString::number(connector.sendAttempts));
+        if (!connector.isSource())
+            add(group, tr("Result"), sendResultLabel(connector.sendResult));
+        if (connector.revision > 0)
+            add(group, tr("Revision"), QString::number(connector.revision));
         group->setExpanded(true);
     }
 }

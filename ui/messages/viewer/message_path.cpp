@@ -123,7 +123,9 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
             label = (channelName.isEmpty() ? tr("Message") : channelName) + u' '
                 + grouped(message->messageId);
         }
-        if (connector.resolvedBy)
+        const bool isResolved = connector.resolvedBy
+            && (connector.resolvedBy == resolvedByUser || !message->unfinishedRepair);
+        if (isResolved)
             label += u" · "_s + outcomeLabel(MessageOutcome::Resolved);
         m_connectors.push_back({label,
                                 connector.status,
@@ -131,7 +133,7 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
                                 {},
                                 connector.metaDataId,
                                 at < 2,
-                                bool(connector.resolvedBy)});
+                                isResolved});
     }
     rebuild();
 }

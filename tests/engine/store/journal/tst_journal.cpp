@@ -46,6 +46,7 @@ std::vector<WriteBatch> batchesOf(MessageId id, qsizetype size = 100,
     ConnectorMessage source = connectorMessage(id, 0);
     ConnectorMessage destination = connectorMessage(id, 1);
     source.sourceMap = {{u"port"_s, qint32(6661)}};
+    source.revision = destination.revision = 7;
     batches[0].insertMessage(id, someTime, 77, MessageOrigin{channelB, 5, 2});
     batches[0].insertConnectorMessage(source);
     batches[0].storeSourceMap(source);
@@ -64,6 +65,7 @@ std::vector<WriteBatch> batchesOf(MessageId id, qsizetype size = 100,
     destination.processingError = id % 3 == 0 ? u"refused"_s : QString();
     destination.sendAttempts = 2;
     destination.sendDate = someTime + 5;
+    destination.sendResult = id % 3 == 0 ? SendResult::Refused : SendResult::Accepted;
     destination.channelMap.clear();
     batches[2].updateSend(destination);
     batches[2].storeErrors(destination);
@@ -199,6 +201,21 @@ class TestJournal : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    // The earlier version may have crashed just before the upgrade.
+    void readsRecordsOfVersion8()
+    {
+        const char updateSend[] = {7, 5, 1, 2, 30, 40};
+        const char markProcessed[] = {8, 5};
+        const QByteArray record = QByteArray(16, '\0') + "\1A" + QByteArray(updateSend, 6)
+            + QByteArray(markProcessed, 2);
+        const WriteBatch batch = need(batchFromRecord(record));
+        QCOMPARE(batch.operations().size(), size_t(2));
+        const auto &send = std::get<WriteBatch::UpdateSend>(batch.operations()[0]);
+        QCOMPARE(send.responseDate, 40);
+        QVERIFY(!send.result);
+        QCOMPARE(std::get<WriteBatch::MarkProcessed>(batch.operations()[1]).messageId, 5);
+    }
+
     void givesTheSameRowsAsTheDatabase()
     {
         PowerLossVfs disk;
