@@ -9,10 +9,33 @@
 
 namespace millrace {
 
+namespace {
+
+// Scripts see the error for a NACK, so it keeps OIE's layout: a fixed line, a line each for MSA-3
+// and ERR-1 if they are set, an empty line, and the acknowledgment.
+QString reasonOfNack(const QString &error)
+{
+    if (const QString text = error.section(u'\n', 1, 1).simplified(); !text.isEmpty())
+        return text;
+    static const QRegularExpression er7(uR"([\r\n]ERR([^\r\n]+))"_s);
+    const QString segment = er7.match(error).captured(1);
+    for (const int field : {8, 7, 3}) { // The user message, the diagnostics and the error code.
+        const QRegularExpression xml(uR"(<ERR\.%1>(?:\s*<[^/>]*>)*([^<]*))"_s.arg(field));
+        const QString text = segment.isEmpty() ? xml.match(error).captured(1)
+                                               : segment.section(segment.front(), field, field);
+        if (!text.trimmed().isEmpty())
+            return text.simplified();
+    }
+    return {};
+}
+
+} // namespace
+
 QString errorSummary(const QString &error)
 {
     const QString what = error.section(QLatin1Char('\n'), 0, 0).trimmed();
-    const QString why = errorMessageLine(error);
+    const QString why = what.startsWith("NACK sent from receiver."_L1) ? reasonOfNack(error)
+                                                                       : errorMessageLine(error);
     return why.isEmpty() || what.endsWith(why) ? what : what + QLatin1String(": ") + why;
 }
 
