@@ -137,6 +137,15 @@ private Q_SLOTS:
         QCOMPARE(focusedScriptEditor()->text().toUtf8(), original);
     }
 
+    void listsTheMessagesOfARevision()
+    {
+        m_user->window()->navigateTo({PageId::History, id});
+        auto *table = m_user->see<QTreeWidget>("revisionTable");
+        QVERIFY(table && m_user->clickItem(table, SimulatedUser::row(table, u"1"_s)));
+        QVERIFY(m_user->click("tool.history.messages") && waitForIdle());
+        QCOMPARE(m_user->see<QLineEdit>("filterLine")->text(), u"revision:1"_s);
+    }
+
     void restoresADeletedChannel()
     {
         QVERIFY(await(engine().channels().removeChannel(id)));

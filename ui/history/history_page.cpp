@@ -115,6 +115,8 @@ QWidget *HistoryPage::makeTools()
     m_subjects->setMinimumContentsLength(30);
     row->layout()->addWidget(m_subjects);
     m_revert = addToolCommand(row, u"history.revert"_s, tr("Revert to this revision"), u"undo"_s);
+    m_showMessages = addToolCommand(row, u"history.messages"_s, tr("Show its messages"),
+                                    u"search"_s);
     m_clear = addToolCommand(row, u"history.clear"_s, tr("Delete all revisions…"), u"trash"_s);
     connect(m_subjects, &QComboBox::activated, this, [this](int index) {
         chooseSubject(m_entries[size_t(index)].subject);
@@ -122,6 +124,10 @@ QWidget *HistoryPage::makeTools()
         Q_EMIT moved();
     });
     connect(m_revert, &QAction::triggered, this, &HistoryPage::revert);
+    connect(m_showMessages, &QAction::triggered, this, [this] {
+        const QString filter = u"revision:%1"_s.arg(selectedRevision()->number);
+        Q_EMIT navigationRequested({PageId::Messages, m_subject->id, MessagesPlace{filter}});
+    });
     connect(m_clear, &QAction::triggered, this, &HistoryPage::confirmClearing);
     return row;
 }
@@ -294,6 +300,8 @@ void HistoryPage::showComparison()
     m_revert->setText(isDeleted() ? tr("Restore this revision") : tr("Revert to this revision"));
     m_revert->setEnabled(selected && (isDeleted() || selected != &m_revisions.front()));
     m_clear->setEnabled(selected);
+    m_showMessages->setEnabled(selected && !isDeleted()
+                               && m_subject->kind == HistorySubject::Kind::Channel);
     m_other->setEnabled(selected);
     m_direction->clear();
     if (!selected)

@@ -80,6 +80,7 @@ private:
     QTreeWidget *m_table = nullptr;
     ChangesView *m_changes = nullptr;
     QAction *m_revert = nullptr;
+    QAction *m_showMessages = nullptr;
     QAction *m_clear = nullptr;
 };
 
