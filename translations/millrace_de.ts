@@ -4475,8 +4475,8 @@
         <translation>%1 oben nicht gewählt</translation>
     </message>
     <message>
-        <source>%1 that a Channel Writer’s target has (repair them there)</source>
-        <translation>%1, die das Ziel eines Channel Writers hat (dort neu verarbeiten)</translation>
+        <source>%1 passed on to another channel (repair them there)</source>
+        <translation>%1 an einen anderen Kanal weitergegeben (dort neu verarbeiten)</translation>
     </message>
     <message>
         <source>%1 copies of selected messages</source>

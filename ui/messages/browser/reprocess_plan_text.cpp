@@ -49,7 +49,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
         {&ReprocessPlan::delivered, ReprocessPlanTr::tr("%1 already sent or queued")},
         {&ReprocessPlan::notChosen, ReprocessPlanTr::tr("%1 not chosen above")},
         {&ReprocessPlan::routed,
-         ReprocessPlanTr::tr("%1 that a Channel Writer’s target has (repair them there)")},
+         ReprocessPlanTr::tr("%1 passed on to another channel (repair them there)")},
         {&ReprocessPlan::copies, ReprocessPlanTr::tr("%1 copies of selected messages")},
         {&ReprocessPlan::resolved, ReprocessPlanTr::tr("%1 resolved")},
         {&ReprocessPlan::inProgress, ReprocessPlanTr::tr("%1 still being processed")},
