@@ -108,11 +108,15 @@ Result<MessageRouter::Entrance> MessageRouter::enter(const ChannelId &id,
 MessageRouter::Reply MessageRouter::deliver(const ChannelId &target, RawMessage message)
 {
     ASSIGN_OR_RETURN(const auto entrance, enter(target, message.trail.get()));
-    ASSIGN_OR_RETURN(
-        auto result,
-        entrance.channel->dispatchPayload(std::move(message), Channel::Admission::NextOfBatch));
-    result.delivered({}); // Returning the response counts as delivering it.
-    return result.response;
+    auto result = entrance.channel->dispatchPayload(std::move(message),
+                                                    Channel::Admission::NextOfBatch);
+    // To the sender, Stopped means that the target has not seen the message. A target that was
+    // halted after it had let the message in may have sent it on.
+    if (!result && result.error().code == ErrorCode::Stopped)
+        return Error{ErrorCode::Io, result.error().message};
+    RETURN_IF_ERROR(result);
+    result->delivered({}); // Returning the response counts as delivering it.
+    return result->response;
 }
 
 // Delivers on another thread, so that halting the sender neither waits for the target nor
@@ -151,7 +155,7 @@ Result<std::optional<Response>> MessageRouter::routeMessage(const ChannelId &tar
     if (!sender)
         return deliver(target, std::move(message));
     Reply reply = deliverUnlessHalted(target, std::move(message));
-    if (reply || reply.error().code != ErrorCode::Stopped)
+    if (reply || (reply.error().code != ErrorCode::Stopped && reply.error().code != ErrorCode::Io))
         return reply;
     // A halted sender leaves its message for recovery instead of recording this failure.
     while (m_transitions.contains(ChannelTransitions::Kind::Halting, target))

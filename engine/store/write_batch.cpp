@@ -181,7 +181,13 @@ void WriteBatch::importMessage(const Message &message, const std::vector<Attachm
             InsertConnectorMessage{message.messageId, row.metaDataId, row.receivedDate,
                                    isFinal ? row.status : MessageStatus::Error, row.connectorName,
                                    row.chainId, row.orderId, false});
-        updateSend(row);
+        if (isFinal || row.isSource()) {
+            updateSend(row);
+        } else { // The engine that it comes from may have sent it since.
+            ConnectorMessage unfinished = row;
+            unfinished.sendResult = std::max(row.sendResult, SendResult::MayHaveArrived);
+            updateSend(unfinished);
+        }
         const std::pair<ContentType, const std::optional<Content> *> contents[] = {
             {ContentType::Raw, &row.raw},
             {ContentType::ProcessedRaw, &row.processedRaw},

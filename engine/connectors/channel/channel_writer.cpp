@@ -161,9 +161,11 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
                                message.message->metaDataId};
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {
-        // The target may have begun to process a message whose results it could not store.
-        const SendResult result = routed.error().code == ErrorCode::Io ? SendResult::MayHaveArrived
-                                                                       : SendResult::NotSent;
+        // After any other error, the target may have begun to process the message.
+        const ErrorCode code = routed.error().code;
+        const bool wasKeptOut = code == ErrorCode::Stopped || code == ErrorCode::NotFound
+            || code == ErrorCode::Busy;
+        const SendResult result = wasKeptOut ? SendResult::NotSent : SendResult::MayHaveArrived;
         return sendFailure(MessageStatus::Queued, result, u"Channel Writer"_s,
                            u"Error routing message to channel id: "_s + target,
                            routed.error().message);
