@@ -104,8 +104,10 @@ void MessageAudit::searched(const Actor &actor, const MessageQuery &query, const
     const MessageId oldest = ids.empty() ? std::numeric_limits<MessageId>::max() : ids.back();
     const size_t hash = searchHash(query);
     Search &last = m_searches[Key(actor.userId, query.channelId)];
-    // The UI refreshes the rows that it has found by their IDs.
-    const bool isSame = hash == last.hash || !query.ids.empty();
+    // The UI refreshes the rows that it has found by their IDs. With a text to look for, a list of
+    // IDs is a search like any other.
+    const bool isRefresh = !query.ids.empty() && query.contents.empty() && query.columns.empty();
+    const bool isSame = hash == last.hash || isRefresh;
     if (isSame && oldest >= last.oldest && Clock::now() < last.expiry)
         return;
     last = {Clock::now() + auditRepeatInterval, hash, oldest};
