@@ -137,7 +137,7 @@ QString EventModel::attributeLabel(const QString &name)
     QStringList words = name.split(wordStart);
     for (QString &word : words) {
         word = word.toLower();
-        if (word == u"id" || word == u"url")
+        if (word == u"id")
             word = word.toUpper();
     }
     const QString label = words.join(u' ');
