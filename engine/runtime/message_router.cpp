@@ -112,9 +112,10 @@ MessageRouter::Reply MessageRouter::deliver(const ChannelId &target, RawMessage 
                                                     Channel::Admission::NextOfBatch);
     // To the sender, Stopped means that the target has not seen the message. A target that was
     // halted after it had let the message in may have sent it on.
-    if (!result && result.error().code == ErrorCode::Stopped)
-        return Error{ErrorCode::Io, result.error().message};
-    RETURN_IF_ERROR(result);
+    if (!result) {
+        const Error &error = result.error();
+        return Error{error.code == ErrorCode::Stopped ? ErrorCode::Io : error.code, error.message};
+    }
     result->delivered({}); // Returning the response counts as delivering it.
     return result->response;
 }
