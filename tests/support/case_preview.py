@@ -52,10 +52,11 @@ def preview(binary, channel, inputs, data, *options):
 
 
 def comparable(messages):
-    """Drops the times, and what a listener adds: its variables, and whether it sent a reply."""
+    """Drops the times, the revision that the workspace assigns, and what a listener adds: its variables,
+    and whether it sent a reply."""
     for message in messages:
         for row in [message, *message["connectorMessages"]]:
-            for key in TIMES:
+            for key in (*TIMES, "revision"):
                 row.pop(key, None)
             for key in LISTENER_KEYS:
                 row.get("maps", {}).get("source", {}).pop(key, None)
