@@ -119,8 +119,9 @@ void tst_FirstChannel::readOne()
     };
     QVERIFY(waitForIdle());
     QVERIFY(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"));
-    QVERIFY(holds({0, ContentType::Transformed}, "<PID.5.1>TESTFAMILY</PID.5.1>"));
-    QVERIFY(holds({0, ContentType::Encoded}, "PID|1||0000100001^^^HOSP^MR"));
+    // The later stages are those of the selected destination.
+    QVERIFY(holds({1, ContentType::Transformed}, "<PID.5.1>TESTFAMILY</PID.5.1>"));
+    QVERIFY(holds({1, ContentType::Encoded}, "PID|1||0000100001^^^HOSP^MR"));
     QVERIFY(holds({1, ContentType::Sent}, "MSA|AA|")); // a JavaScript Writer's script: what was run
     QVERIFY(holds({1, ContentType::Response}, "MSA|AA|"));
     m_person->keepScreen("first-3-messages");

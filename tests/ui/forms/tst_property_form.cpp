@@ -564,7 +564,7 @@ private Q_SLOTS:
         QVERIFY(!editor<QLineEdit>("rare")->isVisible());
         auto *more = m_form->findChild<QAbstractButton *>(u"more.Settings"_s);
         QVERIFY(more->isVisible());
-        QCOMPARE(more->accessibleName(), u"More: rare: 7"_s);
+        QCOMPARE(more->accessibleName(), u"More: Rare: 7"_s);
         QVERIFY(m_form->goTo("rare"));
         QVERIFY(editor<QLineEdit>("rare")->isVisible());
         QVERIFY(editor<QLineEdit>("rare")->hasFocus());
