@@ -303,6 +303,15 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         if (target.isFolder()) // These files remain if the job is canceled.
             control.setCount(written);
     }
+    if (request.content && !ids.empty() && written + damaged == 0) {
+        const MetaDataId connector = request.content->connector;
+        return Error{ErrorCode::NotFound,
+                     connector == sourceMetaDataId
+                         ? u"None of the selected messages has this content at its source. Choose "
+                           "a destination as the connector"_s
+                         : u"None of the selected messages has this content at connector %1"_s.arg(
+                               connector)};
+    }
     RETURN_IF_ERROR(target.commit());
     control.setCount(written);
     if (damaged > 0) {
