@@ -716,10 +716,6 @@
         <translation>in den Warnungen</translation>
     </message>
     <message>
-        <source>has: expects error, warning or attachment</source>
-        <translation>has: erwartet error, warning oder attachment</translation>
-    </message>
-    <message>
         <source>what has become of the message</source>
         <translation>was aus der Nachricht geworden ist</translation>
     </message>
@@ -758,6 +754,10 @@
     <message>
         <source>id: takes one list of numbers, as in id:5,8,13</source>
         <translation>id: erwartet eine einzige Liste von Zahlen, etwa id:5,8,13</translation>
+    </message>
+    <message>
+        <source>has: expects error, failure, warning or attachment</source>
+        <translation>has: erwartet error, failure, warning oder attachment</translation>
     </message>
 </context>
 <context>
@@ -945,6 +945,42 @@
     <message>
         <source>Accepted</source>
         <translation>Angenommen</translation>
+    </message>
+    <message>
+        <source>The AS4 transfer has not finished</source>
+        <translation>Die AS4-Übertragung ist nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>The AS4 transfer was not completed</source>
+        <translation>Die AS4-Übertragung wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>The document is in the outbound store</source>
+        <translation>Das Dokument liegt im Ausgangsspeicher</translation>
+    </message>
+    <message>
+        <source>The document has not reached the broker</source>
+        <translation>Das Dokument hat den Broker nicht erreicht</translation>
+    </message>
+    <message>
+        <source>Failed, and was then pruned</source>
+        <translation>Fehlgeschlagen und danach bereinigt</translation>
+    </message>
+    <message>
+        <source>Failed or waited, and was then resolved or deleted</source>
+        <translation>Fehlgeschlagen oder wartend, danach erledigt oder gelöscht</translation>
+    </message>
+    <message>
+        <source>In %1: %2</source>
+        <translation>In %1: %2</translation>
+    </message>
+    <message>
+        <source>failed in the target channel</source>
+        <translation>im Zielkanal fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Routed</source>
+        <translation>Weitergeleitet</translation>
     </message>
 </context>
 <context>
@@ -12481,6 +12517,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Log</source>
         <translation>Log</translation>
+    </message>
+    <message>
+        <source>These wait until the engine runs again: %1.</source>
+        <translation>Diese warten, bis die Engine wieder läuft: %1.</translation>
     </message>
 </context>
 <context>

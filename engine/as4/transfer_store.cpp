@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/db/statement_list.h"
 #include "engine/store/content_codec.h"
+#include "engine/store/handovers.h"
 
 namespace millrace::as4 {
 
@@ -72,8 +73,9 @@ Result<std::vector<UndeliveredItem>> TransferStore::undelivered(SqlConnection &c
         connection.query(
             u"SELECT profile, count(*) FILTER (WHERE expires = 0), count(*) FILTER (WHERE expires "
             u"<> 0)"
-            " FROM as4_transfer WHERE expires IN (0, ?) AND id NOT IN"
-            " (SELECT id FROM failed_transfer WHERE resolved_by IS NOT NULL) GROUP BY profile ORDER BY profile"_s,
+            " FROM as4_transfer WHERE expires IN (0, ?) AND CAST(id AS TEXT) NOT IN (%1)"
+            " GROUP BY profile ORDER BY profile"_s.arg(
+                HandoverWrite::resolvedReferences(Continuation::Kind::Transfer)),
             {neverExpires}));
     std::vector<UndeliveredItem> items;
     while (rows.next()) {
@@ -89,7 +91,7 @@ Result<std::set<TransferId>> TransferStore::resolved() const
     RETURN_IF_ERROR(m_writers.read([&ids](SqlConnection &connection) -> Result<void> {
         ASSIGN_OR_RETURN(
             QSqlQuery rows,
-            connection.query(u"SELECT id FROM failed_transfer WHERE resolved_by IS NOT NULL"_s));
+            connection.query(HandoverWrite::resolvedReferences(Continuation::Kind::Transfer)));
         while (rows.next())
             ids.insert(rows.value(0).toLongLong());
         return {};
@@ -112,12 +114,13 @@ Result<void> TransferStore::commit(const Change &change, qint64 sentItem)
                record.id, qint64(record.direction), qint64(record.state), record.profile,
                record.messageKey, record.groupKey, record.expires, *content);
     if (record.direction == Direction::Outbound && record.channelMessageId > 0) {
-        if (record.state == TransferState::Failed) {
-            write->add(
-                "INSERT INTO failed_transfer VALUES (?1, ?2, ?3, NULL) ON CONFLICT DO NOTHING",
-                record.id, record.channelId, qint64(record.channelMessageId));
+        HandoverWrite handover(*write, Continuation::Kind::Transfer, QString::number(record.id));
+        const bool hasFailed = record.state == TransferState::Failed;
+        if (record.isFinished() && !hasFailed) {
+            handover.finish();
         } else {
-            write->add("DELETE FROM failed_transfer WHERE id = ?1", record.id);
+            handover.begin(record.channelId, record.channelMessageId, std::nullopt);
+            handover.setOutcome(hasFailed ? MessageOutcome::Failed : MessageOutcome::Waiting);
         }
     }
     if (change.dropsFragments)
@@ -163,7 +166,8 @@ Result<void> TransferStore::remove(TransferId id)
     auto write = newTransferWrite();
     write->add("DELETE FROM as4_fragment WHERE transfer = ?1", id);
     write->add("DELETE FROM as4_event WHERE transfer = ?1", id);
-    write->add("DELETE FROM failed_transfer WHERE id = ?1", id);
+    HandoverWrite(*write, Continuation::Kind::Transfer, QString::number(id))
+        .abandon(MessageOutcome::Resolved);
     write->add("DELETE FROM as4_transfer WHERE id = ?1", id);
     return m_writers.wait(m_writers.submit(std::move(write)));
 }

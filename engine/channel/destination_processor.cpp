@@ -476,6 +476,7 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     m_message.sendResult = std::max(earlier, SendResult::MayHaveArrived);
     Response response = sendWithAttachments(properties);
     m_wasDelivered = response.status == MessageStatus::Sent;
+    m_routing = response.routing;
     Budget::addInput(response.message.size());
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())
         publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, response.error);
@@ -672,6 +673,12 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         // response, or may report a problem of its own.
         if (wasAccepted && response.status != MessageStatus::Sent)
             m_message.sendResult = SendResult::MayHaveArrived;
+        // An error is the target's to answer for only if it is the target's own failure.
+        if (response.status == MessageStatus::Sent
+                ? m_routing == Routing::Stored || m_routing == Routing::StoredFailure
+                : response.status == MessageStatus::Error && m_routing == Routing::StoredFailure
+                    && m_message.responseError.isEmpty())
+            m_message.sendResult = SendResult::Routed;
         fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
         batch.storeMetaData(m_message);
         batch.storeMaps(m_message);

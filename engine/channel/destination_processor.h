@@ -95,6 +95,7 @@ private:
     bool m_isTransformed = false;
     bool m_wasSendable = false; ///< Whether the last attempt had content that may be sent.
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
+    Routing m_routing = Routing::None; ///< Of the last attempt.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
 };
 

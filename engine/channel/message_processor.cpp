@@ -196,6 +196,10 @@ Result<void> MessageProcessor::create(RawMessage raw)
         return id.error();
     m_reprocessing = raw.reprocessing;
     m_origin = raw.origin;
+    m_routing = raw.routing;
+    // An earlier message of the same batch may have failed.
+    if (m_routing && m_compiled.storage.enabled && *m_routing == Routing::None)
+        *m_routing = Routing::Stored;
     m_duringOutage = raw.duringOutage;
     m_chosenDestinations = raw.destinationIds;
 
@@ -342,7 +346,23 @@ Result<void> MessageProcessor::processToTheEnd()
         runChains();
     }
     finish();
+    reportFailureToSender();
     return {};
+}
+
+void MessageProcessor::reportFailureToSender() const
+{
+    if (!m_routing || !m_finished)
+        return;
+    const auto hasFailed = [](const ConnectorMessage *message) {
+        return message->status == MessageStatus::Error;
+    };
+    if (!hasFailed(&m_source) && std::ranges::none_of(destinationMessages(), hasFailed))
+        return;
+    if (!m_compiled.storage.enabled)
+        *m_routing = Routing::UnstoredFailure;
+    else if (m_compiled.storage.storeRaw)
+        *m_routing = Routing::StoredFailure;
 }
 
 // The remainder becomes the Raw content. If the handler fails, the message is refused as in OIE.

@@ -87,6 +87,7 @@ private:
     void skipGoneDestination(ConnectorMessage message, ChainRun &rest);
     void runChains();
     void finish();
+    void reportFailureToSender() const;
     void reply();
     void storeUnsentResponse();
     bool needsSourceCommitted() const;
@@ -108,6 +109,7 @@ private:
     QString m_inputError; ///< If set, T1 stores the message with this error.
     std::optional<Reprocessing> m_reprocessing;
     std::optional<MessageOrigin> m_origin;
+    std::shared_ptr<std::atomic<Routing>> m_routing; ///< See RawMessage::routing.
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;
     std::optional<std::vector<MetaDataId>> m_chosenDestinations;

@@ -135,8 +135,7 @@ Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
                              time,
                              time};
                 }
-                group.unresolved += connector.status == MessageStatus::Error
-                    && !connector.resolvedBy;
+                group.unresolved += isOpenFailure(connector);
                 group.first = std::min(group.first, time);
                 group.last = std::max(group.last, time);
             }

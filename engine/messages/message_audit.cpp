@@ -66,6 +66,7 @@ QString searchCriteria(const MessageQuery &query)
         {query.hasError.has_value(), "error"},
         {!query.outcomes.empty(), "outcome"},
         {!query.causes.isEmpty() || !query.withoutCauses.isEmpty(), "cause"},
+        {query.hasFailure.has_value(), "failure"},
         {query.hasWarning.has_value(), "warning"},
         {query.hasAttachment.has_value(), "attachment"},
         {query.isProcessed.has_value(), "processed"},

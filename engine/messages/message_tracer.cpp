@@ -64,6 +64,8 @@ private:
             summary.resolutionNote.clear();
             for (ConnectorSummary &connector : summary.connectors)
                 connector.error = errorCategory(connector.error);
+            for (Continuation &next : summary.continuations)
+                next.place.error = errorCategory(next.place.error);
             found.insert(found.begin(), {channel.id, channel.name, std::move(summary)});
         }
         return found;

@@ -51,7 +51,7 @@ ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRe
         return decision;
     }
 
-    bool isRouted = false;
+    bool isRouted = message.hasFailedHandover;
     for (const DestinationFacts &destination : message.destinations) {
         if (!isNamed(destination, choices))
             continue;

@@ -35,6 +35,7 @@ struct MessageFacts
 
     State state = State::NeverFailed;
     std::vector<DestinationFacts> destinations = {};
+    bool hasFailedHandover = false; ///< Whether an AS4 transfer or a published document has failed.
 };
 
 /// Where a message goes, and what the user should know about that.

@@ -40,14 +40,9 @@ bool haveSameContent(const Message &a, const Message &b)
         && later.connectorMessages.front().sourceMap.contains(MapKey::reprocessed);
 }
 
-bool isUnresolvedFailure(const ConnectorMessage &connector)
-{
-    return connector.status == MessageStatus::Error && !connector.resolvedBy;
-}
-
 bool hasUnresolvedFailure(const Message &message)
 {
-    return std::ranges::any_of(message.connectorMessages, isUnresolvedFailure);
+    return std::ranges::any_of(message.connectorMessages, isOpenFailure<ConnectorMessage>);
 }
 
 // Returns the newest member that a destination has sent or queued, or null.
@@ -101,12 +96,20 @@ bool wasDeletedAt(const Message &message, MetaDataId destination)
     return !before || before->status != MessageStatus::Error;
 }
 
+bool hasFailed(const Message &message, Continuation::Kind kind, std::optional<MetaDataId> at = {})
+{
+    return std::ranges::any_of(message.continuations, [&](const Continuation &next) {
+        return next.kind == kind && next.outcome == MessageOutcome::Failed
+            && (!at || next.connector == at);
+    });
+}
+
 // Returns whether sending a message again has failed after a destination had it.
 bool hasFailedSince(const Family &family, const Message &delivery, MetaDataId destination)
 {
     return std::ranges::any_of(family, [&](const Message &member) {
         const ConnectorMessage *row = connectorAt(member, destination);
-        return member.messageId > delivery.messageId && row && isUnresolvedFailure(*row);
+        return member.messageId > delivery.messageId && row && isOpenFailure(*row);
     });
 }
 
@@ -121,7 +124,7 @@ bool isAwaitedAt(const Family &family, MetaDataId destination)
             isSettled = isSettled || wasDeletedAt(member, destination);
             continue;
         }
-        if (isUnresolvedFailure(*row))
+        if (isOpenFailure(*row))
             return true;
         isReached = true;
         // By a user, or by a message that was edited or has been pruned since.
@@ -174,13 +177,13 @@ MessageFacts::State stateOf(const Family &family, const Message &selected, const
     if (!std::ranges::all_of(family, &Message::processed))
         return InProgress;
     if (failed)
-        return isUnresolvedFailure(failed->connectorMessages.front()) ? FailedAtSource
-                                                                      : FailedAtDestination;
-    return std::ranges::count(selected.connectorMessages, MessageStatus::Error,
-                              &ConnectorMessage::status)
-            > 0
-        ? Resolved
-        : NeverFailed;
+        return isOpenFailure(failed->connectorMessages.front()) ? FailedAtSource
+                                                                : FailedAtDestination;
+    // A failure later on the path is not among the family's rows.
+    const bool hadFailed = std::ranges::count(selected.connectorMessages, MessageStatus::Error,
+                                              &ConnectorMessage::status)
+        > 0;
+    return hadFailed && selected.outcome() != MessageOutcome::Failed ? Resolved : NeverFailed;
 }
 
 ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
@@ -390,8 +393,22 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Family &family,
     using enum DestinationFacts::State;
     const MetaDataId id = destination.metaDataId;
     DestinationFacts facts{id, Unreached, resultOfFailures(family, id)};
+    // The pruner has removed the message that failed, so nothing says who has received it.
+    if (std::ranges::any_of(family, [id](const Message &member) {
+            return hasFailed(member, Continuation::Kind::Removed, id);
+        }))
+        return DestinationFacts{id, Undelivered, SendResult::MayHaveArrived};
     if (const Message *delivery = deliveryTo(family, id)) {
-        facts.state = hasFailedSince(family, *delivery, id) ? FailedSinceDelivery : Delivered;
+        facts.state = hasFailedSince(family, *delivery, id)        ? FailedSinceDelivery
+            : hasFailed(*delivery, Continuation::Kind::Routed, id) ? Routed
+                                                                   : Delivered;
+        return facts;
+    }
+    if (std::ranges::any_of(family, [id](const Message &member) {
+            const ConnectorMessage *row = connectorAt(member, id);
+            return row && row->sendResult == SendResult::Routed;
+        })) {
+        facts.state = Routed;
         return facts;
     }
     if (!isAwaitedAt(family, id)) {
@@ -425,6 +442,10 @@ Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
     const Message &message = repairs && failed ? *failed : selected;
 
     MessageFacts facts{stateOf(family, selected, failed)};
+    facts.hasFailedHandover = std::ranges::any_of(family, [](const Message &member) {
+        return hasFailed(member, Continuation::Kind::Transfer)
+            || hasFailed(member, Continuation::Kind::Document);
+    });
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (destination.enabled) {
             ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(family, destination));

@@ -180,6 +180,10 @@ void addUndeliveredMetrics(MetricsText &text, const UndeliveredWork &work)
         text.add("millrace_undelivered_messages", "Messages that were accepted and not passed on.",
                  {{"store", undeliveredStoreName(store)}, {"name", name}, {"state", state}}, count);
     }
+    text.add("millrace_waiting_messages", "All messages that are waiting, as in the status bar.",
+             {}, work.waiting());
+    text.add("millrace_failed_messages", "All unresolved failures, each counted where it happened.",
+             {}, work.unresolved());
     text.add("millrace_undelivered_outdated",
              "Whether some undelivered messages could not be counted.", {},
              qint64(!work.problem.isEmpty()));

@@ -19,6 +19,7 @@
 #include <QFlags>
 #include <QStringList>
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -107,6 +108,8 @@ struct RawMessage
     /// If set, the reason why the content may be incomplete. The message is stored with this error
     /// instead of being processed, so that a user can inspect and reprocess it.
     QString error = {};
+    /// If set, the channel reports here what it has made of the message.
+    std::shared_ptr<std::atomic<Routing>> routing = {};
 };
 
 /// The content of a message at one processing stage.
@@ -241,12 +244,11 @@ struct Message
     std::optional<MessageId> importId; ///< The ID in the file that it was imported from.
     std::vector<ConnectorMessage> connectorMessages; ///< Sorted by metadata ID.
     std::vector<AttachmentInfo> attachments;
-    std::vector<FailedTransfer> failedTransfers = {};
-    std::optional<MessageOutcome> unfinishedRepair = {}; ///< See outcomeOf().
+    std::vector<Continuation> continuations = {};
 
     MessageOutcome outcome() const
     {
-        return outcomeOf(connectorMessages, processed, failedTransfers, unfinishedRepair);
+        return outcomeOf(connectorMessages, processed, continuations);
     }
     /// Returns the first ConnectorMessage::damage, or an empty string if the message is intact.
     QString damage() const

@@ -120,6 +120,28 @@ QJsonObject responseToJson(const Response &response)
     return object;
 }
 
+static QJsonObject placeToJson(const Continuation::Place &place)
+{
+    const auto kindName = [&place] {
+        switch (place.kind) {
+        case Continuation::Kind::Routed:
+        case Continuation::Kind::Repair: break;
+        case Continuation::Kind::Transfer: return u"transfer"_s;
+        case Continuation::Kind::Document: return u"document"_s;
+        case Continuation::Kind::Removed: return u"pruned"_s;
+        }
+        return u"message"_s;
+    };
+    QJsonObject json{{u"kind"_s, kindName()}};
+    if (!place.channelId.isEmpty())
+        json.insert(u"channelId"_s, place.channelId);
+    if (place.messageId > 0)
+        json.insert(u"messageId"_s, place.messageId);
+    if (place.connector)
+        json.insert(u"metaDataId"_s, *place.connector);
+    return json;
+}
+
 QJsonObject messageToJson(const Message &message)
 {
     QJsonArray connectorMessages;
@@ -141,8 +163,14 @@ QJsonObject messageToJson(const Message &message)
         {u"attachments"_s, attachments},
     };
     QJsonArray transfers;
-    for (const FailedTransfer &transfer : message.failedTransfers)
-        transfers.append(transfer.id);
+    for (const Continuation &next : message.continuations) {
+        if (next.kind == Continuation::Kind::Transfer && next.id > 0
+            && next.outcome != MessageOutcome::Waiting)
+            transfers.append(next.id);
+        if (next.outcome >= MessageOutcome::Waiting && next.outcome == message.outcome()
+            && !json.contains(u"decidedBy"_s))
+            json.insert(u"decidedBy"_s, placeToJson(next.place));
+    }
     if (!transfers.isEmpty())
         json.insert(u"failedTransfers"_s, transfers);
     return json;

@@ -5,7 +5,7 @@
 
 namespace millrace {
 
-/// The place from which a Channel Writer or `router` sent a message to another channel.
+/// The place from which a message was sent to another channel, or handed over to the publisher.
 struct MessageOrigin
 {
     ChannelId channelId;

@@ -2,22 +2,23 @@
 #pragma once
 
 /// \file
-/// The outcome of a message, which sums up the statuses of its connectors. See
-/// docs/reference/message_browser.md. The functions are thread-safe.
+/// The outcome of a message, which sums up its whole path to the final receivers. See
+/// docs/internals/outcomes.md. The functions are thread-safe.
 
 #include "engine/base/ids.h"
 #include "engine/model/message_status.h"
+#include "engine/model/send_result.h"
 
 #include <algorithm>
 #include <vector>
 
 namespace millrace {
 
-/// What has become of a message. If several apply, the last of these does.
+/// What has become of a message. If several apply, the last of these does. The values are stored.
 enum class MessageOutcome {
-    Filtered, ///< No destination was to get it.
-    Delivered, ///< At least one destination has sent it.
-    Resolved, ///< It failed, and a later message has been delivered or a user has closed it.
+    Filtered, ///< No receiver was to get it.
+    Delivered, ///< Every receiver that was to get it has it.
+    Resolved, ///< It failed, and was then delivered, or closed or deleted by a user.
     Waiting, ///< It is queued or still being processed.
     Failed, ///< It has a failure that is not resolved.
 };
@@ -36,36 +37,96 @@ std::optional<MessageOutcome> outcomeFromName(QStringView name);
 using ResolvedBy = std::optional<MessageId>;
 inline constexpr MessageId resolvedByUser = 0;
 
-/// An AS4 transfer that failed after the destination had handed it over and was marked SENT.
-struct FailedTransfer
+/// A part of a message's path that lies beyond its own connectors.
+struct Continuation
 {
-    qint64 id = 0;
-    ResolvedBy resolvedBy = {};
+    /// The values are stored.
+    enum class Kind {
+        Routed, ///< A message that a Channel Writer or `router` has made of it.
+        Repair, ///< A reprocessed copy that has taken over a failure.
+        Transfer, ///< An AS4 transfer that the partner has not acknowledged.
+        Document, ///< A published document that has not reached its broker.
+        Removed, ///< A message or connector message that has been deleted or pruned.
+    };
+    /// The part of the rest of the path that has decided `outcome`.
+    struct Place
+    {
+        Kind kind = Kind::Routed; ///< Routed for any stored message.
+        ChannelId channelId = {};
+        QString channelName = {};
+        MessageId messageId = 0;
+        std::optional<MetaDataId> connector = {}; ///< Set if one has failed or is waiting.
+        QString connectorName = {};
+        SendResult sendResult = SendResult::NotSent;
+        QString error = {}; ///< As ConnectorSummary::error, so it may quote the message.
+
+        bool operator==(const Place &) const = default;
+    };
+
+    Kind kind = Kind::Routed;
+    MessageOutcome outcome = MessageOutcome::Filtered; ///< Of the rest of the path.
+    std::optional<MetaDataId> connector = {}; ///< The one that it follows, if that is known.
+    qint64 id = 0; ///< Of the stored message or the transfer, or zero.
+    ResolvedBy resolvedBy = {}; ///< For a failure that is not in a stored message.
+    Place place = {};
+
+    bool isStoredMessage() const { return kind == Kind::Routed || kind == Kind::Repair; }
+    bool operator==(const Continuation &) const = default;
 };
 
-/// Returns the outcome of a message with these ConnectorMessage or ConnectorSummary values. The
-/// store repeats this rule in SQL; see outcomeClause().
-///
-/// `unfinishedRepair` is Failed or Waiting if that is the outcome of a message that has taken over
-/// a failure of this one. So a repair that fails again does not make its original Resolved.
+/// Returns whether a ConnectorMessage or ConnectorSummary is where a failure is counted and
+/// repaired. The store repeats this condition in an index; see failedConnectorMessages().
 template<typename Connector>
-MessageOutcome outcomeOf(const std::vector<Connector> &connectors, bool isProcessed,
-                         const std::vector<FailedTransfer> &transfers,
-                         std::optional<MessageOutcome> unfinishedRepair = {})
+bool isOpenFailure(const Connector &connector)
+{
+    return connector.status == MessageStatus::Error && !connector.resolvedBy
+        && connector.sendResult != SendResult::Routed;
+}
+
+/// Returns what one connector adds to the outcome of its message, apart from what follows it.
+template<typename Connector>
+MessageOutcome connectorOutcome(const Connector &connector,
+                                const std::vector<Continuation> &continuations)
 {
     using enum MessageOutcome;
-    MessageOutcome outcome = isProcessed ? Filtered : Waiting;
-    for (const Connector &connector : connectors) {
-        if (connector.status == MessageStatus::Error)
-            outcome = std::max(outcome, connector.resolvedBy ? Resolved : Failed);
-        if (connector.status == MessageStatus::Queued || connector.status == MessageStatus::Pending)
-            outcome = std::max(outcome, Waiting);
-        if (connector.status == MessageStatus::Sent)
-            outcome = std::max(outcome, Delivered);
+    const auto follows = [&](Continuation::Kind kind, MessageOutcome worst = Failed) {
+        return std::ranges::any_of(continuations, [&](const Continuation &next) {
+            return next.kind == kind && next.connector == connector.metaDataId
+                && next.outcome <= worst;
+        });
+    };
+    switch (connector.status) {
+    case MessageStatus::Error:
+        if (isOpenFailure(connector))
+            return Failed;
+        // A repair that went nowhere has delivered nothing.
+        return follows(Continuation::Kind::Repair, Filtered) ? Filtered : Resolved;
+    case MessageStatus::Queued:
+    case MessageStatus::Pending: return Waiting;
+    case MessageStatus::Sent:
+        // A channel is not a final receiver. One that has delivered may be pruned without a trace.
+        return connector.sendResult == SendResult::Routed && follows(Continuation::Kind::Routed)
+            ? Filtered
+            : Delivered;
+    case MessageStatus::Received:
+    case MessageStatus::Filtered:
+    case MessageStatus::Transformed: break;
     }
-    for (const FailedTransfer &transfer : transfers)
-        outcome = std::max(outcome, transfer.resolvedBy ? Resolved : Failed);
-    return std::max(outcome, unfinishedRepair.value_or(Filtered));
+    return Filtered;
+}
+
+/// Returns the outcome of a message with these ConnectorMessage or ConnectorSummary values: the
+/// worst of its connectors and of all that follows them.
+template<typename Connector>
+MessageOutcome outcomeOf(const std::vector<Connector> &connectors, bool isProcessed,
+                         const std::vector<Continuation> &continuations)
+{
+    MessageOutcome outcome = isProcessed ? MessageOutcome::Filtered : MessageOutcome::Waiting;
+    for (const Connector &connector : connectors)
+        outcome = std::max(outcome, connectorOutcome(connector, continuations));
+    for (const Continuation &next : continuations)
+        outcome = std::max(outcome, next.outcome);
+    return outcome;
 }
 
 } // namespace millrace

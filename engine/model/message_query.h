@@ -108,6 +108,8 @@ struct MessageQuery
     /// If positive, a search stops after about this many milliseconds; see MessagePage::stoppedAt.
     int maxMillis = 0;
     NumberRange revision = {}; ///< Applies like `attempts`; see ConnectorMessage::revision.
+    /// Whether a failure is counted at this message, and not only later on its path.
+    std::optional<bool> hasFailure = {};
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
@@ -149,14 +151,11 @@ struct MessageSummary
     std::vector<ConnectorSummary> connectors; ///< Sorted by metadata ID.
     std::optional<MessageId> originalId = {}; ///< The message that this one was reprocessed from.
     std::optional<MessageOrigin> origin = {}; ///< Set if another channel routed it here.
-    std::vector<FailedTransfer> failedTransfers = {};
+    /// Of several routed messages that follow one connector, only the worst is here.
+    std::vector<Continuation> continuations = {};
     QString resolutionNote = {}; ///< What the user who resolved its failures has written.
-    std::optional<MessageOutcome> unfinishedRepair = {}; ///< See outcomeOf().
 
-    MessageOutcome outcome() const
-    {
-        return outcomeOf(connectors, processed, failedTransfers, unfinishedRepair);
-    }
+    MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
 };
 
 /// One page of search results.
@@ -186,7 +185,7 @@ inline bool MessageQuery::isSearch() const
         || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
         || !importId.isEmpty() || hasError || hasWarning || hasAttachment
         || isProcessed.value_or(false) || !contents.empty() || !columns.empty() || !causes.isEmpty()
-        || !withoutCauses.isEmpty()
+        || !withoutCauses.isEmpty() || hasFailure == false
         || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
 }
 

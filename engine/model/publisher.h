@@ -6,6 +6,7 @@
 /// docs/reference/publisher.md.
 
 #include "engine/base/ids.h"
+#include "engine/model/message_origin.h"
 
 #include <QByteArray>
 
@@ -59,6 +60,8 @@ struct PublishRequest
     /// If set, the document is delivered to the queue "client.<recipient>" instead of the topic.
     QString recipient = {};
     QString publisher = {}; ///< For the audit log, such as "Orders / Destination 1".
+    /// The message whose outcome depends on the document until a broker has it.
+    std::optional<MessageOrigin> origin = {};
 };
 
 /// The result of publishing.

@@ -21,6 +21,14 @@ enum class SendRetry {
     WithBackoff, ///< The peer may have the message, so a queue doubles its interval each time.
 };
 
+/// What the target of a Channel Writer has made of a message by the time that it responds.
+enum class Routing {
+    None, ///< It has not stored the message.
+    Stored,
+    StoredFailure, ///< It has failed, and has stored all that a repair needs.
+    UnstoredFailure, ///< It has failed, and its storage mode is Disabled.
+};
+
 /// The result of a send, or the reply to a sender. A plain value. A failed send is reported as a
 /// Response with `error` set, not as an Error.
 struct Response
@@ -34,6 +42,7 @@ struct Response
     SendRetry retry = SendRetry::Allowed; ///< Not stored.
     /// Says whether the receiver has the message, if `status` is not SENT. Not stored.
     SendResult failure = SendResult::MayHaveArrived;
+    Routing routing = Routing::None; ///< Not stored.
 
     SendResult sendResult() const
     {

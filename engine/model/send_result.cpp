@@ -12,6 +12,7 @@ QString sendResultName(SendResult result)
     case SendResult::Refused: return u"refused"_s;
     case SendResult::MayHaveArrived: return u"may-have-arrived"_s;
     case SendResult::Accepted: return u"accepted"_s;
+    case SendResult::Routed: return u"routed"_s;
     }
     Q_UNREACHABLE();
 }

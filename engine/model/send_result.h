@@ -17,14 +17,18 @@ enum class SendResult {
     Refused, ///< The receiver answered with an error.
     MayHaveArrived, ///< It was sent, but no answer says whether the receiver has it.
     Accepted,
+    /// A Channel Writer's target has stored the message, and answers for it. With the status ERROR,
+    /// the target has failed, and the failure is counted and repaired there.
+    Routed,
 };
 
+/// The results that a final receiver can give, among which a repair chooses.
 inline constexpr std::array allSendResults{SendResult::NotSent, SendResult::Refused,
                                            SendResult::MayHaveArrived, SendResult::Accepted};
 
 /// Returns the name that exports and the command line use, such as "may-have-arrived".
 QString sendResultName(SendResult result);
-/// The inverse of sendResultName(). Returns nothing for an unknown name.
+/// The inverse of sendResultName() for allSendResults. Returns nothing for another name.
 std::optional<SendResult> sendResultFromName(QStringView name);
 
 /// Returns what must be assumed of a destination's message that was stored without a result, by an

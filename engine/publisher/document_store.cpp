@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/db/statement_list.h"
 #include "engine/store/content_codec.h"
+#include "engine/store/handovers.h"
 
 namespace millrace::publisher {
 
@@ -34,7 +35,31 @@ Result<void> addDocument(StatementList &write, const ContentCodec &codec, const 
               document.recipient, document.publisher,
               qint64(document.storage == StorageType::Volatile), document.published, document.size,
               content);
+    if (const std::optional<MessageOrigin> &origin = document.origin) {
+        HandoverWrite(write, Continuation::Kind::Document, document.id)
+            .begin(origin->channelId, origin->messageId, origin->metaDataId);
+    }
     return {};
+}
+
+void updateSendersOutcome(StatementList &write, const AuditRecord &record)
+{
+    HandoverWrite handover(write, Continuation::Kind::Document, record.document.id);
+    switch (record.status) {
+    case AuditStatus::TooManyTries: return handover.setOutcome(MessageOutcome::Failed);
+    case AuditStatus::Resubmitted: return handover.setOutcome(MessageOutcome::Waiting);
+    case AuditStatus::DiscardedVolatile: return handover.abandon(MessageOutcome::Failed);
+    case AuditStatus::Deleted: return handover.abandon(MessageOutcome::Resolved);
+    case AuditStatus::ValidationError:
+    case AuditStatus::Failed: break;
+    }
+}
+
+// Returns the condition that a parked document's message was neither reprocessed nor resolved.
+QString isUnresolvedDocument()
+{
+    return u"document_id NOT IN (%1)"_s.arg(
+        HandoverWrite::resolvedReferences(Continuation::Kind::Document));
 }
 
 Result<void> addAuditRecord(StatementList &write, const ContentCodec &codec,
@@ -96,9 +121,15 @@ Result<void> DocumentStore::commit(StoreChanges &changes)
         if (record.id == 0)
             record.id = ++m_lastEntry;
         RETURN_IF_ERROR(addAuditRecord(*write, m_codec, record, now));
+        updateSendersOutcome(*write, record);
     }
-    for (const qint64 number : changes.removed)
+    for (const qint64 number : changes.removed) {
+        // A document that leaves the store without an audit record of its end was delivered.
+        write->add("DELETE FROM path_entry WHERE kind = ?2 AND outcome = ?3"
+                   " AND reference = (SELECT document_id FROM outbound_document WHERE number = ?1)",
+                   number, qint64(Continuation::Kind::Document), qint64(MessageOutcome::Waiting));
         write->add("DELETE FROM outbound_document WHERE number = ?1", number);
+    }
     if (changes.clearedEntry != 0)
         write->add("UPDATE publish_audit SET content = NULL WHERE id = ?1", changes.clearedEntry);
     const Result<void> committed = m_writers.wait(m_writers.submit(std::move(write)));
@@ -168,8 +199,9 @@ Result<std::vector<UndeliveredItem>> DocumentStore::undelivered(SqlConnection &c
             "SELECT connection_name, count(*) AS waiting, 0 AS parked FROM outbound_document"
             " GROUP BY connection_name UNION ALL SELECT connection_name, 0, count(*) FROM "
             "publish_audit"
-            " WHERE status = ? AND content IS NOT NULL GROUP BY connection_name"
-            ") AS counts GROUP BY connection_name ORDER BY connection_name"_s,
+            " WHERE status = ? AND content IS NOT NULL AND %1 GROUP BY connection_name"
+            ") AS counts GROUP BY connection_name ORDER BY connection_name"_s.arg(
+                isUnresolvedDocument()),
             {storedStatuses[int(AuditStatus::TooManyTries)]}));
     std::vector<UndeliveredItem> items;
     while (rows.next()) {
@@ -308,7 +340,8 @@ Result<std::vector<qint64>> DocumentStore::parkedEntries(const QString &document
     const Result<void> visited = visitRows(
         m_writers,
         u"SELECT max(CASE WHEN content IS NOT NULL THEN id END), document_type FROM publish_audit"
-        " WHERE status = ? GROUP BY document_id, document_type ORDER BY min(number)"_s,
+        " WHERE status = ? AND %1 GROUP BY document_id, document_type ORDER BY min(number)"_s.arg(
+            isUnresolvedDocument()),
         {storedStatuses[int(AuditStatus::TooManyTries)]}, [&](const QSqlQuery &row) {
             if (!row.isNull(0)
                 && (documentType.isEmpty() || row.value(1).toString() == documentType))

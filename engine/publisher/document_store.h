@@ -28,6 +28,7 @@ struct Document : StoredDocument
     /// The AMQP message, so that later changes to the type do not affect it. Empty if the stored
     /// message is damaged.
     QByteArray encoded = {};
+    std::optional<MessageOrigin> origin = {}; ///< Known only while it is first published.
 };
 
 /// An entry for the audit log. A plain value.

@@ -127,6 +127,7 @@ Result<Receipt> Publisher::publish(const PublishRequest &request, const Cancella
         return valid.error();
     }
     document.recipient = request.recipient;
+    document.origin = request.origin;
     ASSIGN_OR_RETURN(const QByteArray encoded, encodeDocument(type, document, request.content));
     document.encoded = encoded;
     return target->publish(std::move(document), cancellation);

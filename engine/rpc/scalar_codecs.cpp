@@ -436,4 +436,21 @@ bool Codec<SharedTrail>::decode(const QJsonValue &json, SharedTrail &, Conversio
     return json.isNull() || conversion.fail(u"expected null"_s);
 }
 
+// Only a Channel Writer asks for this report.
+using RoutingReport = std::shared_ptr<std::atomic<Routing>>;
+
+template<>
+QJsonValue Codec<RoutingReport>::encode(const RoutingReport &value, Conversion &conversion)
+{
+    if (value)
+        conversion.fail(u"a routed message can't be sent"_s);
+    return {};
+}
+
+template<>
+bool Codec<RoutingReport>::decode(const QJsonValue &json, RoutingReport &, Conversion &conversion)
+{
+    return json.isNull() || conversion.fail(u"expected null"_s);
+}
+
 } // namespace millrace::rpc

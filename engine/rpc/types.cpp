@@ -244,6 +244,7 @@ ENUM(InitialState, Started, Paused, Stopped);
 ENUM(JavaChoice::Reason, None, Setting, Libraries, Class, Driver);
 ENUM(JavaMode, Automatic, BuiltIn, Jvm);
 ENUM(LogLevel, Debug, Info, Warning, Error);
+ENUM(Continuation::Kind, Routed, Repair, Transfer, Document, Removed);
 ENUM(MessageOutcome, Filtered, Delivered, Resolved, Waiting, Failed);
 ENUM(MessageStatus, Received, Filtered, Transformed, Sent, Queued, Error, Pending);
 ENUM(MetaDataColumnType, String, Number, Boolean, Timestamp);
@@ -271,7 +272,8 @@ ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
 ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
 ENUM(RuleOperator, None, And, Or);
-ENUM(SendResult, NotSent, Refused, MayHaveArrived, Accepted);
+ENUM(Routing, None, Stored, StoredFailure, UnstoredFailure);
+ENUM(SendResult, NotSent, Refused, MayHaveArrived, Accepted, Routed);
 ENUM(SendRetry, Allowed, Never, WithBackoff);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
@@ -325,20 +327,23 @@ STRUCT(ChannelAccess, kind, target, where);
 STRUCT(ChannelReview, name, accesses);
 STRUCT(ChannelFailure, id, error);
 STRUCT(SourceLocation, context, kind, index, name, line);
-STRUCT(Response, status, message, statusMessage, error, check, errorLocation, retry, failure);
+STRUCT(Response, status, message, statusMessage, error, check, errorLocation, retry, failure,
+       routing);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
 STRUCT(Reprocessing, messageId, target, copies, settledConnectors);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
-       outputDurability, duringOutage, origin, attachments, inputId, error);
-STRUCT(FailedTransfer, id, resolvedBy);
+       outputDurability, duringOutage, origin, attachments, inputId, error, routing);
+STRUCT(Continuation::Place, kind, channelId, channelName, messageId, connector, connectorName,
+       sendResult, error);
+STRUCT(Continuation, kind, outcome, connector, id, resolvedBy, place);
 STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
        cause, errorLocation, sendResult);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
-       originalId, origin, failedTransfers, resolutionNote, unfinishedRepair);
+       originalId, origin, continuations, resolutionNote);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ContentCondition, text, kind, types, wanted, field);
@@ -346,7 +351,7 @@ STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted);
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
-       withoutCauses, maxMillis, revision);
+       withoutCauses, maxMillis, revision, hasFailure);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,
@@ -357,7 +362,7 @@ STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connecto
        revision);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
-       connectorMessages, attachments, failedTransfers, unfinishedRepair);
+       connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
        filtered);
@@ -508,7 +513,7 @@ STRUCT(broker::TraceEvent, step, microseconds, consumer);
 STRUCT(broker::MessageTrace, sequence, destination, producer, arrival, isPersistent, events,
        deathReason);
 STRUCT(publisher::Receipt, id, number, route);
-STRUCT(publisher::PublishRequest, documentType, content, recipient, publisher);
+STRUCT(publisher::PublishRequest, documentType, content, recipient, publisher, origin);
 STRUCT(publisher::DocumentType, name, format, schema, storage, timeToLive, connection, version);
 STRUCT(publisher::Connection, name, url, user, password, trustedCertificate, storeCapacity,
        batchSize);

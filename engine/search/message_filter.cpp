@@ -297,12 +297,14 @@ private:
         const bool has = !m_term->isNegated;
         if (value().compare(QLatin1String("error"), Qt::CaseInsensitive) == 0)
             m_query.hasError = has;
+        else if (value().compare(QLatin1String("failure"), Qt::CaseInsensitive) == 0)
+            m_query.hasFailure = has;
         else if (value().compare(QLatin1String("warning"), Qt::CaseInsensitive) == 0)
             m_query.hasWarning = has;
         else if (value().compare(QLatin1String("attachment"), Qt::CaseInsensitive) == 0)
             m_query.hasAttachment = has;
         else
-            return MessageFilterTr::tr("has: expects error, warning or attachment");
+            return MessageFilterTr::tr("has: expects error, failure, warning or attachment");
         return {};
     }
 

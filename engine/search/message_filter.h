@@ -11,7 +11,7 @@
 /// - `connector:"D2 Lab",3`: limits the other terms to these connectors.
 /// - `after:2h`, `before:2026-11-30`, `on:today`: the received date (see filter_time.h).
 /// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
-/// - `has:error`, `has:warning`, `has:attachment`, `processed:no`.
+/// - `has:error`, `has:failure`, `has:warning`, `has:attachment`, `processed:no`.
 /// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
 /// - `raw~"OBX\|5"`: a PCRE pattern. ^ and $ match at each line; (?-i) makes case matter.
 /// - `mrn=12*`, `weight>=70`, `mrn~"^1"`: custom metadata columns.

@@ -23,6 +23,7 @@ millrace_add_module(millrace_store UNITY_PER_FOLDER
         database_claim.cpp
         disk_reserve.cpp
         failures.cpp
+        handovers.cpp
         journal/journal.cpp
         journal/journal_applier.cpp
         journal/journal_record.cpp
@@ -34,6 +35,7 @@ millrace_add_module(millrace_store UNITY_PER_FOLDER
         keys/row_reencryption.cpp
         load_queries.cpp
         memory_message_store.cpp
+        message_paths.cpp
         message_removal.cpp
         message_rows.cpp
         queue_queries.cpp

@@ -188,7 +188,14 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
     sql->bindText(8, originChannel);
     bindOptional(*sql, 9, origin ? std::optional(origin->messageId) : std::nullopt);
     bindOptional(*sql, 10, origin ? std::optional<qint64>(origin->metaDataId) : std::nullopt);
-    return sql->post();
+    RETURN_IF_ERROR(sql->post());
+    if (!origin)
+        return {};
+    ASSIGN_OR_RETURN(SqlStatement *const route, statement(Sql::InsertRoute));
+    const QByteArray targetChannel = m_tables->channelId.toUtf8();
+    route->bindText(1, originChannel);
+    route->bindText(2, targetChannel);
+    return route->post();
 }
 
 // Damaged rows stay as they are. The checksum of their base keeps them from being misread.
@@ -573,6 +580,9 @@ QByteArray BatchApplier::templateText(Sql which) const
         return "INSERT INTO d_m@ (id, server_id, received_date, processed, original_id, import_id, "
                "import_channel_id, origin_channel_id, origin_message_id, origin_metadata_id)"
                " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
+    case Sql::InsertRoute:
+        return "INSERT INTO channel_route (sender_id, target_id) VALUES (?1, ?2)"
+               " ON CONFLICT DO NOTHING";
     case Sql::InsertConnectorMessage:
         return "INSERT INTO d_mm@ (message_id, id, server_id, received_date, status, "
                "connector_name, chain_id, order_id, send_attempts, send_date, response_date, "

@@ -61,6 +61,7 @@ public:
 private:
     enum class Sql {
         InsertMessage,
+        InsertRoute,
         InsertConnectorMessage,
         StoreContent,
         DeleteContent,

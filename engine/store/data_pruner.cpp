@@ -20,6 +20,7 @@ Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive,
     messages.spare = rules.pruneErrored ? MessageRemoval::Spare::Waiting
                                         : MessageRemoval::Spare::WaitingOrErrored;
     messages.receivedBefore = rules.messagesBefore;
+    messages.cause = MessageRemoval::Cause::Pruner;
     MessageRemoval contents = messages;
     contents.part = MessageRemoval::Part::Contents;
     contents.receivedBefore = rules.contentsBefore;

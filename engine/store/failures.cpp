@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/failures.h"
 
+#include "engine/base/check.h"
 #include "engine/base/literals.h"
+#include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
 #include "engine/store/search/search_index.h"
@@ -12,42 +14,16 @@ namespace millrace {
 
 namespace {
 
-// Returns a query for the IDs of the messages whose transfers meet `condition`.
-QString transferMessages(LocalChannelId local, const QString &condition)
+// The conditions for a failure, whether or not it is resolved. The first is that of a partial
+// index.
+QString isFailedConnector()
 {
-    return u"SELECT t.message_id FROM failed_transfer t WHERE t.channel_id = (SELECT channel_id "
-           "FROM d_channels WHERE local_channel_id = %1) AND %2"_s.arg(QString::number(local),
-                                                                       condition);
+    return u"status = 'E' AND coalesce(send_result, 0) <> %1"_s.arg(int(SendResult::Routed));
 }
 
-// The condition is that of the partial index.
-QString failedConnectorMessages(LocalChannelId local)
+QString isFailedEntry()
 {
-    return u"SELECT message_id FROM d_mm%1 WHERE status = 'E' AND resolved_by IS NULL"_s.arg(local);
-}
-
-// Extends the query `messages` by those whose failures they have taken over, directly or not.
-QString withRepairedOriginals(LocalChannelId local, const QString &messages)
-{
-    return u"WITH RECURSIVE r(id) AS (SELECT message_id FROM (%2) s UNION SELECT o.message_id FROM "
-           u"r"
-           " JOIN d_mm%1 o ON o.resolved_by = r.id WHERE o.resolved_by > 0) SELECT id FROM r"_s.arg(
-               QString::number(local), messages);
-}
-
-QString failedMessages(LocalChannelId local)
-{
-    return withRepairedOriginals(local,
-                                 failedConnectorMessages(local) + u" UNION "_s
-                                     + transferMessages(local, u"t.resolved_by IS NULL"_s));
-}
-
-// Returns the condition that the message whose ID is the expression `id` is queued or unfinished.
-QString isWaiting(LocalChannelId local, const QString &id)
-{
-    return u"(EXISTS (SELECT 1 FROM d_m%1 w WHERE w.id = %2 AND w.processed = FALSE) OR EXISTS"
-           " (SELECT 1 FROM d_mm%1 w WHERE w.message_id = %2 AND w.status IN ('P', 'Q')))"_s.arg(
-               QString::number(local), id);
+    return u"outcome = %1"_s.arg(int(MessageOutcome::Failed));
 }
 
 // Returns the start of a query with the table `repairs`. It pairs each message in the list `ids`,
@@ -78,6 +54,44 @@ Result<void> storeResolutionNote(const ChannelRows &channel, MessageId id, const
     return {};
 }
 
+// Resolves the failures of `ids` themselves, or reopens them if `note` is unset.
+Result<qint64> resolveInChannel(const ChannelRows &channel, const std::vector<MessageId> &ids,
+                                const std::vector<MetaDataId> &connectors,
+                                const std::optional<QString> &note)
+{
+    const QString local = QString::number(channel.local);
+    const QString user = QString::number(resolvedByUser);
+    const QString where = u"resolved_by %1 AND message_id IN (%2) AND "_s.arg(
+        note ? u"IS NULL"_s : u"= "_s + user, sqlList(ids));
+    const auto isChosen = [&connectors](const QString &column) {
+        return connectors.empty() ? QString()
+                                  : u" AND %1 IN (%2)"_s.arg(column, sqlList(connectors));
+    };
+    const QString rows = where + isFailedConnector() + isChosen(u"id"_s);
+    const QString entries = where + isFailedEntry() + isChosen(u"metadata_id"_s);
+    ASSIGN_OR_RETURN(const std::vector<MessageId> affected,
+                     channel.idList(u"SELECT message_id FROM d_mm%1 WHERE %2 UNION %3"_s.arg(
+                                        local, rows, pathEntryMessages(channel.local, entries)),
+                                    {}));
+    if (affected.empty())
+        return 0;
+    const QString change = u" SET resolved_by = %1 WHERE "_s.arg(note ? user : u"NULL"_s);
+    SqlConnection &connection = channel.connection;
+    RETURN_IF_ERROR(connection.query(u"UPDATE d_mm"_s + local + change + rows));
+    RETURN_IF_ERROR(connection.query(
+        u"UPDATE path_entry"_s + change + entries + u" AND channel_id = ?"_s, {channel.id}));
+    RETURN_IF_ERROR(
+        connection.query(u"DELETE FROM d_mc%1 WHERE message_id IN (%2) AND content_type = ?"_s.arg(
+                             local, sqlList(affected)),
+                         {int(ContentType::ResolutionNote)}));
+    if (note) {
+        for (const MessageId id : affected)
+            RETURN_IF_ERROR(storeResolutionNote(channel, id, *note));
+    }
+    RETURN_IF_ERROR(SearchIndex::markPending(connection, channel.local, affected));
+    return qint64(affected.size());
+}
+
 } // namespace
 
 Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
@@ -97,126 +111,59 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
     const QString change =
         u" SET resolved_by = %1 WHERE resolved_by IS NULL AND message_id IN (%2)"_s.arg(
             QString::number(operation.messageId), sqlList(earlier));
-    if (!operation.connectors.empty()) {
-        RETURN_IF_ERROR(connection.query(u"UPDATE d_mm%1%2 AND status = 'E' AND id IN (%3)"_s.arg(
-            QString::number(local), change, sqlList(operation.connectors))));
-    }
-    if (operation.includesTransfers) {
-        RETURN_IF_ERROR(connection.query(
-            u"UPDATE failed_transfer%1 AND channel_id = ?"_s.arg(change), {channelId}));
-    }
+    if (operation.connectors.empty())
+        return {};
+    const QString connectors = sqlList(operation.connectors);
+    RETURN_IF_ERROR(connection.query(u"UPDATE d_mm%1%2 AND status = 'E' AND id IN (%3)"_s.arg(
+        QString::number(local), change, connectors)));
+    RETURN_IF_ERROR(connection.query(
+        u"UPDATE path_entry%1 AND channel_id = ? AND %2 AND (metadata_id IN (%3)%4)"_s.arg(
+            change, isFailedEntry(), connectors,
+            operation.includesTransfers ? u" OR metadata_id IS NULL"_s : QString()),
+        {channelId}));
     return {};
 }
 
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
                              const UserResolution &resolution)
 {
-    const QString local = QString::number(channel.local);
-    const QString user = QString::number(resolvedByUser);
-    const std::optional<QString> &note = resolution.note;
-    const bool isForAll = resolution.connectors.empty();
-    const QString hasFailed = isForAll
-        ? u"status = 'E'"_s
-        : u"status = 'E' AND id IN (%1)"_s.arg(sqlList(resolution.connectors));
+    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, ids));
     ASSIGN_OR_RETURN(
         std::vector<MessageId> withRepairs,
         channel.idList(withRepairsOf(channel.local, sqlList(ids)) + u"SELECT repair FROM repairs"_s,
                        {}));
     withRepairs.insert(withRepairs.end(), ids.begin(), ids.end());
-    const QString where = u"resolved_by %1 AND message_id IN (%2)"_s.arg(
-        note ? u"IS NULL"_s : u"= "_s + user, sqlList(withRepairs));
-    QString sql = u"SELECT DISTINCT message_id FROM d_mm%1 WHERE %2 AND %3"_s.arg(local, hasFailed,
-                                                                                  where);
-    if (isForAll)
-        sql += u" UNION "_s + transferMessages(channel.local, where);
-    ASSIGN_OR_RETURN(const std::vector<MessageId> affected, channel.idList(sql, {}));
-    if (affected.empty())
-        return 0;
-    const QString change = u" SET resolved_by = %1 WHERE %2"_s.arg(note ? user : u"NULL"_s, where);
-    SqlConnection &connection = channel.connection;
-    RETURN_IF_ERROR(connection.query(u"UPDATE d_mm%1%2 AND %3"_s.arg(local, change, hasFailed)));
-    if (isForAll) {
-        RETURN_IF_ERROR(connection.query(
-            u"UPDATE failed_transfer%1 AND channel_id = ?"_s.arg(change), {channel.id}));
-    }
-    RETURN_IF_ERROR(
-        connection.query(u"DELETE FROM d_mc%1 WHERE message_id IN (%2) AND content_type = ?"_s.arg(
-                             local, sqlList(affected)),
-                         {int(ContentType::ResolutionNote)}));
-    if (note) {
-        for (const MessageId id : affected)
-            RETURN_IF_ERROR(storeResolutionNote(channel, id, *note));
-    }
-    RETURN_IF_ERROR(SearchIndex::markPending(connection, channel.local, affected));
-    return qint64(affected.size());
-}
-
-QString outcomeClause(const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes)
-{
-    using enum MessageOutcome;
-    // In this form, the database can start from the index of failures.
-    const QString hasFailed = u"m.id IN (%1)"_s.arg(failedMessages(channel.local));
-    if (outcomes == std::vector{Failed})
-        return hasFailed;
-    const auto hasStatus = [&channel](const QString &letters) {
-        return u"EXISTS (SELECT 1 FROM d_mm%1 x WHERE x.message_id = m.id AND x.status IN (%2))"_s
-            .arg(QString::number(channel.local), letters);
-    };
-    const QString awaitingRepair = withRepairedOriginals(
-        channel.local,
-        u"SELECT y.message_id FROM d_mm%1 y WHERE y.resolved_by > 0 AND %2"_s.arg(
-            QString::number(channel.local), isWaiting(channel.local, u"y.resolved_by"_s)));
-    const std::pair<MessageOutcome, QString> rules[] = {
-        {Failed, hasFailed},
-        {Waiting,
-         u"m.processed = FALSE OR %1 OR m.id IN (%2)"_s.arg(hasStatus(u"'P', 'Q'"_s),
-                                                            awaitingRepair)},
-        {Resolved,
-         u"%1 OR m.id IN (%2)"_s.arg(hasStatus(u"'E'"_s),
-                                     transferMessages(channel.local, u"TRUE"_s))},
-        {Delivered, hasStatus(u"'S'"_s)}};
-    QString clause = u"CASE"_s;
-    for (const auto &[outcome, condition] : rules)
-        clause += u" WHEN %1 THEN %2"_s.arg(condition, QString::number(int(outcome)));
-    return clause + u" ELSE %1 END IN (%2)"_s.arg(int(Filtered)).arg(sqlList(outcomes));
-}
-
-Result<std::map<MessageId, std::vector<FailedTransfer>>> failedTransfers(const ChannelRows &channel,
-                                                                         const QString &ids)
-{
     ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        channel.connection.query(u"SELECT message_id, id, resolved_by FROM failed_transfer WHERE "
-                                 "channel_id = ? AND message_id IN (%1) ORDER BY id"_s.arg(ids),
-                                 {channel.id}));
-    std::map<MessageId, std::vector<FailedTransfer>> transfers;
-    while (rows.next()) {
-        transfers[rows.value(0).toLongLong()].push_back(
-            {rows.value(1).toLongLong(), optionalNumber(rows.value(2))});
+        qint64 count,
+        resolveInChannel(channel, withRepairs, resolution.connectors, resolution.note));
+    for (const auto &[id, routed] : paths.routedMessages(resolution.connectors)) {
+        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(channel.connection, id));
+        MILLRACE_CHECK(local);
+        ASSIGN_OR_RETURN(const qint64 changed,
+                         resolveInChannel({channel.connection, channel.codec, id, *local, {}},
+                                          routed, {}, resolution.note));
+        count += changed;
     }
-    return transfers;
+    return count;
 }
 
-Result<std::map<MessageId, MessageOutcome>> unfinishedRepairs(const ChannelRows &channel,
-                                                              const QString &ids)
+QString failedConnectorMessages(LocalChannelId local)
 {
-    using enum MessageOutcome;
-    const QString hasFailed = u"EXISTS (%1 AND message_id = repair) OR EXISTS (%2)"_s.arg(
-        failedConnectorMessages(channel.local),
-        transferMessages(channel.local, u"t.message_id = repair AND t.resolved_by IS NULL"_s));
-    ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        channel.connection.query(
-            withRepairsOf(channel.local, ids)
-            + u"SELECT original, max(CASE WHEN %1 THEN %2 WHEN %3 THEN %4 END) FROM repairs GROUP BY original"_s
-                  .arg(hasFailed, QString::number(int(Failed)),
-                       isWaiting(channel.local, u"repair"_s), QString::number(int(Waiting)))));
-    std::map<MessageId, MessageOutcome> outcomes;
-    while (rows.next()) {
-        if (!rows.isNull(1))
-            outcomes[rows.value(0).toLongLong()] = MessageOutcome(rows.value(1).toInt());
-    }
-    return outcomes;
+    return u"SELECT message_id FROM d_mm%1 WHERE %2 AND resolved_by IS NULL"_s.arg(
+        QString::number(local), isFailedConnector());
+}
+
+QString pathEntryMessages(LocalChannelId local, const QString &condition)
+{
+    return u"SELECT t.message_id FROM path_entry t WHERE t.channel_id = (SELECT channel_id "
+           "FROM d_channels WHERE local_channel_id = %1) AND %2"_s.arg(QString::number(local),
+                                                                       condition);
+}
+
+QString failedMessages(LocalChannelId local)
+{
+    return failedConnectorMessages(local) + u" UNION "_s
+        + pathEntryMessages(local, isFailedEntry() + u" AND resolved_by IS NULL"_s);
 }
 
 Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)
@@ -226,19 +173,22 @@ Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection)
     ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
     std::vector<ChannelAttention> counts;
     for (const auto &[id, local] : channels) {
+        // An entry can outlast its message. If it has a reference, another store counts it too.
+        const QString isOpenEntry = isFailedEntry() + u" AND resolved_by IS NULL"_s;
         ASSIGN_OR_RETURN(
             QSqlQuery row,
             connection.query(
                 u"SELECT (SELECT count(DISTINCT message_id) FROM (%2) f),"
                 " (SELECT count(*) FROM d_m%1 WHERE id IN (%3) AND id NOT IN (%2)),"
-                " (SELECT count(DISTINCT message_id) FROM d_mc%1 WHERE content_type = %4)"_s.arg(
+                " (SELECT count(*) FROM d_m%1 WHERE id IN (%4) AND id NOT IN (%2)),"
+                " (SELECT count(DISTINCT message_id) FROM d_mc%1 WHERE content_type = %5)"_s.arg(
                     QString::number(local), failedConnectorMessages(local),
-                    transferMessages(local, u"t.resolved_by IS NULL"_s),
+                    pathEntryMessages(local, isOpenEntry),
+                    pathEntryMessages(local, isOpenEntry + u" AND reference IS NOT NULL"_s),
                     QString::number(int(ContentType::Warnings)))));
         row.next();
-        const qint64 inTransfer = row.value(1).toLongLong();
-        const ChannelAttention channel{id, row.value(0).toLongLong() + inTransfer, inTransfer,
-                                       row.value(2).toLongLong()};
+        const ChannelAttention channel{id, row.value(0).toLongLong() + row.value(1).toLongLong(),
+                                       row.value(2).toLongLong(), row.value(3).toLongLong()};
         if (channel.failed + channel.warned > 0)
             counts.push_back(channel);
     }

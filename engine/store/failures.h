@@ -19,19 +19,16 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
                               const ChannelId &channelId,
                               const WriteBatch::ResolveFailures &operation);
 /// Applies `resolution` to `ids`, a part of its messages that must not be empty, and to the
-/// messages that have taken over their failures.
+/// rest of their paths. Returns the number of messages that it has changed.
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
                              const UserResolution &resolution);
 
-/// Returns the condition that the message row, aliased m, has one of `outcomes`.
-QString outcomeClause(const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes);
-/// Returns the failed transfers of the messages in `ids`, a non-empty list such as "7,5,4".
-Result<std::map<MessageId, std::vector<FailedTransfer>>> failedTransfers(const ChannelRows &channel,
-                                                                         const QString &ids);
-
-/// Returns the Message::unfinishedRepair of those messages in the list `ids` that have one.
-Result<std::map<MessageId, MessageOutcome>> unfinishedRepairs(const ChannelRows &channel,
-                                                              const QString &ids);
+/// Returns a query for the IDs of the messages that have a connector with isOpenFailure().
+QString failedConnectorMessages(LocalChannelId local);
+/// Returns a query for the IDs of the messages that have a path entry, aliased t, with `condition`.
+QString pathEntryMessages(LocalChannelId local, const QString &condition);
+/// Returns a query for the IDs of the messages at which a failure is counted.
+QString failedMessages(LocalChannelId local);
 
 /// Returns the channels that have failed messages or warnings. Reads only indexes.
 Result<std::vector<ChannelAttention>> countAttention(SqlConnection &connection);

@@ -5,7 +5,7 @@
 #include "engine/model/content_type.h"
 #include "engine/model/error_text.h"
 #include "engine/store/content_codec.h"
-#include "engine/store/failures.h"
+#include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/spool/spooled_attachments.h"
 
@@ -43,14 +43,6 @@ Error damagedAttachment(const QString &id, const Error &cause)
 {
     return {cause.code == ErrorCode::NotFound ? ErrorCode::Corrupt : cause.code,
             u"The stored attachment %1 is damaged: %2"_s.arg(id, cause.message)};
-}
-
-// Takes ConnectorMessage or ConnectorSummary values.
-bool hasBeenTakenOver(const auto &connectors)
-{
-    return std::ranges::any_of(connectors, [](const auto &connector) {
-        return connector.resolvedBy.value_or(resolvedByUser) != resolvedByUser;
-    });
 }
 
 using Summaries = std::map<MessageId, MessageSummary>;
@@ -103,42 +95,6 @@ Result<void> addRawSizes(const ChannelRows &channel, const QString &ids, Summari
     return {};
 }
 
-Result<void> addNotes(const ChannelRows &channel, Summaries &rows)
-{
-    QStringList ids;
-    for (const auto &[id, row] : rows) {
-        if (std::any_of(row.connectors.begin(), row.connectors.end(),
-                        [](const ConnectorSummary &c) { return c.errorCode != 0; }))
-            ids += QString::number(id);
-    }
-    if (ids.isEmpty())
-        return {};
-    ASSIGN_OR_RETURN(QSqlQuery errors,
-                     channel.connection.query(
-                         u"SELECT %3 FROM d_mc%1 x WHERE message_id IN "
-                         "(%2) AND content_type IN (12, 13, 14)"
-                         " ORDER BY message_id, metadata_id, content_type"_s.arg(
-                             QString::number(channel.local), ids.join(u','), contentColumns)));
-    while (errors.next()) {
-        const auto row = rows.find(errors.value(0).toLongLong());
-        if (row == rows.end())
-            continue;
-        MessageSummary &message = row->second;
-        const auto owner = std::ranges::find(message.connectors, errors.value(1).toInt(),
-                                             &ConnectorSummary::metaDataId);
-        if (owner == message.connectors.end() || !owner->cause.isEmpty())
-            continue;
-        const Result<QByteArray> content = contentOf(channel, errors);
-        owner->error = content ? errorSummary(QString::fromUtf8(*content))
-                               : damageText(content.error());
-        owner->errorLocation = SourceLocation::fromStored(errors.value(3).toString());
-        owner->cause = errorCause(owner->error, owner->metaDataId, owner->errorLocation);
-        if (message.note.isEmpty())
-            message.note = owner->error;
-    }
-    return {};
-}
-
 // Adds the filter rules, the warnings and the resolution note.
 Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
@@ -168,6 +124,12 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
         }
     }
     return {};
+}
+
+Result<void> addContinuations(const ChannelRows &channel, std::vector<MessageSummary> &messages)
+{
+    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::follow(channel, messages));
+    return paths.describe(messages);
 }
 
 using Messages = std::map<MessageId, Message>;
@@ -324,8 +286,6 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
     if (messages.empty())
         return noSuchMessage(channel, messageId);
     Message &message = messages.begin()->second;
-    ASSIGN_OR_RETURN(auto transfers, failedTransfers(channel, id));
-    message.failedTransfers = transfers[messageId];
     Result<void> loaded = loadConnectorMessages(channel, id, messages);
     if (loaded)
         loaded = loadContents(channel, id, {}, messages);
@@ -333,10 +293,10 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
         loaded = loadMetaData(channel, message);
     if (loaded)
         loaded = loadAttachments(channel, message);
-    if (loaded && hasBeenTakenOver(message.connectorMessages)) {
-        ASSIGN_OR_RETURN(const auto repairs, unfinishedRepairs(channel, id));
-        if (!repairs.empty())
-            message.unfinishedRepair = repairs.begin()->second;
+    if (loaded) {
+        ASSIGN_OR_RETURN(std::vector<MessageSummary> outline, outlines(channel, id));
+        RETURN_IF_ERROR(addContinuations(channel, outline));
+        message.continuations = outline.front().continuations;
     }
     if (!loaded) {
         if (loaded.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
@@ -363,15 +323,8 @@ Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
     return std::vector<Result<Message>>{load(channel, messageIds.front())};
 }
 
-Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
-                                              const std::vector<MessageId> &messageIds)
+Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const QString &ids)
 {
-    if (messageIds.empty())
-        return std::vector<MessageSummary>();
-    SqlTransaction snapshot(channel.connection);
-    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
-    const QString ids = sqlList(messageIds);
-
     Summaries rows;
     {
         ASSIGN_OR_RETURN(
@@ -394,26 +347,72 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
         }
     }
     RETURN_IF_ERROR(addConnectors(channel, ids, rows));
-    if (std::ranges::any_of(
-            rows, [](const auto &row) { return hasBeenTakenOver(row.second.connectors); })) {
-        ASSIGN_OR_RETURN(const auto repairs, unfinishedRepairs(channel, ids));
-        for (const auto &[id, outcome] : repairs) {
-            if (const auto row = rows.find(id); row != rows.end())
-                row->second.unfinishedRepair = outcome;
-        }
+    std::vector<MessageSummary> result;
+    for (auto &[id, row] : rows)
+        result.push_back(std::move(row));
+    return result;
+}
+
+Result<void> addErrors(const ChannelRows &channel, Summaries &rows)
+{
+    QStringList ids;
+    for (const auto &[id, row] : rows) {
+        if (std::any_of(row.connectors.begin(), row.connectors.end(),
+                        [](const ConnectorSummary &c) { return c.errorCode != 0; }))
+            ids += QString::number(id);
     }
+    if (ids.isEmpty())
+        return {};
+    ASSIGN_OR_RETURN(QSqlQuery errors,
+                     channel.connection.query(
+                         u"SELECT %3 FROM d_mc%1 x WHERE message_id IN "
+                         "(%2) AND content_type IN (12, 13, 14)"
+                         " ORDER BY message_id, metadata_id, content_type"_s.arg(
+                             QString::number(channel.local), ids.join(u','), contentColumns)));
+    while (errors.next()) {
+        const auto row = rows.find(errors.value(0).toLongLong());
+        if (row == rows.end())
+            continue;
+        MessageSummary &message = row->second;
+        const auto owner = std::ranges::find(message.connectors, errors.value(1).toInt(),
+                                             &ConnectorSummary::metaDataId);
+        if (owner == message.connectors.end() || !owner->cause.isEmpty())
+            continue;
+        const Result<QByteArray> content = contentOf(channel, errors);
+        owner->error = content ? errorSummary(QString::fromUtf8(*content))
+                               : damageText(content.error());
+        owner->errorLocation = SourceLocation::fromStored(errors.value(3).toString());
+        owner->cause = errorCause(owner->error, owner->metaDataId, owner->errorLocation);
+        if (message.note.isEmpty())
+            message.note = owner->error;
+    }
+    return {};
+}
+
+Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
+                                              const std::vector<MessageId> &messageIds)
+{
+    if (messageIds.empty())
+        return std::vector<MessageSummary>();
+    SqlTransaction snapshot(channel.connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    const QString ids = sqlList(messageIds);
+
+    ASSIGN_OR_RETURN(std::vector<MessageSummary> messages, outlines(channel, ids));
+    RETURN_IF_ERROR(addContinuations(channel, messages));
+    Summaries rows;
+    for (MessageSummary &message : messages)
+        rows[message.messageId] = std::move(message);
     // A damaged page of content must not hide the list. load() reports it for each message.
-    for (const Result<void> &added : {addRawSizes(channel, ids, rows), addNotes(channel, rows),
+    for (const Result<void> &added : {addRawSizes(channel, ids, rows), addErrors(channel, rows),
                                       addRemarks(channel, ids, rows)}) {
         if (!added && added.error().code != ErrorCode::Corrupt)
             return added.error();
     }
     ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(ids));
-    ASSIGN_OR_RETURN(auto transfers, failedTransfers(channel, ids));
 
     std::vector<MessageSummary> result;
     for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
-        row->second.failedTransfers = transfers[row->first];
         if (const auto found = columns.find({row->first, sourceMetaDataId});
             found != columns.end() && found->second)
             row->second.metaData = *found->second;

@@ -23,6 +23,11 @@ Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
 /// Returns the Message Browser's rows for the given messages, newest first. Skips unknown IDs.
 Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
                                               const std::vector<MessageId> &messageIds);
+/// Returns the messages in `ids`, a non-empty list such as "7,5,4", by ascending ID. They have only
+/// what their own rows say: no sizes, errors, metadata or continuations. Call it in a transaction.
+Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const QString &ids);
+/// Adds the errors to the results of outlines().
+Result<void> addErrors(const ChannelRows &channel, std::map<MessageId, MessageSummary> &messages);
 /// Lists a message's attachments, sorted by ID. The list is empty for an unknown message.
 Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel,
                                                     MessageId messageId);

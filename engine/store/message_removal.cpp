@@ -2,6 +2,7 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/search/search_index.h"
 
@@ -69,10 +70,12 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
 }
 
 // Deletes child rows before their parents, so that there are never orphans.
-Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local,
-                                 const MessageRemoval &removal, std::span<const MessageId> ids)
+Result<RemovedSlice> removeSlice(const ChannelRows &channel, const MessageRemoval &removal,
+                                 std::span<const MessageId> ids)
 {
     using Part = MessageRemoval::Part;
+    SqlConnection &connection = channel.connection;
+    const LocalChannelId local = channel.local;
     SqlTransaction transaction(connection);
     RETURN_IF_ERROR(transaction.begin());
     ASSIGN_OR_RETURN(const std::vector<MessageId> removable,
@@ -81,6 +84,7 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
     slice.counts.messages = qint64(removable.size());
     if (removable.empty())
         return slice;
+    RETURN_IF_ERROR(MessagePaths::prepareRemoval(channel, removal, removable));
 
     const QString messages = u"message_id IN (%1)"_s.arg(sqlList(removable));
     const bool someConnectors = removal.part == Part::ConnectorMessages;

@@ -4,7 +4,7 @@
 /// \file
 /// SQL for deleting messages and clearing statistics. Internal to the store.
 
-#include "engine/db/sql_connection.h"
+#include "engine/store/channel_rows.h"
 #include "engine/store/message_store.h"
 
 #include <map>
@@ -21,8 +21,8 @@ struct RemovedSlice
 
 /// Applies `removal` to `ids`, a subset of `removal.ids`, in a transaction of its own. Call it on
 /// the connection's thread. On a database error (Io, Busy, Corrupt) nothing is deleted.
-Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local,
-                                 const MessageRemoval &removal, std::span<const MessageId> ids);
+Result<RemovedSlice> removeSlice(const ChannelRows &channel, const MessageRemoval &removal,
+                                 std::span<const MessageId> ids);
 
 /// Returns the `AND` terms that restrict the message table, aliased `m`, to the rows that `removal`
 /// may delete.

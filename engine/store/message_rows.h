@@ -48,7 +48,7 @@ SendResult sendResultOf(const QVariant &stored, const auto &connector)
         return SendResult::NotSent;
     return stored.isNull()
         ? assumedSendResult(connector.status, connector.sendAttempts)
-        : std::clamp(SendResult(stored.toInt()), SendResult::NotSent, SendResult::Accepted);
+        : std::clamp(SendResult(stored.toInt()), SendResult::NotSent, SendResult::Routed);
 }
 
 /// Converts a stored status letter. An unknown letter gives ERROR.

@@ -11,6 +11,7 @@
 #include "engine/store/write_batch.h"
 
 #include <limits>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -61,7 +62,13 @@ struct MessageRemoval
     Spare spare = Spare::Nothing;
     /// If set, only messages whose source was received before this time are affected.
     std::optional<Timestamp> receivedBefore = {};
+    /// A failure that the pruner removes stays unresolved for the message that has led to it.
+    enum class Cause { User, Pruner };
+    Cause cause = Cause::User;
 };
+
+/// Message IDs in ascending order, by channel.
+using MessagesByChannel = std::map<ChannelId, std::vector<MessageId>>;
 
 /// The result of a MessageRemoval.
 struct RemovalCounts
@@ -70,12 +77,13 @@ struct RemovalCounts
     qint64 contents = 0; ///< Content, map and error rows deleted.
 };
 
-/// A request to mark unresolved failures as resolved by the user, or to take that back.
+/// A request to mark the unresolved failures on the paths of some messages as resolved by the user,
+/// or to take that back.
 struct UserResolution
 {
     ChannelId channelId;
     std::vector<MessageId> ids;
-    std::vector<MetaDataId> connectors; ///< Empty means all, and the failed transfers.
+    std::vector<MetaDataId> connectors; ///< Empty means all, and what they have handed over.
     std::optional<QString> note; ///< Unset to take it back.
 };
 
@@ -113,6 +121,14 @@ public:
                                                            std::span<const MessageId> messageIds,
                                                            std::span<const ContentType> omitted,
                                                            qint64 maxBytes) = 0;
+    /// Returns the failed messages that `messageIds` were routed to, directly or not. If
+    /// `connectors` is not empty, only their routes are followed.
+    virtual Result<MessagesByChannel> routedFailures(const ChannelId & /*channelId*/,
+                                                     std::span<const MessageId> /*messageIds*/,
+                                                     const std::vector<MetaDataId> & /*connectors*/)
+    {
+        return MessagesByChannel();
+    }
     /// Returns up to `limit` IDs in ascending order, starting at `since`.
     virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
                                                int limit) = 0;
@@ -173,9 +189,9 @@ public:
                                      const std::vector<MetaDataColumn> &columns) = 0;
     /// Deletes the channel's messages and statistics. Space is freed in the background.
     virtual Result<void> removeChannel(const ChannelId &channelId) = 0;
-    /// Deletes all messages in constant time and frees their space in the background. Keeps the
-    /// statistics and the ID sequence. The channel must be idle. Fails with NotFound for an unknown
-    /// channel.
+    /// Deletes all messages and frees their space in the background. The time depends only on the
+    /// failed and waiting ones that were routed here. Keeps the statistics and the ID sequence. The
+    /// channel must be idle. Fails with NotFound for an unknown channel.
     virtual Result<void> removeAllMessages(const ChannelId &channelId) = 0;
     /// Deletes messages in short transactions so that other channels keep running; a failure does
     /// not undo the earlier ones. Skips unknown IDs. Of the statistics, only Queued changes. Fails

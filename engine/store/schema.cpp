@@ -2,6 +2,7 @@
 #include "engine/store/schema.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/message_outcome.h"
 #include "engine/store/search/search_index.h"
 
 #include <QCryptographicHash>
@@ -80,7 +81,6 @@ CREATE INDEX IF NOT EXISTS d_m@_origin ON d_m@ (origin_message_id, origin_channe
 // Added in version 7.
 constexpr const char *outcomeIndexes = R"sql(
 CREATE INDEX IF NOT EXISTS d_m@_original ON d_m@ (original_id) WHERE original_id IS NOT NULL;
-CREATE INDEX IF NOT EXISTS d_mm@_failed ON d_mm@ (message_id) WHERE status = 'E' AND resolved_by IS NULL;
 CREATE INDEX IF NOT EXISTS d_mc@_warned ON d_mc@ (message_id) WHERE content_type = 17;
 )sql";
 
@@ -88,6 +88,13 @@ CREATE INDEX IF NOT EXISTS d_mc@_warned ON d_mc@ (message_id) WHERE content_type
 constexpr const char *repairIndex = R"sql(
 CREATE INDEX IF NOT EXISTS d_mm@_repaired ON d_mm@ (resolved_by) WHERE resolved_by > 0;
 )sql";
+
+// Changed in version 10. The condition is isOpenFailure().
+constexpr const char *failureIndex = R"sql(
+CREATE INDEX IF NOT EXISTS d_mm@_failed ON d_mm@ (message_id)
+    WHERE status = 'E' AND coalesce(send_result, 0) <> 4 AND resolved_by IS NULL;
+)sql";
+static_assert(int(SendResult::Routed) == 4);
 
 constexpr const char *workspaceTables = R"sql(
 CREATE TABLE schema_version (version INT NOT NULL, key_id TEXT);
@@ -156,11 +163,35 @@ CREATE TABLE IF NOT EXISTS journal_rejected (id KEY PRIMARY KEY, local_channel_i
 CREATE TABLE IF NOT EXISTS indexed_channels (local_channel_id KEY PRIMARY KEY);
 )sql";
 
-// Links the failed outbound AS4 transfers, whose own rows are encrypted, to their messages.
+// Version 10 has replaced this with path_entry.
 constexpr const char *version7Tables = R"sql(
 CREATE TABLE IF NOT EXISTS failed_transfer (id KEY PRIMARY KEY, channel_id VARCHAR(36) NOT NULL, message_id BIGINT NOT NULL,
     resolved_by BIGINT);
 CREATE INDEX IF NOT EXISTS failed_transfer_message ON failed_transfer (channel_id, message_id);
+)sql";
+
+// Added in version 10; see docs/internals/outcomes.md.
+constexpr const char *pathTables = R"sql(
+CREATE TABLE IF NOT EXISTS channel_route (sender_id TEXT NOT NULL, target_id VARCHAR(36) NOT NULL,
+    PRIMARY KEY (sender_id, target_id)) CLUSTERED;
+CREATE TABLE IF NOT EXISTS path_entry (kind INT NOT NULL, reference TEXT, channel_id VARCHAR(36) NOT NULL,
+    message_id BIGINT NOT NULL, metadata_id INT, outcome INT NOT NULL, resolved_by BIGINT,
+    target_channel_id VARCHAR(36), target_message_id BIGINT);
+CREATE INDEX IF NOT EXISTS path_entry_message ON path_entry (channel_id, message_id);
+CREATE UNIQUE INDEX IF NOT EXISTS path_entry_reference ON path_entry (kind, reference);
+CREATE INDEX IF NOT EXISTS path_entry_target ON path_entry (target_channel_id, target_message_id);
+)sql";
+
+constexpr const char *earlierTransfers = R"sql(
+INSERT INTO path_entry (kind, reference, channel_id, message_id, outcome, resolved_by)
+    SELECT 2, CAST(id AS TEXT), channel_id, message_id, 4, resolved_by FROM failed_transfer;
+DROP TABLE failed_transfer;
+)sql";
+static_assert(int(Continuation::Kind::Transfer) == 2 && int(MessageOutcome::Failed) == 4);
+
+constexpr const char *earlierRoutes = R"sql(
+INSERT INTO channel_route (sender_id, target_id) SELECT DISTINCT m.origin_channel_id, c.channel_id FROM d_m@ m, d_channels c
+    WHERE m.origin_message_id IS NOT NULL AND m.origin_channel_id IS NOT NULL AND c.local_channel_id = @ ON CONFLICT DO NOTHING;
 )sql";
 
 // A copy has taken over a failure if it reached that connector, or failed at its own source.
@@ -331,10 +362,10 @@ Result<int> storedVersion(SqlConnection &connection)
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
     const SqlDialect &dialect = connection.dialect();
-    RETURN_IF_ERROR(connection.execute(
-        withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
-        + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
-        + withTypes(version6Tables, dialect) + withTypes(version7Tables, dialect)));
+    RETURN_IF_ERROR(
+        connection.execute(withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
+                           + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
+                           + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -409,6 +440,34 @@ Result<void> alterToVersion9(SqlConnection &connection)
     return connection.execute(sql + "UPDATE schema_version SET version = 9;");
 }
 
+Result<void> alterToVersion10(SqlConnection &connection)
+{
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    QByteArray sql = withTypes(pathTables, connection.dialect());
+    for (const auto &[id, local] : channels) {
+        sql += QByteArray("DROP INDEX IF EXISTS d_mm@_failed;")
+                   .append(failureIndex)
+                   .replace('@', QByteArray::number(local));
+    }
+    RETURN_IF_ERROR(connection.execute(sql + "UPDATE schema_version SET version = 10;"));
+    return convertEarlierPaths(connection);
+}
+
+Result<void> createFailedTransferTable(SqlConnection &connection)
+{
+    return connection.execute(withTypes(version7Tables, connection.dialect()));
+}
+
+Result<void> convertEarlierPaths(SqlConnection &connection)
+{
+    RETURN_IF_ERROR(createFailedTransferTable(connection));
+    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
+    QByteArray sql = earlierTransfers;
+    for (const auto &[id, local] : channels)
+        sql += QByteArray(earlierRoutes).replace('@', QByteArray::number(local));
+    return connection.execute(sql);
+}
+
 Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local)
 {
     return connection.execute(QByteArray(earlierRepairs).replace('@', QByteArray::number(local)));
@@ -426,7 +485,8 @@ QStringList workspaceTableNames(int version)
         + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList())
         + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList())
         + (version >= 6 ? tablesCreatedBy(version6Tables) : QStringList())
-        + (version >= 7 ? tablesCreatedBy(version7Tables) : QStringList());
+        + (version >= 7 && version < 10 ? tablesCreatedBy(version7Tables) : QStringList())
+        + (version >= 10 ? tablesCreatedBy(pathTables) : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)
@@ -470,7 +530,7 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
             return inserted.error();
     }
     QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + outcomeIndexes
-        + repairIndex;
+        + repairIndex + failureIndex;
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
         for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})

@@ -33,7 +33,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 9;
+inline constexpr int currentVersion = 10;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -56,6 +56,12 @@ Result<void> alterToVersion6(SqlConnection &connection);
 Result<void> alterToVersion7(SqlConnection &connection);
 /// Adds the send results and revisions to the tables of version 7 or 8, which are the same.
 Result<void> alterToVersion9(SqlConnection &connection);
+/// Adds the tables of version 10 to those of version 9.
+Result<void> alterToVersion10(SqlConnection &connection);
+/// Creates the table that versions 7 to 9 had in place of path_entry, so that it can be copied.
+Result<void> createFailedTransferTable(SqlConnection &connection);
+/// Fills path_entry and channel_route from that table, which it drops, and from the messages.
+Result<void> convertEarlierPaths(SqlConnection &connection);
 /// Resolves the failures of a channel that were reprocessed before version 7.
 Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local);
 /// Returns the SecretKey::id() of the workspace key.

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/store/journal/journal.h"
 #include "engine/store/load_queries.h"
+#include "engine/store/message_paths.h"
 #include "engine/store/queue_queries.h"
 #include "engine/store/schema.h"
 #include "engine/store/search/search_queries.h"
@@ -50,6 +51,17 @@ Result<std::vector<Result<Message>>> SqlMessageReader::loadBatch(
 {
     ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
     return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes);
+}
+
+Result<MessagesByChannel> SqlMessageReader::routedFailures(
+    const ChannelId &channelId, std::span<const MessageId> messageIds,
+    const std::vector<MetaDataId> &connectors)
+{
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(channelId));
+    SqlTransaction snapshot(channel.connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, messageIds));
+    return paths.routedFailures(connectors);
 }
 
 Result<std::vector<AttachmentInfo>> SqlMessageReader::attachments(const ChannelId &channelId,

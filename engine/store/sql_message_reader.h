@@ -33,6 +33,9 @@ public:
                                                    qint64 maxBytes) override;
     Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
                                        int limit) override;
+    Result<MessagesByChannel> routedFailures(const ChannelId &channelId,
+                                             std::span<const MessageId> messageIds,
+                                             const std::vector<MetaDataId> &connectors) override;
     Result<qint64> count(const ChannelId &channelId) override;
     Result<MessageId> highestId(const ChannelId &channelId) override;
     Result<MessagePage> find(const MessageQuery &query) override;

@@ -15,6 +15,7 @@
 #include "engine/store/journal/journal_applier.h"
 #include "engine/store/journal/log_damage.h"
 #include "engine/store/keys/file_reencryption.h"
+#include "engine/store/message_paths.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
 #include "engine/store/search/search_index.h"
@@ -487,11 +488,15 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
         }
         SqlTransaction transaction(connection);
         RETURN_IF_ERROR(transaction.begin());
+        ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, channelId));
+        if (local)
+            RETURN_IF_ERROR(
+                MessagePaths::prepareRemovalOfAll({connection, m_codec, channelId, *local, {}}));
         RETURN_IF_ERROR(Schema::removeChannelNumber(connection, channelId));
         RETURN_IF_ERROR(
             connection.query(u"DELETE FROM batch_position WHERE channel_id = ?"_s, {channelId}));
         RETURN_IF_ERROR(
-            connection.query(u"DELETE FROM failed_transfer WHERE channel_id = ?"_s, {channelId}));
+            connection.query(u"DELETE FROM path_entry WHERE channel_id = ?"_s, {channelId}));
         const Result<void> committed = transaction.commit();
         m_writers->requestIdleWork();
         m_attachments->reviewChannel(channelId);
@@ -508,6 +513,8 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
         ASSIGN_OR_RETURN(const auto old, Schema::localChannelId(connection, channelId));
         if (!old.has_value())
             return noSuchChannel(channelId);
+        RETURN_IF_ERROR(
+            MessagePaths::prepareRemovalOfAll({connection, m_codec, channelId, *old, {}}));
         ASSIGN_OR_RETURN(const MessageId nextId, loadNextId(connection, *old));
         ASSIGN_OR_RETURN(const LocalChannelId local,
                          Schema::recreateChannelTables(connection, channelId, nextId));
@@ -543,8 +550,8 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
                 return noSuchChannel(removal.channelId);
             const Result<RemovedSlice> done = removeWhatFits(
                 connection, messagesPerSlice, [&](size_t size) {
-                    return removeSlice(connection, *local, removal,
-                                       rest.first(std::min(size, rest.size())));
+                    return removeSlice({connection, m_codec, removal.channelId, *local, {}},
+                                       removal, rest.first(std::min(size, rest.size())));
                 });
             if (!done)
                 return done.error();

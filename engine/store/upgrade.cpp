@@ -182,6 +182,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = Schema::alterToVersion7(connection);
     if (state && version >= 1 && version <= 8)
         state = Schema::alterToVersion9(connection);
+    if (state && version >= 1 && version <= 9)
+        state = Schema::alterToVersion10(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

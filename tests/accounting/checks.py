@@ -298,20 +298,47 @@ def check_archive(workspace, seen):
             yield Rule.ARCHIVE, f"the messages {sorted(missing)} of {channel.name} are in neither the database nor the archive"
 
 
+OUTCOMES = "filtered", "delivered", "resolved", "waiting", "failed"  # from the best to the worst
+
+
 def check_outcomes(workspace, channel):
-    """Applies before any repair, when every ERROR is unresolved."""
+    """Applies before any repair of this channel, when each of its ERRORs is unresolved."""
     rows = workspace.messages(channel)
-    for row in rows.values():
-        statuses = row.statuses.values()
-        has_failed = "ERROR" in statuses or row.failed_transfers
-        expected = "failed" if has_failed else "delivered" if "SENT" in statuses else "filtered"
-        if row.outcome != expected:
-            yield Rule.OUTCOME, f"{row.id}: {row.outcome} in {channel.name}, with {row.statuses}"
-    failed = [number for number, row in rows.items() if row.outcome == "failed"]
+    targets = {
+        number: (each.transport, workspace.messages(each.target).values())
+        for number, each in enumerate(channel.destinations, 1)
+        if each.transport in (Transport.CHANNEL, Transport.ROUTER)
+        and each.target.mode is not Mode.DISABLED
+    }
+    failures = []
+    for key, row in rows.items():
+        if "ERROR" in row.statuses.values() or row.failed_transfers:
+            failures.append(key)
+        parts = ["failed" if key in failures else "filtered"]
+        for number, status in row.statuses.items():
+            transport, candidates = targets.get(number, (None, []))
+            routed = [
+                each.outcome for each in candidates if each.id == row.id and not each.original
+            ]
+            parts += routed
+            if status == "SENT" and not (routed and transport is Transport.CHANNEL):
+                parts.append("delivered")
+        allowed = {max(parts, key=OUTCOMES.index)}
+        # The scenario's ID does not always say which message has routed which.
+        is_ambiguous = (
+            workspace.scenario.prunes
+            or not row.id
+            or sum(each.id == row.id for each in rows.values()) > 1
+        )
+        if targets and is_ambiguous and key not in failures:
+            allowed = OUTCOMES
+        if row.outcome not in allowed:
+            yield Rule.OUTCOME, f"{row.id}: {row.outcome} in {channel.name}, with {row.statuses} and {parts}"
+    failed = [key for key, row in rows.items() if row.outcome == "failed"]
     counts = workspace.status()["attention"]["channels"]
     count = sum(each["failed"] for each in counts if each["name"] == channel.name)
-    if (found := workspace.failed_ids(channel)) != failed or count != len(failed):
-        yield Rule.OUTCOME, f"{channel.name} has failed {failed}, finds {found} and counts {count}"
+    if (found := workspace.find(channel, "outcome:failed")) != failed or count != len(failures):
+        yield Rule.OUTCOME, f"{channel.name} has failed {failed}, finds {found} and counts {count} of {failures}"
 
 
 def check_repairs(workspace, channel):
@@ -340,8 +367,14 @@ def check_repairs(workspace, channel):
             yield Rule.REPAIR, f"{channel.name} repaired {[c.original for c in copies]}, not {failed}"
         for row in copies:
             original = after[row.original]
-            expected = row.outcome if row.outcome in ("failed", "waiting") else "resolved"
-            if original.outcome != expected and is_settled and not original.failed_transfers:
+            expected = {row.outcome if row.outcome in ("failed", "waiting") else "resolved"}
+            if row.outcome == "filtered":
+                expected |= {"filtered", "delivered"}
+            fails_elsewhere = original.failed_transfers or original.decided_in not in (
+                None,
+                channel.name,
+            )
+            if original.outcome not in expected and is_settled and not fails_elsewhere:
                 yield Rule.OUTCOME, f"{row.id} is {original.outcome} after its repair"
             earlier = row
             while earlier := after.get(earlier.original):

@@ -18,6 +18,7 @@ TEMPLATES = {
 SCRIPT_TAGS = {
     "filter": "com.mirth.connect.plugins.javascriptrule.JavaScriptRule",
     "transformer": "com.mirth.connect.plugins.javascriptstep.JavaScriptStep",
+    "responseTransformer": "com.mirth.connect.plugins.javascriptstep.JavaScriptStep",
 }
 ID_COLUMN = "<metaDataColumn><name>SOURCE</name><type>STRING</type><mappingName>mirth_source</mappingName></metaDataColumn>"
 ATTACHMENT_HANDLER = r"""<handler><type>Regex</type><properties>

@@ -28,6 +28,7 @@ class StoredMessage:
         self.is_processed = document["processed"]
         self.outcome, self.original = document["outcome"], document["originalId"]
         self.failed_transfers = document.get("failedTransfers", [])
+        self.decided_in = document.get("decidedBy", {}).get("channelId")
         self.connectors = {each["metaDataId"]: each for each in document["connectorMessages"]}
         self.statuses = {number: each["status"] for number, each in self.connectors.items()}
         self.raw = b""
@@ -98,10 +99,7 @@ class Workspace(contextlib.ExitStack):
 
     def deploy(self):
         self.data.mkdir(0o700)
-        for each in self.scenario.using(Transport.FILE):
-            self.peers[each.name] = FolderPeer(self.top / each.name)
-        for each in self.scenario.using(*NetworkPeer.HANDLERS):
-            self.peers[each.name] = self.enter_context(NetworkPeer(each, lambda: self.on_request()))
+        self.add_peers()
         if self.scenario.on_postgres:
             self.sql(f'CREATE DATABASE "{self.database}"')
             self.callback(self.sql, f'DROP DATABASE "{self.database}" WITH (FORCE)')
@@ -109,7 +107,7 @@ class Workspace(contextlib.ExitStack):
         files = []
         for channel in self.scenario.entry.tree():
             files.append(self.top / f"{channel.name}.xml")
-            files[-1].write_bytes(channel_xml(channel, self.sender, self.peers))
+            files[-1].write_bytes(self.channel_xml(channel))
         if any(each.needs_credential for each in self.scenario.destinations.values()):
             files.append(self.top / "login.xml")
             files[-1].write_bytes(login_xml(self.sender))
@@ -120,6 +118,15 @@ class Workspace(contextlib.ExitStack):
             self.run("document-types", "--save", "hl7", "--format", "text")
         if self.scenario.prunes:
             self.run("pruner-settings", "--archive", str(self.archive))
+
+    def add_peers(self):
+        for each in self.scenario.using(Transport.FILE):
+            self.peers[each.name] = FolderPeer(self.top / each.name)
+        for each in self.scenario.using(*NetworkPeer.HANDLERS):
+            self.peers[each.name] = self.enter_context(NetworkPeer(each, lambda: self.on_request()))
+
+    def channel_xml(self, channel):
+        return channel_xml(channel, self.sender, self.peers)
 
     def start(self, files=()):
         self.awaiting_credential = [
@@ -209,9 +216,10 @@ class Workspace(contextlib.ExitStack):
             each["messageId"]: StoredMessage(each) for each in self.engine.messages(channel.name)
         }
 
-    def failed_ids(self, channel):
-        found = self.run("messages", "--channel", channel.name, "--query", "outcome:failed")
-        return [json.loads(line)["messageId"] for line in found.splitlines()]
+    def find(self, channel, query):
+        """Returns the engine's IDs of the matching messages."""
+        found = self.run("messages", "--channel", channel.name, "--query", query)
+        return sorted(json.loads(line)["messageId"] for line in found.splitlines())
 
     def repair(self, channel):
         """Reprocesses the failures. The command fails for those whose content is not stored."""

@@ -137,6 +137,9 @@ void browse(SqlMessageStore &store)
     query = everything();
     query.statuses = {MessageStatus::Error};
     timed("status ERROR", [&] { return reader->find(query); });
+    MessageQuery failed = everything();
+    failed.outcomes = {MessageOutcome::Failed};
+    timed("outcome:failed", [&] { return reader->find(failed); });
     query.statuses = {MessageStatus::Filtered};
     timed("status FILTERED", [&] { return reader->find(query); });
     query.statuses = {MessageStatus::Queued};
@@ -187,6 +190,24 @@ void removeAll(SqlMessageStore &store, const QString &path)
     std::printf("  database %.1f MB\n", double(QFileInfo(path).size()) / 1e6);
 }
 
+// Adds a channel that has routed all messages to the large one, and has not failed itself.
+void followPaths(SqlMessageStore &store, FillPlan plan)
+{
+    plan.channelId = std::exchange(plan.sender, {});
+    plan.errorEvery = 0;
+    plan.from -= day;
+    plan.to -= day;
+    need(store.openChannel(plan.channelId, {}));
+    need(fillStore(store, plan));
+    MessageQuery query;
+    query.channelId = plan.channelId;
+    const auto reader = store.openReader();
+    timed("first page of the sender", [&] { return reader->find(query); });
+    query.outcomes = {MessageOutcome::Failed};
+    if (timed("outcome:failed in the sender", [&] { return reader->find(query); }).messages.empty())
+        fail({ErrorCode::NotFound, u"No failure was found"_s});
+}
+
 void measure(const QString &parent, StorageMode mode, qint64 count, bool keep)
 {
     QTemporaryDir folder(parent + u"/bench_large_store-XXXXXX"_s);
@@ -197,6 +218,7 @@ void measure(const QString &parent, StorageMode mode, qint64 count, bool keep)
     need(store->openChannel(other, {}));
     FillPlan plan;
     plan.channelId = large;
+    plan.sender = u"5b7f0a52-0000-4000-8000-000000000003"_s;
     plan.mode = mode;
     plan.count = count;
     plan.from = oldest;
@@ -211,6 +233,7 @@ void measure(const QString &parent, StorageMode mode, qint64 count, bool keep)
              .arg(qint64(double(count) * 1e9 / double(timer.nsecsElapsed())))
              .arg(QFileInfo(path).size() / 1'000'000));
     browse(*store);
+    followPaths(*store, plan);
     prune(*store);
     removeAll(*store, path);
 }

@@ -165,7 +165,7 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     box.send_all("in", "abc")
     box.run("stop", "--channel", "out")
     box.send("in", b"d")
-    expect(results(box, "in"), ["may-have-arrived"] * 3 + ["not-sent"])
+    expect(results(box, "in"), ["routed"] * 3 + ["not-sent"])
 
     peer.answer = b"MSA|AA|1"
     box.serve(tcp_channel(box, peer.port, step=step, settings=nack))

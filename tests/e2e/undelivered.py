@@ -164,9 +164,20 @@ def stored_and_parked_documents(box):
     run(box, "broker", "offline")
     box.send("out", b"too long")
     expect_undelivered(box, ("outbound_store", "local", 1, 0))
+
+    def outcomes():
+        return [each["outcome"] for each in box.engine.messages("out")]
+
+    box.send("out", b"a")
+    expect(outcomes(), ["waiting"] * 2)
     run(box, "broker", "online")
     expect_undelivered(box, ("outbound_store", "local", 0, 1))
     expect_reported(box, "Document parked", 1)
+    expect(outcomes(), ["failed", "delivered"])
+    expect(json.loads(run(box, "status"))["attention"]["unresolved"], 1)
+    run(box, "resolve", "--channel", "out", "--id", "1", "--note", "Sent by fax")
+    expect_undelivered(box)
+    expect(outcomes(), ["resolved", "delivered"])
 
 
 @check

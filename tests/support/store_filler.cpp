@@ -64,7 +64,9 @@ WriteBatch messageBatch(const FillPlan &plan, const StorageSettings &storage, Me
     const bool waits = plan.state == FillPlan::State::Received;
 
     WriteBatch batch(plan.channelId, storage, Transaction::Receive);
-    batch.insertMessage(id, received);
+    batch.insertMessage(id, received, {},
+                        plan.sender.isEmpty() ? std::nullopt
+                                              : std::optional(MessageOrigin{plan.sender, id, 1}));
     ConnectorMessage source = row(plan, id, 0, received,
                                   waits            ? Received
                                       : isFiltered ? Filtered

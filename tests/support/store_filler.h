@@ -22,6 +22,7 @@ struct FillPlan
     State state = State::Processed;
     int errorEvery = 100; ///< Every nth processed message has an ERROR; 0 for none.
     int filteredEvery = 20; ///< Likewise for FILTERED at the source.
+    ChannelId sender = {}; ///< If set, each message was routed from the one with its ID there.
 };
 
 /// Returns the patient's name in a message of fillStore(). It has four letters.

@@ -144,12 +144,57 @@ QString resolutionText(const MessageSummary &message)
     };
     for (const ConnectorSummary &connector : message.connectors)
         add(connector.resolvedBy);
-    for (const FailedTransfer &transfer : message.failedTransfers) {
-        add(transfer.resolvedBy);
-        parts += MessageTextTr::tr("AS4 transfer %1 failed").arg(transfer.id);
-    }
+    for (const Continuation &next : message.continuations)
+        add(next.resolvedBy);
     parts.removeDuplicates();
     return parts.join(u" · "_s);
+}
+
+const Continuation *decidingContinuation(MessageOutcome outcome,
+                                         const std::vector<Continuation> &continuations)
+{
+    // resolutionText() names a repair, so that needs no more words once it has ended.
+    const auto found = std::ranges::find_if(continuations, [outcome](const Continuation &next) {
+        return next.outcome == outcome && outcome != MessageOutcome::Delivered
+            && (next.kind != Continuation::Kind::Repair || outcome != MessageOutcome::Resolved);
+    });
+    return found == continuations.end() ? nullptr : &*found;
+}
+
+QString continuationText(const Continuation &continuation)
+{
+    using enum MessageOutcome;
+    const Continuation::Place &place = continuation.place;
+    const bool isWaiting = continuation.outcome == Waiting;
+    QString where = place.channelName;
+    QString state = outcomeLabel(continuation.outcome);
+    switch (place.kind) {
+    case Continuation::Kind::Routed:
+    case Continuation::Kind::Repair:
+        if (!place.connector)
+            break;
+        where += u" › "_s + connectorLabel(*place.connector, place.connectorName);
+        if (!isWaiting && *place.connector != sourceMetaDataId)
+            state = sendResultLabel(place.sendResult);
+        break;
+    case Continuation::Kind::Transfer:
+        state = isWaiting ? MessageTextTr::tr("The AS4 transfer has not finished")
+            : continuation.kind == place.kind && continuation.id > 0
+            ? MessageTextTr::tr("AS4 transfer %1 failed").arg(continuation.id)
+            : MessageTextTr::tr("The AS4 transfer was not completed");
+        break;
+    case Continuation::Kind::Document:
+        state = isWaiting ? MessageTextTr::tr("The document is in the outbound store")
+                          : MessageTextTr::tr("The document has not reached the broker");
+        break;
+    case Continuation::Kind::Removed:
+        state = continuation.outcome == Failed ? MessageTextTr::tr("Failed, and was then pruned")
+            : continuation.outcome == Resolved
+            ? MessageTextTr::tr("Failed or waited, and was then resolved or deleted")
+            : state;
+        break;
+    }
+    return where.isEmpty() ? state : MessageTextTr::tr("In %1: %2").arg(where, state);
 }
 
 QString rulesText(const std::vector<SourceLocation> &rules)
@@ -178,6 +223,8 @@ QString connectorNote(const ConnectorSummary &connector)
     case MessageStatus::Queued: return MessageTextTr::tr("in the queue") + attempts;
     case MessageStatus::Pending: return MessageTextTr::tr("response transformer pending");
     case MessageStatus::Error:
+        if (connector.sendResult == SendResult::Routed)
+            return MessageTextTr::tr("failed in the target channel");
         if (!connector.resolvedBy)
             return MessageTextTr::tr("failed") + attempts;
         return (connector.resolvedBy == resolvedByUser
@@ -206,6 +253,7 @@ QString sendResultLabel(SendResult result)
     case SendResult::Refused: return MessageTextTr::tr("Refused");
     case SendResult::MayHaveArrived: return MessageTextTr::tr("May have arrived");
     case SendResult::Accepted: return MessageTextTr::tr("Accepted");
+    case SendResult::Routed: return MessageTextTr::tr("Routed");
     }
     Q_UNREACHABLE();
 }

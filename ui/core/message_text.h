@@ -39,6 +39,13 @@ Token outcomeToken(MessageOutcome outcome);
 /// Says what has resolved the failures of a message, and names its failed AS4 transfers. It may be
 /// empty, and quotes nothing.
 QString resolutionText(const MessageSummary &message);
+/// Returns the continuation that has decided a message's `outcome` and needs an explanation, or
+/// null.
+const Continuation *decidingContinuation(MessageOutcome outcome,
+                                         const std::vector<Continuation> &continuations);
+/// Says where a path has failed, waits or has ended, as in "In Lab › EHR: Refused". It quotes
+/// nothing, so the caller adds the place's error.
+QString continuationText(const Continuation &continuation);
 /// Returns a list such as "rule 1 “Admissions”, rule 3".
 QString rulesText(const std::vector<SourceLocation> &rules);
 /// Returns "1 attempt", "4 attempts" and so on.

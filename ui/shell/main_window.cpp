@@ -847,6 +847,13 @@ QString MainWindow::shutdownConsequence()
     }
     if (running.isEmpty())
         return {};
+    QStringList stores;
+    for (const UndeliveredItem &item : m_undelivered.work().items) {
+        if (item.channelId.isEmpty() && item.waiting > 0) {
+            stores << u"%1 %2 (%3)"_s.arg(UndeliveredFeed::label(item.store), item.name,
+                                          QLocale().toString(item.waiting));
+        }
+    }
     const auto listed = [](const QStringList &names) {
         return names.mid(0, maxListed).join(u", "_s)
             + (names.size() > maxListed ? u", …"_s : QString());
@@ -856,6 +863,8 @@ QString MainWindow::shutdownConsequence()
         text += u'\n'
             + tr("Queued messages are kept until their channel runs again: %1.")
                   .arg(listed(queues));
+    if (!stores.isEmpty())
+        text += u'\n' + tr("These wait until the engine runs again: %1.").arg(listed(stores));
     return text;
 }
 

@@ -43,7 +43,14 @@ PathStep channelStep(const TracedMessage &message)
     const MessageOutcome outcome = message.summary.outcome();
     const QString resolved = outcome == MessageOutcome::Resolved ? u" · "_s + outcomeLabel(outcome)
                                                                  : QString();
-    return {message.channelName + resolved, chipOf(outcome),
+    // The path has no steps for the connectors of other channels, so this names the one that
+    // failed.
+    const std::vector<ConnectorSummary> &connectors = message.summary.connectors;
+    const auto failed = std::ranges::find_if(connectors, isOpenFailure<ConnectorSummary>);
+    const QString failure = failed == connectors.end() || failed->metaDataId == sourceMetaDataId
+        ? QString()
+        : u" › %1: %2"_s.arg(failed->connectorName, sendResultLabel(failed->sendResult));
+    return {message.channelName + resolved + failure, chipOf(outcome),
             PathFeedTr::tr("Message %1: %2")
                 .arg(grouped(message.summary.messageId), outcomeLabel(outcome)),
             targetForMessage(message.channelId, message.summary.messageId)};
@@ -145,7 +152,14 @@ void PathFeed::takeTrace(const MessageTrace &trace)
                                        MessagesPlace{.message = m_message.second}};
     for (const TraceGap &gap : trace.gaps) {
         using enum TraceGap::Kind;
-        const PathStep step{gap.otherChannel, {}, PathFeedTr::tr("Not stored"), explanation};
+        PathStep step{gap.otherChannel, {}, PathFeedTr::tr("Not stored"), explanation};
+        for (const Continuation &next : messages[size_t(gap.message)].summary.continuations) {
+            if (gap.kind == TargetMissing && next.connector == gap.metaDataId
+                && next.outcome >= MessageOutcome::Resolved && !step.status) {
+                step.status = chipOf(next.outcome);
+                step.state = continuationText(next);
+            }
+        }
         if (gap.otherChannel.isEmpty())
             continue;
         if (gap.kind == SenderNotStored || gap.kind == SenderRemoved)

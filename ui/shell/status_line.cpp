@@ -129,7 +129,7 @@ void StatusLine::openFailures()
         }
     };
     const UndeliveredWork &work = m_undelivered.work();
-    add(tr("Messages"), work.unresolved() - work.failed(), targetForSearch(u"outcome:failed"_s));
+    add(tr("Messages"), work.unresolved() - work.failed(), targetForSearch(u"has:failure"_s));
     for (const UndeliveredItem &item : work.items) {
         add(u"%1 (%2)"_s.arg(UndeliveredFeed::label(item.store),
                              QString(item.name).replace(u'&', "&&"_L1)),

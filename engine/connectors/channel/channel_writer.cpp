@@ -159,6 +159,7 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     raw.trail = message.trail;
     raw.origin = MessageOrigin{context().channelId(), message.message->messageId,
                                message.message->metaDataId};
+    const auto routing = raw.routing = std::make_shared<std::atomic<Routing>>(Routing::None);
     const Result<std::optional<Response>> routed = context().routeMessage(target, std::move(raw));
     if (!routed) {
         // After any other error, the target may have begun to process the message.
@@ -169,6 +170,11 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
         return sendFailure(MessageStatus::Queued, result, u"Channel Writer"_s,
                            u"Error routing message to channel id: "_s + target,
                            routed.error().message);
+    }
+    response.routing = *routing;
+    if (response.routing == Routing::UnstoredFailure) {
+        message.message->addWarning(
+            u"The target channel has failed, and stores no messages. Its log has the reason."_s);
     }
     if (*routed)
         response.message = (*routed)->message;

@@ -64,7 +64,9 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
     const publisher::PublishRequest request{
         message.properties->trimmed("documentType"), message.value("template"),
         message.properties->trimmed("recipient"),
-        u"%1 / %2"_s.arg(context().channelName(), context().config().name)};
+        u"%1 / %2"_s.arg(context().channelName(), context().config().name),
+        MessageOrigin{context().channelId(), message.message->messageId,
+                      message.message->metaDataId}};
     // A document that is meant for one client must not go to all subscribers.
     if (request.recipient.isEmpty() && !properties().trimmed("recipient").isEmpty())
         return fail(MessageStatus::Error, SendResult::NotSent,

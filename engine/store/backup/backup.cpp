@@ -73,6 +73,8 @@ private:
         ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(m_source));
         ASSIGN_OR_RETURN(const int version, Schema::storedVersion(m_source));
         Result<void> state = Schema::createWorkspaceTables(m_target, {});
+        if (state && version < 10)
+            state = Schema::createFailedTransferTable(m_target);
         for (const QString &table : Schema::workspaceTableNames(version)) {
             // Removed channels are about to be dropped, and a search index is rebuilt.
             if (state && table != u"removed_channels" && table != u"indexed_channels")
@@ -86,6 +88,8 @@ private:
             if (state && version < 7)
                 state = Schema::resolveEarlierRepairs(m_target, local);
         }
+        if (state && version < 10)
+            state = Schema::convertEarlierPaths(m_target);
         if (state)
             state = m_target.execute("UPDATE schema_version SET version = "
                                      + QByteArray::number(Schema::currentVersion));

@@ -141,6 +141,12 @@ Result<std::optional<CommitTicket>> Journal::submit(const std::shared_ptr<OpenCh
             if (entry->durability == Durability::Durable)
                 series->durableEnd = entry->end;
             entry->needsSynced = series->durableEnd;
+            if (batch.beginsMessage()) {
+                const auto &message = std::get<WriteBatch::InsertMessage>(
+                    batch.operations().front());
+                if (message.origin) // A reader of the sender follows its paths.
+                    m_channels[message.origin->channelId].routedEnd = entry->end;
+            }
             entry->batch = std::move(batch);
             state.end = entry->end;
             if (removes)
@@ -480,7 +486,8 @@ Result<void> Journal::apply(const ChannelId &channelId)
 {
     Lock lock(m_mutex);
     const auto channel = m_channels.find(channelId);
-    const bool isBehind = channel != m_channels.end() && channel->second.end > m_appliedEnd;
+    const bool isBehind = channel != m_channels.end()
+        && std::max(channel->second.end, channel->second.routedEnd) > m_appliedEnd;
     lock.unlock();
     return isBehind ? apply() : Result<void>();
 }

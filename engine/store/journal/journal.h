@@ -99,6 +99,7 @@ private:
     {
         int directMessages = 0; // How many of its next messages go to the database.
         qint64 end = 0; // The position after its last record.
+        qint64 routedEnd = 0; // The position after the last message that it has routed elsewhere.
         bool wasRejected = false; // Its errors must reach the sender from now on.
         // The rows that the journal has put into a queue in this epoch, and that are still there.
         std::set<std::pair<MessageId, MetaDataId>> queued;

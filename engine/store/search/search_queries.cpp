@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/store/failures.h"
 #include "engine/store/load_queries.h"
+#include "engine/store/message_paths.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
@@ -21,6 +22,8 @@ namespace millrace::SearchQueries {
 namespace {
 
 constexpr int searchSlice = 256; // Candidates fetched per query when a matcher filters them.
+// With more failed or waiting messages than this, a scan finds a page of them sooner.
+constexpr int maxOutcomeCandidates = 200'000;
 constexpr MessageId idsPerTimedStep = 20'000; // A query cannot be ended at the time limit.
 
 QString statusList(const std::vector<MessageStatus> &statuses)
@@ -96,6 +99,17 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
     if (!query.causes.isEmpty())
         add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, true);
+    if (query.hasFailure) {
+        clauses += u"m.id %1 (%2)"_s.arg(*query.hasFailure ? u"IN"_s : u"NOT IN"_s,
+                                         failedMessages(local));
+    }
+    // This only spares keepMatchingOutcomes() from reading the path of every delivered message.
+    if (query.outcomes == std::vector{MessageOutcome::Filtered}) {
+        add("d_mm",
+            u" AND x.status = 'S' AND coalesce(x.send_result, 0) <> %1"_s.arg(
+                int(SendResult::Routed)),
+            false);
+    }
     if (query.hasAttachment)
         add("d_ma", {}, *query.hasAttachment);
     if (query.hasWarning)
@@ -274,8 +288,6 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
     QStringList ofMessage = messageClauses(channel.local, query, values);
     ASSIGN_OR_RETURN(const QStringList ofColumns, columnClauses(channel, query, matcher, values));
     ofMessage += ofColumns;
-    if (!query.outcomes.empty())
-        ofMessage += outcomeClause(channel, query.outcomes);
     if (!ofMessage.isEmpty()) {
         const QString clauses = ofMessage.join(u" AND "_s);
         sql += hasIndex
@@ -396,6 +408,18 @@ Result<void> keepMatchingCauses(const ChannelRows &channel, const MessageQuery &
     return {};
 }
 
+Result<void> keepMatchingOutcomes(const ChannelRows &channel, const MessageQuery &query,
+                                  std::vector<MessageId> &ids)
+{
+    SqlTransaction snapshot(channel.connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, ids));
+    std::erase_if(ids, [&](MessageId id) {
+        return std::ranges::count(query.outcomes, paths.outcome(id)) == 0;
+    });
+    return {};
+}
+
 Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matcher,
                           std::vector<MessageId> &ids)
 {
@@ -427,6 +451,7 @@ struct Matches
     QDeadlineTimer deadline = QDeadlineTimer::Forever;
     std::vector<MessageId> ids = {}; // Newest first.
     MessageId stoppedAt = 0; // See MessagePage.
+    std::optional<std::vector<MessageId>> possible = {}; // See outcomeCandidates().
 
     bool isAtEnd() const { return ids.size() >= limit || stoppedAt > 0; }
 };
@@ -436,13 +461,27 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
                         const MessageMatcher &matcher, Matches &found)
 {
     const bool readsCauses = !query.causes.isEmpty() || !query.withoutCauses.isEmpty();
-    const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses;
+    const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses
+        || !query.outcomes.empty();
     const size_t slice = filters ? size_t(searchSlice) : found.limit;
     while (!found.isAtEnd()) {
+        if (found.possible) {
+            const std::vector<MessageId> &all = *found.possible;
+            const auto first = std::ranges::lower_bound(all, query.since.value_or(0));
+            const auto end = query.before ? std::lower_bound(first, all.end(), *query.before)
+                                          : all.end();
+            if (first == end)
+                break;
+            query.ids.assign(end - std::min(end - first, std::ptrdiff_t(slice)), end);
+        }
         ASSIGN_OR_RETURN(std::vector<MessageId> ids,
                          candidates(channel, query, matcher, int(slice)));
-        const bool isLast = ids.size() < slice;
-        query.before = isLast ? query.since.value_or(0) : ids.back();
+        const bool isLast = !found.possible && ids.size() < slice;
+        query.before = found.possible ? query.ids.front()
+            : isLast                  ? query.since.value_or(0)
+                                      : ids.back();
+        if (!query.outcomes.empty() && !ids.empty())
+            RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
         RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
         if (readsCauses)
             RETURN_IF_ERROR(keepMatchingCauses(channel, query, ids));
@@ -470,6 +509,10 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
         query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
     if (!matcher)
         return matcher.error();
+    if (!query.outcomes.empty() && query.ids.empty()) {
+        ASSIGN_OR_RETURN(found.possible,
+                         outcomeCandidates(channel, query.outcomes, maxOutcomeCandidates));
+    }
     constexpr MessageId unlimited = std::numeric_limits<MessageId>::max() / 2;
     IdRange rest{std::max<MessageId>(0, query.since.value_or(0)),
                  std::clamp<MessageId>(query.before.value_or(unlimited), 0, unlimited) - 1};

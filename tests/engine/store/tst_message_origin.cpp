@@ -101,6 +101,8 @@ private:
         QVERIFY_OK(connection);
         QVERIFY_OK((*connection)
                        ->execute("DROP INDEX d_mm1_repaired;"
+                                 "DROP INDEX d_mm1_failed;"
+                                 "DROP TABLE channel_route;"
                                  "ALTER TABLE d_mm1 DROP COLUMN send_result;"
                                  "ALTER TABLE d_mm1 DROP COLUMN revision;"
                                  "UPDATE schema_version SET version = 8;"));
@@ -115,7 +117,6 @@ private:
         QVERIFY_OK((*connection)
                        ->execute("DROP TABLE broker_interest;"
                                  "DROP INDEX d_m1_origin;"
-                                 "DROP INDEX d_mm1_failed;"
                                  "ALTER TABLE d_mm1 DROP COLUMN resolved_by;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_channel_id;"
                                  "ALTER TABLE d_m1 DROP COLUMN origin_message_id;"

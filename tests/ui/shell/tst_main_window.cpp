@@ -957,7 +957,7 @@ void tst_MainWindow::errorsLeadToTheirMessages()
     click(errors);
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page && page->browser()->hasSeveralChannels());
-    QCOMPARE(page->browser()->filterText(), u"outcome:failed"_s);
+    QCOMPARE(page->browser()->filterText(), u"has:failure"_s);
 
     ResolveRequest request{.messages = {}, .note = u"Sent by fax"_s};
     request.messages.query.channelId = id;

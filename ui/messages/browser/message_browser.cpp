@@ -109,6 +109,24 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
                 for (const ChannelId &id : channels)
                     noteChanged(id);
             });
+    // No signal says when a path goes on in another channel, in AS4 or in the publisher.
+    auto *followPaths = new QTimer(this);
+    connect(followPaths, &QTimer::timeout, this, [this] {
+        const int end = isVisible() ? std::min(m_table->lastWantedRow() + 1, m_model->rowCount())
+                                    : 0;
+        for (int row = std::max(0, m_table->firstVisibleRow()); row < end; ++row) {
+            const MessageSummary *message = m_model->summary(m_model->index(row, 0));
+            if (message
+                && std::ranges::any_of(message->continuations, [](const Continuation &next) {
+                       return next.outcome >= MessageOutcome::Waiting
+                           && next.kind != Continuation::Kind::Repair;
+                   }))
+                m_changed.insert(m_model->channelAt(row));
+        }
+        if (!m_changed.isEmpty())
+            refresh();
+    });
+    followPaths->start(std::chrono::seconds(2));
     connect(&m_channelService, &ChannelService::channelsChanged, this,
             [this](const std::vector<ChannelSnapshot> &changed) {
                 for (const ChannelSnapshot &snapshot : changed)
@@ -332,8 +350,7 @@ std::optional<MessageQuery> MessageBrowser::sameCauseQuery() const
     } else if (const MessageSummary *message = m_model->summary(m_table->currentIndex());
                message && view() == View::List) {
         for (const ConnectorSummary &connector : message->connectors) {
-            if (query.causes.isEmpty() && connector.status == MessageStatus::Error
-                && !connector.resolvedBy && !connector.cause.isEmpty())
+            if (query.causes.isEmpty() && isOpenFailure(connector) && !connector.cause.isEmpty())
                 query.causes = {connector.cause};
         }
     }

@@ -230,7 +230,7 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
     }
     case IsErrorRole:
         return child ? child->errorCode != 0
-                     : !message->note.isEmpty() || !message->failedTransfers.empty();
+                     : !message->note.isEmpty() || message->outcome() == MessageOutcome::Failed;
     default: return {};
     }
 }
@@ -281,6 +281,19 @@ QString MessageListModel::noteText(int row) const
         parts += tr("Reprocessed from %1").arg(grouped(*message.originalId));
     parts += resolutionText(message);
     parts += m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote);
+    // What has happened later on the path matters more than the errors that it has caused here.
+    const MessageOutcome outcome = message.outcome();
+    const Continuation *next = decidingContinuation(outcome, message.continuations);
+    if (next && std::ranges::none_of(message.connectors, isOpenFailure<ConnectorSummary>)) {
+        parts += continuationText(*next);
+        parts += m_texts == Texts::Shown || next->place.error.isEmpty()
+            ? next->place.error
+            : maskedError(next->place.error);
+        if (outcome >= MessageOutcome::Waiting) {
+            parts.removeAll(QString());
+            return parts.join(u" · "_s);
+        }
+    }
     // The note is that of the first connector with an error.
     const auto failed = std::ranges::find_if(message.connectors, &ConnectorSummary::errorCode);
     if (failed != message.connectors.end() && failed->metaDataId != sourceMetaDataId

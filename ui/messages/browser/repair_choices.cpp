@@ -29,6 +29,7 @@ QString explanationOf(SendResult result)
         return RepairChoices::tr(
             "No answer says whether the receiver has them. Sending again can duplicate them.");
     case SendResult::Accepted:
+    case SendResult::Routed:
         return RepairChoices::tr(
             "The receiver has them. They failed afterwards, as in the response transformer.");
     }

@@ -18,6 +18,7 @@ bool hasSameState(const MessageSummary &a, const MessageSummary &b)
                         connector.resolvedBy, connector.error, connector.warnings);
     };
     return a.outcome() == b.outcome() && a.resolutionNote == b.resolutionNote
+        && a.continuations == b.continuations
         && std::ranges::equal(a.connectors, b.connectors, {}, state, state);
 }
 

@@ -29,6 +29,7 @@
 #include <QPushButton>
 #include <QShortcut>
 #include <QStringDecoder>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -51,6 +52,23 @@ QString firstFailure(const Message &message)
             + errorSummary(errors.value(0, messageStatusLabel(connector.status)));
     }
     return {};
+}
+
+// Returns one line on why a message is not delivered, or an empty string.
+QString explanationOf(const Message &message)
+{
+    const Continuation *next = decidingContinuation(message.outcome(), message.continuations);
+    if (next && std::ranges::none_of(message.connectorMessages, isOpenFailure<ConnectorMessage>)) {
+        const QString &error = next->place.error;
+        return continuationText(*next) + (error.isEmpty() ? QString() : u" · "_s + error);
+    }
+    if (const QString failure = firstFailure(message); !failure.isEmpty())
+        return failure;
+    const auto queued = std::ranges::find(message.connectorMessages, MessageStatus::Queued,
+                                          &ConnectorMessage::status);
+    if (queued == message.connectorMessages.end())
+        return {};
+    return queued->connectorName + u": "_s + messageStatusLabel(queued->status);
 }
 
 } // namespace
@@ -348,30 +366,50 @@ void SendDialog::send()
             if (generation != m_generation)
                 return;
             if (result)
-                explain(id, *result);
+                explain(id, *result, std::chrono::milliseconds(250));
             else
                 m_outcome->show(MessageBar::Kind::Error, tr("Not sent."), result.error().message);
         });
 }
 
-// The response does not say why a connector failed, but the stored message does.
-void SendDialog::explain(const ChannelId &id, const SendOutcome &outcome)
+// The response does not say what has become of the message, but the stored message does. While it
+// is waiting, it is read again after `pause`, which doubles each time.
+void SendDialog::explain(const ChannelId &id, const SendOutcome &outcome,
+                         std::chrono::milliseconds pause)
 {
+    const int generation = m_generation;
     whenReady(this, m_messageService.loadMessage(id, outcome.messageId),
-              [this, id, outcome, generation = m_generation](const Result<Message> &message) {
-                  if (generation == m_generation)
-                      showOutcome(id, outcome, message ? firstFailure(*message) : QString());
+              [=, this](const Result<Message> &message) {
+                  if (generation != m_generation)
+                      return;
+                  showOutcome(id, outcome, message ? &*message : nullptr);
+                  if (!message || message->outcome() != MessageOutcome::Waiting)
+                      return;
+                  QTimer::singleShot(pause, this, [=, this] {
+                      if (generation == m_generation && isVisible())
+                          explain(id, outcome, 2 * pause);
+                  });
               });
 }
 
-void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, const QString &error)
+// A channel that stores no messages has no outcome, so only its source's status can be shown.
+void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, const Message *stored)
 {
+    using enum MessageOutcome;
     const MessageId messageId = outcome.messageId;
-    const bool failed = outcome.status == MessageStatus::Error || !error.isEmpty();
-    const QString lead =
-        tr("Message %1: %2.")
-            .arg(grouped(messageId),
-                 messageStatusLabel(failed ? MessageStatus::Error : outcome.status));
+    const std::optional<MessageOutcome> result = stored ? std::optional(stored->outcome())
+                                                        : std::nullopt;
+    const QString error = stored ? explanationOf(*stored) : QString();
+    const bool failed = result == Failed || outcome.status == MessageStatus::Error
+        || (stored && !firstFailure(*stored).isEmpty());
+    const MessageBar::Kind kind = failed ? MessageBar::Kind::Error
+        : result == Waiting              ? MessageBar::Kind::Warning
+        : result == Delivered            ? MessageBar::Kind::Good
+                                         : MessageBar::Kind::Info;
+    const QString lead = tr("Message %1: %2.")
+                             .arg(grouped(messageId),
+                                  result ? outcomeLabel(*result)
+                                         : messageStatusLabel(outcome.status));
     QString text = tr("No response.");
     if (outcome.response) {
         text = tr("Response: %1.").arg(messageStatusLabel(outcome.response->status));
@@ -382,8 +420,7 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
         hide(); // The dialog would cover the message. It keeps its content.
         Q_EMIT messageRequested(id, messageId);
     };
-    m_outcome->show(failed ? MessageBar::Kind::Error : MessageBar::Kind::Good, lead,
-                    error.isEmpty() || isMaskOn() ? text : error + u'\n' + text,
+    m_outcome->show(kind, lead, error.isEmpty() || isMaskOn() ? text : error + u'\n' + text,
                     {{tr("Show message"), showMessage}});
     const QByteArray response = outcome.response ? outcome.response->message : QByteArray();
     m_response->setPlainText(QString::fromUtf8(response));

@@ -61,8 +61,8 @@ private:
     QString lineEndsText() const;
     void describe();
     void send();
-    void explain(const ChannelId &id, const SendOutcome &outcome);
-    void showOutcome(const ChannelId &id, const SendOutcome &outcome, const QString &error);
+    void explain(const ChannelId &id, const SendOutcome &outcome, std::chrono::milliseconds pause);
+    void showOutcome(const ChannelId &id, const SendOutcome &outcome, const Message *stored);
 
     ChannelService &m_channelService;
     MessageService &m_messageService;

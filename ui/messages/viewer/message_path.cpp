@@ -123,8 +123,13 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
             label = (channelName.isEmpty() ? tr("Message") : channelName) + u' '
                 + grouped(message->messageId);
         }
-        const bool isResolved = connector.resolvedBy
-            && (connector.resolvedBy == resolvedByUser || !message->unfinishedRepair);
+        const auto isUnfinished = [&connector](const Continuation &next) {
+            return next.connector == connector.metaDataId
+                && next.outcome >= MessageOutcome::Waiting;
+        };
+        const bool isResolved = connectorOutcome(connector, message->continuations)
+                == MessageOutcome::Resolved
+            && std::ranges::none_of(message->continuations, isUnfinished);
         if (isResolved)
             label += u" · "_s + outcomeLabel(MessageOutcome::Resolved);
         m_connectors.push_back({label,

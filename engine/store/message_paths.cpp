@@ -1,0 +1,681 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/message_paths.h"
+
+#include "engine/base/literals.h"
+#include "engine/store/failures.h"
+#include "engine/store/load_queries.h"
+#include "engine/store/message_rows.h"
+#include "engine/store/schema.h"
+
+#include <limits>
+
+namespace millrace {
+
+namespace {
+
+using StepKind = Continuation::Kind;
+
+// Calls `visit` with lists such as "4,5,7" that are short enough for one query.
+Result<void> forEachIdList(std::span<const MessageId> ids,
+                           const std::function<Result<void>(const QString &)> &visit)
+{
+    constexpr size_t idsPerList = 2000;
+    for (size_t start = 0; start < ids.size(); start += idsPerList)
+        RETURN_IF_ERROR(
+            visit(sqlList(ids.subspan(start, std::min(idsPerList, ids.size() - start)))));
+    return {};
+}
+
+// Returns the tables of another channel, or nothing if it has none.
+Result<std::optional<ChannelRows>> otherChannel(const ChannelRows &known, const ChannelId &id)
+{
+    if (id == known.id)
+        return std::optional(known);
+    ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(known.connection, id));
+    if (!local)
+        return std::optional<ChannelRows>();
+    return std::optional(ChannelRows{known.connection, known.codec, id, *local, known.serverId});
+}
+
+// Returns the channels that have ever stored a message from `sender`.
+Result<std::vector<ChannelRows>> targetsOf(const ChannelRows &sender)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        sender.connection.query(u"SELECT c.channel_id, c.local_channel_id FROM channel_route r"
+                                " JOIN d_channels c ON c.channel_id = r.target_id"
+                                " WHERE r.sender_id = ? ORDER BY c.local_channel_id"_s,
+                                {sender.id}));
+    std::vector<ChannelRows> targets;
+    while (rows.next()) {
+        targets.push_back({sender.connection, sender.codec, rows.value(0).toString(),
+                           rows.value(1).toLongLong(), sender.serverId});
+    }
+    return targets;
+}
+
+// Returns when the run began that a message's rows describe. Reprocessing in place renews the rows,
+// and a channel that is removed and imported again reuses its IDs. What was routed before this time
+// is therefore on another path.
+Timestamp startOfRun(const MessageSummary &message, MetaDataId connector)
+{
+    const auto row = std::ranges::find(message.connectors, connector,
+                                       &ConnectorSummary::metaDataId);
+    return row == message.connectors.end() ? message.receivedDate : row->receivedDate;
+}
+
+bool hasCountedFailure(const MessageSummary &message)
+{
+    return std::ranges::any_of(message.connectors, isOpenFailure<ConnectorSummary>)
+        || std::ranges::any_of(message.continuations, [](const Continuation &next) {
+               return !next.isStoredMessage() && next.outcome == MessageOutcome::Failed;
+           });
+}
+
+// Returns the queries for the messages of one channel that can give `outcome` to their paths.
+QStringList seedQueries(LocalChannelId local, MessageOutcome outcome)
+{
+    const QString indexed =
+        u"SELECT message_id FROM d_mm%1 WHERE status IN ('E', 'F', 'P', 'Q') AND "_s.arg(local);
+    if (outcome == MessageOutcome::Failed)
+        return {failedConnectorMessages(local)};
+    if (outcome == MessageOutcome::Resolved)
+        return {indexed + u"status = 'E'"_s};
+    return {indexed + u"status IN ('P', 'Q')"_s,
+            u"SELECT id FROM d_m%1 WHERE processed = FALSE"_s.arg(local)};
+}
+
+} // namespace
+
+// Adds messages to the graph level by level, with a few queries for each channel of a level.
+class MessagePaths::Loader
+{
+public:
+    explicit Loader(MessagePaths &paths) : m_paths(paths) {}
+
+    Result<void> run()
+    {
+        MessagesByChannel level{{m_paths.m_channel.id, m_paths.m_first}};
+        while (!level.empty()) {
+            MessagesByChannel next;
+            for (const auto &[id, ids] : level) {
+                ASSIGN_OR_RETURN(const auto channel, otherChannel(m_paths.m_channel, id));
+                if (channel)
+                    RETURN_IF_ERROR(addSteps(*channel, ids));
+            }
+            for (const auto &[id, ids] : std::exchange(m_wanted, {})) {
+                ASSIGN_OR_RETURN(const auto channel, otherChannel(m_paths.m_channel, id));
+                if (channel)
+                    RETURN_IF_ERROR(addMessages(*channel, {ids.begin(), ids.end()}, next));
+            }
+            level = std::move(next);
+        }
+        return {};
+    }
+
+private:
+    Result<void> addMessages(const ChannelRows &channel, const std::vector<MessageId> &ids,
+                             MessagesByChannel &added)
+    {
+        return forEachIdList(ids, [&](const QString &list) -> Result<void> {
+            ASSIGN_OR_RETURN(auto messages, LoadQueries::outlines(channel, list));
+            for (MessageSummary &message : messages) {
+                const Address address{channel.id, message.messageId};
+                added[channel.id].push_back(message.messageId);
+                m_paths.m_nodes.emplace(address, Node{std::move(message)});
+            }
+            return {};
+        });
+    }
+
+    Result<void> addSteps(const ChannelRows &channel, const std::vector<MessageId> &ids)
+    {
+        for (const MessageId id : ids) {
+            Node &node = m_paths.m_nodes.at({channel.id, id});
+            for (const ConnectorSummary &connector : node.message.connectors)
+                addRepair(channel, node, connector.metaDataId, connector.resolvedBy);
+        }
+        ASSIGN_OR_RETURN(const auto targets, targetsOf(channel));
+        return forEachIdList(ids, [&](const QString &list) -> Result<void> {
+            for (const ChannelRows &target : targets)
+                RETURN_IF_ERROR(addRouted(channel, list, target));
+            return addEntries(channel, list);
+        });
+    }
+
+    Result<void> addRouted(const ChannelRows &sender, const QString &ids, const ChannelRows &target)
+    {
+        ASSIGN_OR_RETURN(
+            QSqlQuery rows,
+            target.connection.query(
+                u"SELECT id, received_date, origin_message_id, origin_metadata_id FROM d_m%1"
+                " WHERE origin_message_id IN (%2) AND origin_channel_id = ?"_s.arg(
+                    QString::number(target.local), ids),
+                {sender.id}));
+        while (rows.next()) {
+            Node &node = m_paths.m_nodes.at({sender.id, rows.value(2).toLongLong()});
+            const MetaDataId connector = rows.value(3).toInt();
+            if (rows.value(1).toLongLong() >= startOfRun(node.message, connector))
+                add(node, {StepKind::Routed, connector, {target.id, rows.value(0).toLongLong()}});
+        }
+        return {};
+    }
+
+    Result<void> addEntries(const ChannelRows &channel, const QString &ids)
+    {
+        ASSIGN_OR_RETURN(
+            QSqlQuery rows,
+            channel.connection.query(
+                u"SELECT message_id, kind, metadata_id, target_channel_id, target_message_id,"
+                " outcome, resolved_by, reference FROM path_entry"
+                " WHERE channel_id = ? AND message_id IN (%1)"_s.arg(ids),
+                {channel.id}));
+        while (rows.next()) {
+            Node &node = m_paths.m_nodes.at({channel.id, rows.value(0).toLongLong()});
+            Step step{
+                std::clamp(StepKind(rows.value(1).toInt()), StepKind::Routed, StepKind::Removed),
+                rows.isNull(2) ? std::nullopt : std::optional(rows.value(2).toInt()),
+                {rows.value(3).toString(), rows.value(4).toLongLong()},
+                std::clamp(MessageOutcome(rows.value(5).toInt()), MessageOutcome::Filtered,
+                           MessageOutcome::Failed),
+                optionalNumber(rows.value(6)),
+                rows.value(7).toString()};
+            if (step.resolvedBy && step.outcome == MessageOutcome::Failed)
+                step.outcome = MessageOutcome::Resolved;
+            addRepair(channel, node, step.connector, step.resolvedBy);
+            add(node, std::move(step));
+        }
+        return {};
+    }
+
+    // A message that was reprocessed in place has taken over from itself.
+    void addRepair(const ChannelRows &channel, Node &node, std::optional<MetaDataId> connector,
+                   const ResolvedBy &by)
+    {
+        if (by && *by != resolvedByUser && *by != node.message.messageId)
+            add(node, {StepKind::Repair, connector, {channel.id, *by}});
+    }
+
+    void add(Node &node, Step step)
+    {
+        if (step.isLink() && !m_paths.m_nodes.contains(step.target))
+            m_wanted[step.target.first].insert(step.target.second);
+        node.steps.push_back(std::move(step));
+    }
+
+    MessagePaths &m_paths;
+    std::map<ChannelId, std::set<MessageId>> m_wanted;
+};
+
+// Writes the entries that stand in for removed messages on the paths of those that stay.
+class MessagePaths::Replacement
+{
+public:
+    using IsRemoved = std::function<bool(const Address &)>;
+
+    Replacement(const ChannelRows &channel, MessageRemoval::Cause cause, IsRemoved isRemoved)
+        : m_channel(channel), m_cause(cause), m_isRemoved(std::move(isRemoved))
+    {}
+
+    Result<void> replaceMessages(const QString &ids)
+    {
+        ASSIGN_OR_RETURN(const auto predecessors, predecessorsOf(ids));
+        std::vector<MessageId> reached;
+        for (const auto &[id, predecessor] : predecessors)
+            reached.push_back(id);
+        ASSIGN_OR_RETURN(const MessagePaths paths, load(m_channel, reached));
+        for (const auto &[id, predecessor] : predecessors) {
+            if (paths.outcome(id).value_or(MessageOutcome::Filtered) < MessageOutcome::Resolved)
+                continue;
+            std::set<Address> seen;
+            RETURN_IF_ERROR(replace(paths, {m_channel.id, id}, predecessor, seen));
+        }
+        return {};
+    }
+
+    Result<void> replaceConnectorMessages(std::span<const MessageId> ids,
+                                          const std::vector<MetaDataId> &connectors)
+    {
+        ASSIGN_OR_RETURN(const auto messages, LoadQueries::outlines(m_channel, sqlList(ids)));
+        for (const MessageSummary &message : messages) {
+            for (const ConnectorSummary &row : message.connectors) {
+                const MessageOutcome outcome = connectorOutcome(row, {});
+                if (outcome < MessageOutcome::Resolved
+                    || std::ranges::count(connectors, row.metaDataId) == 0)
+                    continue;
+                const Predecessor predecessor{{m_channel.id, message.messageId}, row.metaDataId};
+                RETURN_IF_ERROR(addEntry(predecessor, StepKind::Removed, afterRemoval(outcome),
+                                         {m_channel.id, 0}));
+                if (row.resolvedBy.value_or(resolvedByUser) != resolvedByUser)
+                    RETURN_IF_ERROR(addLink(predecessor, {m_channel.id, *row.resolvedBy}));
+            }
+        }
+        return {};
+    }
+
+private:
+    // A message that stays, and its connector that has led to a removed one.
+    struct Predecessor
+    {
+        Address address;
+        std::optional<MetaDataId> connector;
+    };
+
+    Result<std::multimap<MessageId, Predecessor>> predecessorsOf(const QString &ids) const
+    {
+        // Each query returns the removed message, and the channel, ID and connector of a
+        // predecessor.
+        const QString queries[] = {
+            u"SELECT id, origin_channel_id, origin_message_id, origin_metadata_id FROM d_m%1"
+            " WHERE id IN (%2) AND +origin_message_id > 0"_s,
+            u"SELECT resolved_by, c.channel_id, message_id, id FROM d_mm%1, d_channels c"
+            " WHERE resolved_by IN (%2) AND resolved_by > 0 AND c.local_channel_id = %1"_s,
+            u"SELECT target_message_id, e.channel_id, message_id, metadata_id"
+            " FROM path_entry e JOIN d_channels c ON c.channel_id = target_channel_id"
+            " WHERE target_message_id IN (%2) AND c.local_channel_id = %1"_s};
+        std::multimap<MessageId, Predecessor> predecessors;
+        MessagesByChannel named;
+        for (const QString &sql : queries) {
+            ASSIGN_OR_RETURN(
+                QSqlQuery rows,
+                m_channel.connection.query(sql.arg(QString::number(m_channel.local), ids)));
+            while (rows.next()) {
+                const Predecessor predecessor{
+                    {rows.value(1).toString(), rows.value(2).toLongLong()},
+                    rows.isNull(3) ? std::nullopt : std::optional(rows.value(3).toInt())};
+                if (m_isRemoved(predecessor.address))
+                    continue;
+                predecessors.emplace(rows.value(0).toLongLong(), predecessor);
+                named[predecessor.address.first].push_back(predecessor.address.second);
+            }
+        }
+        std::set<Address> stored;
+        for (const auto &[id, messages] : named) {
+            ASSIGN_OR_RETURN(const auto channel, otherChannel(m_channel, id));
+            if (!channel)
+                continue;
+            ASSIGN_OR_RETURN(
+                const auto found,
+                channel->idList(u"SELECT id FROM d_m%1 WHERE id IN (%2)"_s.arg(
+                                    QString::number(channel->local), sqlList(messages)),
+                                {}));
+            for (const MessageId each : found)
+                stored.emplace(id, each);
+        }
+        std::erase_if(predecessors,
+                      [&](const auto &each) { return !stored.contains(each.second.address); });
+        return predecessors;
+    }
+
+    // A user who deletes a message closes its failure. The pruner does not.
+    MessageOutcome afterRemoval(MessageOutcome outcome) const
+    {
+        if (outcome < MessageOutcome::Waiting)
+            return outcome;
+        return m_cause == MessageRemoval::Cause::User ? MessageOutcome::Resolved
+                                                      : MessageOutcome::Failed;
+    }
+
+    Result<void> replace(const MessagePaths &paths, const Address &address,
+                         const Predecessor &predecessor, std::set<Address> &seen)
+    {
+        const auto node = paths.m_nodes.find(address);
+        if (node == paths.m_nodes.end() || !seen.insert(address).second)
+            return {};
+        if (!m_isRemoved(address))
+            return addLink(predecessor, address);
+        const MessageSummary &message = node->second.message;
+        RETURN_IF_ERROR(addEntry(predecessor, StepKind::Removed,
+                                 afterRemoval(outcomeOf(message.connectors, message.processed, {})),
+                                 {address.first, 0}));
+        for (const Step &step : node->second.steps) {
+            if (!step.reference.isEmpty()) {
+                RETURN_IF_ERROR(moveHandover(step, predecessor));
+            } else if (!step.isLink()) {
+                RETURN_IF_ERROR(
+                    addEntry(predecessor, step.kind, afterRemoval(step.outcome), step.target));
+            } else if (const auto next = paths.m_nodes.find(step.target);
+                       next != paths.m_nodes.end()
+                       && next->second.outcome >= MessageOutcome::Resolved) {
+                RETURN_IF_ERROR(replace(paths, step.target, predecessor, seen));
+            }
+        }
+        return {};
+    }
+
+    // The transfer or document still exists, and will report its result to the predecessor.
+    Result<void> moveHandover(const Step &step, const Predecessor &predecessor)
+    {
+        RETURN_IF_ERROR(m_channel.connection.query(
+            u"UPDATE path_entry SET channel_id = ?, message_id = ?, metadata_id = %1, resolved_by "
+            u"= %2"
+            " WHERE kind = ? AND reference = ?"_s.arg(
+                sqlValue(predecessor.connector),
+                sqlValue(step.resolvedBy ? std::optional(resolvedByUser) : std::nullopt)),
+            {predecessor.address.first, predecessor.address.second, int(step.kind),
+             step.reference}));
+        return {};
+    }
+
+    Result<void> addLink(const Predecessor &predecessor, const Address &target)
+    {
+        return addEntry(predecessor, StepKind::Routed, MessageOutcome::Filtered, target);
+    }
+
+    Result<void> addEntry(const Predecessor &predecessor, StepKind kind, MessageOutcome outcome,
+                          const Address &target)
+    {
+        RETURN_IF_ERROR(m_channel.connection.query(
+            u"INSERT INTO path_entry (kind, channel_id, message_id, metadata_id, outcome,"
+            " target_channel_id, target_message_id) VALUES (?, ?, ?, %1, ?, ?, %2)"_s.arg(
+                sqlValue(predecessor.connector),
+                sqlValue(target.second > 0 ? std::optional(target.second) : std::nullopt)),
+            {int(kind), predecessor.address.first, predecessor.address.second, int(outcome),
+             target.first}));
+        return {};
+    }
+
+    static QString sqlValue(std::optional<qint64> number)
+    {
+        return number ? QString::number(*number) : u"NULL"_s;
+    }
+
+    const ChannelRows &m_channel;
+    const MessageRemoval::Cause m_cause;
+    const IsRemoved m_isRemoved;
+};
+
+Result<MessagePaths> MessagePaths::follow(const ChannelRows &channel,
+                                          const std::vector<MessageSummary> &messages)
+{
+    MessagePaths paths(channel);
+    for (const MessageSummary &message : messages) {
+        paths.m_first.push_back(message.messageId);
+        paths.m_nodes.emplace(Address{channel.id, message.messageId}, Node{message});
+    }
+    if (!messages.empty())
+        RETURN_IF_ERROR(Loader(paths).run());
+    paths.evaluate();
+    return paths;
+}
+
+Result<MessagePaths> MessagePaths::load(const ChannelRows &channel, std::span<const MessageId> ids)
+{
+    std::vector<MessageSummary> messages;
+    RETURN_IF_ERROR(forEachIdList(ids, [&](const QString &list) -> Result<void> {
+        ASSIGN_OR_RETURN(auto found, LoadQueries::outlines(channel, list));
+        std::ranges::move(found, std::back_inserter(messages));
+        return {};
+    }));
+    return follow(channel, messages);
+}
+
+// Later messages go first. A path is then evaluated from its end, without deep recursion.
+void MessagePaths::evaluate()
+{
+    std::vector<Node *> nodes;
+    for (auto node = m_nodes.rbegin(); node != m_nodes.rend(); ++node)
+        nodes.push_back(&node->second);
+    std::ranges::stable_sort(nodes, std::greater(),
+                             [](const Node *node) { return node->message.receivedDate; });
+    for (Node *node : nodes)
+        evaluate(*node);
+}
+
+void MessagePaths::evaluate(Node &node)
+{
+    if (std::exchange(node.isEvaluated, true))
+        return;
+    std::vector<Continuation> &continuations = node.message.continuations;
+    for (const Step &step : node.steps) {
+        Continuation next{
+            step.kind,       step.outcome,
+            step.connector,  step.isLink() ? step.target.second : step.reference.toLongLong(),
+            step.resolvedBy, {.kind = step.kind, .channelId = step.target.first}};
+        if (step.isLink()) {
+            const auto target = m_nodes.find(step.target);
+            if (target == m_nodes.end())
+                continue;
+            evaluate(target->second);
+            next.outcome = target->second.outcome;
+            next.place = placeIn(step.target);
+        }
+        // A connector can route any number of messages, of which only the worst matters.
+        const auto sibling = std::ranges::find_if(
+            continuations, [&next](const Continuation &other) {
+                return other.kind == next.kind && other.connector == next.connector
+                    && (next.kind == StepKind::Routed || next.kind == StepKind::Removed);
+            });
+        if (sibling == continuations.end())
+            continuations.push_back(std::move(next));
+        else if (next.outcome > sibling->outcome)
+            *sibling = std::move(next);
+    }
+    node.outcome = node.message.outcome();
+}
+
+Continuation::Place MessagePaths::placeIn(const Address &address) const
+{
+    const Node &node = m_nodes.at(address);
+    const MessageSummary &message = node.message;
+    Continuation::Place place{.channelId = address.first, .messageId = address.second};
+    if (node.outcome < MessageOutcome::Waiting)
+        return place;
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (connectorOutcome(connector, message.continuations) == node.outcome) {
+            place.connector = connector.metaDataId;
+            place.connectorName = connector.connectorName;
+            place.sendResult = connector.sendResult;
+            return place;
+        }
+    }
+    const auto next = std::ranges::find(message.continuations, node.outcome,
+                                        &Continuation::outcome);
+    if (next == message.continuations.end())
+        return place;
+    if (next->isStoredMessage() || next->kind == StepKind::Removed)
+        return next->place;
+    place.kind = next->kind;
+    return place;
+}
+
+std::optional<MessageOutcome> MessagePaths::outcome(MessageId id) const
+{
+    const auto node = m_nodes.find({m_channel.id, id});
+    return node == m_nodes.end() ? std::nullopt : std::optional(node->second.outcome);
+}
+
+Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
+{
+    std::map<ChannelId, std::vector<Continuation::Place *>> places;
+    std::map<ChannelId, std::map<MessageId, MessageSummary>> failed;
+    for (MessageSummary &message : messages) {
+        message.continuations = m_nodes.at({m_channel.id, message.messageId}).message.continuations;
+        for (Continuation &next : message.continuations) {
+            Continuation::Place &place = next.place;
+            if (!place.channelId.isEmpty())
+                places[place.channelId].push_back(&place);
+            if (next.outcome == MessageOutcome::Failed && place.connector)
+                failed[place.channelId][place.messageId] =
+                    m_nodes.at({place.channelId, place.messageId}).message;
+        }
+    }
+    for (const auto &[id, inChannel] : places) {
+        ASSIGN_OR_RETURN(const auto channel, otherChannel(m_channel, id));
+        if (!channel)
+            continue;
+        ASSIGN_OR_RETURN(const QString name, channel->channelName());
+        std::map<MessageId, MessageSummary> &errors = failed[id];
+        // A damaged page of another channel must not hide these messages.
+        if (const Result<void> added = LoadQueries::addErrors(*channel, errors);
+            !added && added.error().code != ErrorCode::Corrupt)
+            return added;
+        for (Continuation::Place *place : inChannel) {
+            place->channelName = name;
+            const auto message = errors.find(place->messageId);
+            if (message == errors.end())
+                continue;
+            for (const ConnectorSummary &connector : message->second.connectors) {
+                if (connector.metaDataId == place->connector)
+                    place->error = connector.error;
+            }
+        }
+    }
+    return {};
+}
+
+MessagesByChannel MessagePaths::routedMessages(const std::vector<MetaDataId> &connectors) const
+{
+    // The flag says whether the way to a message has included a route. Until it has, the message is
+    // a first one or its copy, and has the same connectors.
+    std::set<std::pair<Address, bool>> seen;
+    std::vector<std::pair<Address, bool>> pending;
+    for (const MessageId id : m_first)
+        pending.push_back({{m_channel.id, id}, false});
+    while (!pending.empty()) {
+        const auto [address, isRouted] = pending.back();
+        pending.pop_back();
+        const auto node = m_nodes.find(address);
+        if (node == m_nodes.end() || !seen.emplace(address, isRouted).second)
+            continue;
+        for (const Step &step : node->second.steps) {
+            const bool isChosen = isRouted || connectors.empty() || step.kind == StepKind::Repair
+                || std::ranges::count(connectors, step.connector) > 0;
+            if (step.isLink() && isChosen)
+                pending.emplace_back(step.target, isRouted || step.kind == StepKind::Routed);
+        }
+    }
+    MessagesByChannel routed;
+    for (const auto &[address, isRouted] : seen) {
+        if (isRouted)
+            routed[address.first].push_back(address.second);
+    }
+    return routed;
+}
+
+MessagesByChannel MessagePaths::routedFailures(const std::vector<MetaDataId> &connectors) const
+{
+    MessagesByChannel failures;
+    for (const auto &[channel, ids] : routedMessages(connectors)) {
+        for (const MessageId id : ids) {
+            if (hasCountedFailure(m_nodes.at({channel, id}).message))
+                failures[channel].push_back(id);
+        }
+    }
+    return failures;
+}
+
+Result<void> MessagePaths::prepareRemoval(const ChannelRows &channel, const MessageRemoval &removal,
+                                          std::span<const MessageId> ids)
+{
+    if (removal.part == MessageRemoval::Part::Contents)
+        return {};
+    const std::set<MessageId> removed(ids.begin(), ids.end());
+    Replacement replacement(channel, removal.cause, [&](const Address &address) {
+        return address.first == channel.id && removed.contains(address.second);
+    });
+    if (removal.part == MessageRemoval::Part::ConnectorMessages)
+        return replacement.replaceConnectorMessages(ids, removal.connectors);
+    const QString list = sqlList(ids);
+    RETURN_IF_ERROR(replacement.replaceMessages(list));
+    // The entry of a transfer or document that still exists says whether it is resolved.
+    RETURN_IF_ERROR(channel.connection.query(
+        u"DELETE FROM path_entry WHERE (channel_id = ? AND message_id IN (%1) AND reference IS "
+        u"NULL)"
+        " OR (target_channel_id = ? AND target_message_id IN (%1))"_s.arg(list),
+        {channel.id, channel.id}));
+    return {};
+}
+
+Result<void> MessagePaths::prepareRemovalOfAll(const ChannelRows &channel)
+{
+    using enum MessageOutcome;
+    ASSIGN_OR_RETURN(
+        const auto senders,
+        channel.idList(u"SELECT 1 FROM channel_route WHERE target_id = ? LIMIT 1"_s, {channel.id}));
+    if (!senders.empty()) {
+        ASSIGN_OR_RETURN(const auto ids,
+                         outcomeCandidates(channel, {Failed, Waiting, Resolved},
+                                           std::numeric_limits<int>::max()));
+        Replacement replacement(
+            channel, MessageRemoval::Cause::User,
+            [&channel](const Address &address) { return address.first == channel.id; });
+        RETURN_IF_ERROR(forEachIdList(*ids, [&replacement](const QString &list) {
+            return replacement.replaceMessages(list);
+        }));
+    }
+    RETURN_IF_ERROR(channel.connection.query(
+        u"DELETE FROM path_entry WHERE (channel_id = ? AND reference IS NULL)"
+        " OR (target_channel_id = ? AND target_message_id IS NOT NULL)"_s,
+        {channel.id, channel.id}));
+    return {};
+}
+
+Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
+    const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes, int limit)
+{
+    using Candidates = std::optional<std::vector<MessageId>>;
+    if (std::ranges::min(outcomes) < MessageOutcome::Resolved)
+        return Candidates();
+
+    std::map<ChannelId, ChannelRows> reachable{{channel.id, channel}};
+    std::set<ChannelId> targets;
+    for (std::vector<ChannelId> senders{channel.id}; !senders.empty();) {
+        ASSIGN_OR_RETURN(const auto next, targetsOf(reachable.at(senders.back())));
+        senders.pop_back();
+        for (const ChannelRows &target : next) {
+            targets.insert(target.id);
+            if (reachable.emplace(target.id, target).second)
+                senders.push_back(target.id);
+        }
+    }
+
+    std::map<ChannelId, std::set<MessageId>> found;
+    MessagesByChannel pending;
+    const auto add = [&](const ChannelId &id, MessageId message) {
+        if (reachable.contains(id) && found[id].insert(message).second)
+            pending[id].push_back(message);
+    };
+    qint64 room = limit;
+    for (const auto &[id, rows] : reachable) {
+        QStringList queries{pathEntryMessages(rows.local, u"TRUE"_s)};
+        for (const MessageOutcome outcome : outcomes)
+            queries += seedQueries(rows.local, outcome);
+        for (const QString &sql : std::as_const(queries)) {
+            ASSIGN_OR_RETURN(const auto seeds, rows.idList(sql + u" LIMIT ?"_s, {room + 1}));
+            room -= std::ssize(seeds);
+            if (room < 0)
+                return Candidates();
+            for (const MessageId seed : seeds)
+                add(id, seed);
+        }
+    }
+
+    // Walk back to the originals that these have repaired, and to the messages that routed them.
+    while (!pending.empty()) {
+        const auto level = pending.extract(pending.begin());
+        const ChannelRows &rows = reachable.at(level.key());
+        RETURN_IF_ERROR(forEachIdList(level.mapped(), [&](const QString &list) -> Result<void> {
+            ASSIGN_OR_RETURN(
+                const auto originals,
+                rows.idList(u"SELECT message_id FROM d_mm%1 WHERE resolved_by IN (%2)"
+                            " AND resolved_by > 0"_s.arg(QString::number(rows.local), list),
+                            {}));
+            for (const MessageId original : originals)
+                add(rows.id, original);
+            if (!targets.contains(rows.id))
+                return {};
+            ASSIGN_OR_RETURN(
+                QSqlQuery origins,
+                rows.connection.query(u"SELECT origin_channel_id, origin_message_id FROM d_m%1"
+                                      " WHERE id IN (%2) AND +origin_message_id > 0"_s.arg(
+                                          QString::number(rows.local), list)));
+            while (origins.next())
+                add(origins.value(0).toString(), origins.value(1).toLongLong());
+            return {};
+        }));
+    }
+    return Candidates(std::in_place, found[channel.id].begin(), found[channel.id].end());
+}
+
+} // namespace millrace

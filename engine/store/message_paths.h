@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Follows stored messages to their final receivers. Internal to the store. See
+/// docs/internals/outcomes.md.
+///
+/// Use everything here on the connection's thread. It can all fail with Io, Busy or Corrupt.
+
+#include "engine/store/channel_rows.h"
+#include "engine/store/message_store.h"
+
+#include <set>
+
+namespace millrace {
+
+/// The paths that begin at some messages of one channel: a graph of the stored messages that they
+/// have led to, by routing or by a repair. It is read once, and not updated.
+class MessagePaths
+{
+public:
+    /// Reads the paths of `messages`, which need only their ID, date, state and connectors. Call it
+    /// in a transaction. The connection and codec of `channel` must outlive the result.
+    static Result<MessagePaths> follow(const ChannelRows &channel,
+                                       const std::vector<MessageSummary> &messages);
+    /// Like follow(), but reads the messages too. Skips unknown IDs.
+    static Result<MessagePaths> load(const ChannelRows &channel, std::span<const MessageId> ids);
+
+    /// Returns the outcome of one of the first messages, or nothing if it is not stored.
+    std::optional<MessageOutcome> outcome(MessageId id) const;
+    /// Sets the continuations of `messages`, which are among the first ones.
+    Result<void> describe(std::vector<MessageSummary> &messages) const;
+
+    /// Returns the messages that the first ones were routed to, and all that those have led to. If
+    /// `connectors` is not empty, only their routes are followed.
+    MessagesByChannel routedMessages(const std::vector<MetaDataId> &connectors) const;
+    /// Returns those of routedMessages() in which a failure is counted.
+    MessagesByChannel routedFailures(const std::vector<MetaDataId> &connectors) const;
+
+    /// Call this in the transaction that applies `removal` to `ids`, before it deletes anything. If
+    /// they have failed or are waiting, it hands that over to the messages that have led to them,
+    /// which would otherwise count as delivered.
+    static Result<void> prepareRemoval(const ChannelRows &channel, const MessageRemoval &removal,
+                                       std::span<const MessageId> ids);
+    /// Like prepareRemoval(), for a user who deletes all messages of the channel.
+    static Result<void> prepareRemovalOfAll(const ChannelRows &channel);
+
+private:
+    using Address = std::pair<ChannelId, MessageId>;
+
+    // A row of path_entry, or a step to another stored message, which is then the `target`.
+    struct Step
+    {
+        Continuation::Kind kind = Continuation::Kind::Routed;
+        std::optional<MetaDataId> connector = {};
+        Address target = {};
+        MessageOutcome outcome = MessageOutcome::Filtered; // Only for a row that is no link.
+        ResolvedBy resolvedBy = {};
+        QString reference = {};
+
+        bool isLink() const { return target.second > 0; }
+    };
+    struct Node
+    {
+        MessageSummary message;
+        std::vector<Step> steps = {};
+        bool isEvaluated = false;
+        MessageOutcome outcome = MessageOutcome::Filtered;
+    };
+    class Loader;
+    class Replacement;
+
+    explicit MessagePaths(const ChannelRows &channel) : m_channel(channel) {}
+    void evaluate();
+    void evaluate(Node &node);
+    Continuation::Place placeIn(const Address &address) const;
+
+    const ChannelRows m_channel;
+    std::vector<MessageId> m_first;
+    std::map<Address, Node> m_nodes;
+};
+
+/// Returns, in ascending order, IDs that include those of all messages with one of `outcomes`. It
+/// starts from the indexes of failed and waiting messages. Returns nothing if these do not help:
+/// for Delivered and Filtered, and if they have more than `limit` entries.
+Result<std::optional<std::vector<MessageId>>> outcomeCandidates(
+    const ChannelRows &channel, const std::vector<MessageOutcome> &outcomes, int limit);
+
+} // namespace millrace

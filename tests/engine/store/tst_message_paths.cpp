@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests that the outcome of a message covers its whole path, also after parts of it are removed.
+#include "engine/store/failures.h"
+#include "tests/engine/store/test_database.h"
+#include "tests/support/test_main.h"
+
+namespace tst_message_paths {
+
+using namespace millrace;
+using enum MessageOutcome;
+using Ids = std::vector<MessageId>;
+
+const ChannelId channelC = u"cccccccc-0000-4000-8000-000000000003"_s;
+
+struct Row
+{
+    MessageStatus status;
+    SendResult result;
+};
+constexpr Row routed{MessageStatus::Sent, SendResult::Routed};
+constexpr Row routedWithNack{MessageStatus::Error, SendResult::Routed};
+constexpr Row sent{MessageStatus::Sent, SendResult::Accepted};
+constexpr Row refused{MessageStatus::Error, SendResult::Refused};
+constexpr Row queued{MessageStatus::Queued, SendResult::NotSent};
+constexpr Row filtered{MessageStatus::Filtered, SendResult::NotSent};
+
+class tst_MessagePaths : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase_data() { TestDatabases::addRows(); }
+    void init()
+    {
+        NEW_DATABASE(m_databases);
+        auto opened = SqlMessageStore::open(m_databases.options());
+        QVERIFY_OK(opened);
+        m_store = std::move(*opened);
+        for (const ChannelId &id : {channelA, channelB, channelC})
+            QVERIFY_OK(m_store->openChannel(id, {}));
+    }
+    void cleanup() { m_store.reset(); }
+
+    void takesTheWorstOfTheFinalReceivers()
+    {
+        MessageId id = 0;
+        for (const auto &[last, expected] : {std::pair(sent, Delivered),
+                                             {refused, Failed},
+                                             {queued, Waiting},
+                                             {filtered, Filtered}}) {
+            addPath(++id, routed, last);
+            QCOMPARE(outcome(channelA, id), expected);
+            QCOMPARE(outcome(channelB, id), expected);
+            QCOMPARE(find(channelA, expected), Ids{id});
+        }
+        add(channelA, 5, {routed, sent});
+        add(channelB, 5, {sent}, MessageOrigin{channelA, 5, 1});
+        add(channelB, 6, {refused}, MessageOrigin{channelA, 5, 1});
+        const Message message = *m_store->openReader()->load(channelA, 5);
+        QCOMPARE(message.outcome(), Failed);
+        QCOMPARE(message.continuations.size(), 1u);
+        const Continuation::Place &place = message.continuations.front().place;
+        QCOMPARE(std::tuple(place.channelId, place.messageId, place.sendResult, place.error),
+                 std::tuple(channelB, 6, SendResult::Refused, u"No such ward"_s));
+    }
+
+    void countsAndRepairsAFailureWhereItHappened()
+    {
+        addPath(1, routedWithNack, refused);
+        QCOMPARE(failureCounts(), (std::map<ChannelId, qint64>{{channelC, 1}}));
+        QCOMPARE(*m_store->openReader()->routedFailures(channelA, Ids{1}, {}),
+                 (MessagesByChannel{{channelC, {1}}}));
+        QVERIFY(m_store->openReader()->routedFailures(channelA, Ids{1}, {2})->empty());
+
+        addRepair(channelC, 2, 1, refused);
+        QCOMPARE(find(channelA, Failed), Ids{1});
+        QCOMPARE(failureCounts(), (std::map<ChannelId, qint64>{{channelC, 1}}));
+        addRepair(channelC, 3, 2, sent);
+        QCOMPARE(find(channelA, Resolved), Ids{1});
+        QVERIFY(failureCounts().empty());
+    }
+
+    void aRepairThatIsFilteredHasDeliveredNothing()
+    {
+        add(channelA, 1, {refused});
+        addRepair(channelA, 2, 1, filtered);
+        QCOMPARE(find(channelA, Filtered), (Ids{2, 1}));
+    }
+
+    void resolvesFromAnyPointOfAPath()
+    {
+        addPath(1, routed, refused);
+        QCOMPARE(*m_store->resolveFailures({channelA, {1}, {}, u"Faxed"_s}), 1);
+        QCOMPARE(outcome(channelC, 1), Resolved);
+        QCOMPARE(outcome(channelA, 1), Resolved);
+        QCOMPARE(*m_store->resolveFailures({channelB, {1}, {}, std::nullopt}), 1);
+        QCOMPARE(outcome(channelA, 1), Failed);
+    }
+
+    void aRemovedLinkDoesNotCutThePath()
+    {
+        addPath(1, routed, refused);
+        addPath(2, routed, queued);
+        addPath(3, routed, sent);
+        QVERIFY_OK(m_store->removeMessages(
+            {.channelId = channelB, .ids = {1}, .cause = MessageRemoval::Cause::Pruner}));
+        QVERIFY_OK(m_store->removeAllMessages(channelB));
+        QCOMPARE(find(channelA, Failed), Ids{1});
+        QCOMPARE(find(channelA, Waiting), Ids{2});
+        QCOMPARE(find(channelA, Delivered), Ids{3});
+        addRepair(channelC, 4, 1, sent);
+        QCOMPARE(outcome(channelA, 1), Resolved);
+        QVERIFY_OK(m_store->removeChannel(channelC));
+        QCOMPARE(find(channelA, Resolved), (Ids{2, 1}));
+        QVERIFY_OK(m_store->removeMessages({channelA, {1, 2}}));
+        QCOMPARE(m_databases.number(u"SELECT count(*) FROM path_entry"_s), 0);
+    }
+
+    void aPrunedFailureStaysUntilItIsResolved()
+    {
+        addPath(1, routed, refused);
+        for (const ChannelId &channel : {channelC, channelB}) {
+            QVERIFY_OK(m_store->removeMessages(
+                {.channelId = channel, .ids = {1}, .cause = MessageRemoval::Cause::Pruner}));
+            QCOMPARE(find(channelA, Failed), Ids{1});
+            QCOMPARE(failureCounts(),
+                     (std::map<ChannelId, qint64>{{channel == channelC ? channelB : channelA, 1}}));
+        }
+        QCOMPARE(*m_store->resolveFailures({channelA, {1}, {}, u"Faxed"_s}), 1);
+        QCOMPARE(outcome(channelA, 1), Resolved);
+    }
+
+    void aDeletedFailureIsNotDelivered()
+    {
+        add(channelA, 1, {sent, refused});
+        add(channelA, 2, {sent, queued});
+        QVERIFY_OK(m_store->removeMessages(
+            {channelA, {1, 2}, MessageRemoval::Part::ConnectorMessages, {2}}));
+        QCOMPARE(find(channelA, Resolved), (Ids{2, 1}));
+
+        // The copy has the failure now, so it outlasts the original.
+        addPath(3, routed, refused);
+        addRepair(channelC, 4, 3, refused);
+        QVERIFY_OK(m_store->removeMessages({channelC, {3}}));
+        QCOMPARE(outcome(channelA, 3), Failed);
+        QVERIFY_OK(m_store->removeMessages({channelC, {4}}));
+        QCOMPARE(outcome(channelA, 3), Resolved);
+    }
+
+    void pagesThroughFailuresInAnotherChannel()
+    {
+        Ids expected;
+        for (MessageId id = 1; id <= 600; ++id) {
+            add(channelA, id, {routed});
+            add(channelB, id, {id % 2 ? refused : sent}, MessageOrigin{channelA, id, 1});
+            if (id % 2)
+                expected.insert(expected.begin(), id);
+        }
+        MessageQuery query = everythingOf(channelA);
+        query.outcomes = {Failed};
+        query.limit = 280;
+        Ids found = *m_store->openReader()->findIds(query);
+        QCOMPARE(found.size(), 280u);
+        query.before = found.back();
+        const Ids rest = *m_store->openReader()->findIds(query);
+        found.insert(found.end(), rest.begin(), rest.end());
+        QCOMPARE(found, expected);
+    }
+
+private:
+    WriteBatch batchOf(const ChannelId &channel, MessageId id, const std::vector<Row> &rows,
+                       std::optional<MessageId> original, std::optional<MessageOrigin> origin)
+    {
+        WriteBatch batch(channel, {});
+        batch.insertMessage(id, m_now += 10, original, origin);
+        MetaDataId number = 0;
+        for (const Row &row : rows) {
+            ConnectorMessage destination = connectorMessage(id, ++number, channel);
+            destination.receivedDate = m_now;
+            batch.insertConnectorMessage(destination);
+            destination.status = row.status;
+            destination.sendResult = row.result;
+            if (row.status == MessageStatus::Error) {
+                destination.processingError = u"No such ward"_s;
+                batch.storeErrors(destination);
+            }
+            batch.updateStatus(destination, MessageStatus::Received);
+        }
+        batch.markProcessed(id);
+        return batch;
+    }
+
+    void add(const ChannelId &channel, MessageId id, const std::vector<Row> &rows,
+             std::optional<MessageOrigin> origin = {})
+    {
+        QVERIFY_OK(m_store->commit(batchOf(channel, id, rows, {}, origin), Durability::Relaxed));
+    }
+
+    void addRepair(const ChannelId &channel, MessageId id, MessageId original, Row row)
+    {
+        WriteBatch batch = batchOf(channel, id, {row}, original, {});
+        batch.resolveFailures({id, {original}, {1}, true});
+        QVERIFY_OK(m_store->commit(std::move(batch), Durability::Relaxed));
+    }
+
+    // Adds a message that A has routed to B, and B to C.
+    void addPath(MessageId id, Row link, Row last)
+    {
+        add(channelA, id, {link});
+        add(channelB, id, {link}, MessageOrigin{channelA, id, 1});
+        add(channelC, id, {last}, MessageOrigin{channelB, id, 1});
+    }
+
+    MessageOutcome outcome(const ChannelId &channel, MessageId id)
+    {
+        return m_store->openReader()->load(channel, id)->outcome();
+    }
+
+    Ids find(const ChannelId &channel, MessageOutcome wanted)
+    {
+        MessageQuery query = everythingOf(channel);
+        query.outcomes = {wanted};
+        return *m_store->openReader()->findIds(query);
+    }
+
+    std::map<ChannelId, qint64> failureCounts()
+    {
+        (void)m_store->applyJournal();
+        const auto connection = SqlConnection::open(m_databases.current(),
+                                                    DatabaseAccess::ReadOnly);
+        const auto channels = countAttention(**connection);
+        std::map<ChannelId, qint64> counts;
+        for (const ChannelAttention &channel : *channels)
+            counts[channel.channelId] = channel.failed;
+        return counts;
+    }
+
+    TestDatabases m_databases;
+    std::unique_ptr<SqlMessageStore> m_store;
+    Timestamp m_now = someTime;
+};
+
+MILLRACE_TEST(tst_MessagePaths)
+
+} // namespace tst_message_paths
+
+#include "tst_message_paths.moc"
