@@ -160,6 +160,7 @@ struct HistoryPlace
 {
     HistorySubject subject;
     HistoryComparison comparison = HistoryComparison::Previous;
+    qint64 revision = 0; ///< The one to select, or 0 for the newest. It is not saved.
     bool operator==(const HistoryPlace &) const = default;
 };
 

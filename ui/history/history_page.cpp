@@ -170,6 +170,7 @@ void HistoryPage::goTo(const NavigationTarget &location)
 {
     if (const auto *place = location.at<HistoryPlace>()) {
         chooseSubject(place->subject);
+        m_wantedRevision = place->revision;
         if (place->comparison == HistoryComparison::Editor)
             m_other->setCurrentIndex(m_other->findData(editedVersion));
     }
@@ -259,7 +260,13 @@ void HistoryPage::showRevisions(const std::vector<Revision> &revisions)
             m_other->addItem(revisionName(revision.number), revision.number);
         }
         m_table->addTopLevelItems(rows);
-        m_table->setCurrentItem(rows.value(0));
+        const auto wanted = std::ranges::find(m_revisions, m_wantedRevision, &Revision::number);
+        const bool isKept = wanted != m_revisions.end();
+        if (!isKept && m_wantedRevision > 0 && !m_revisions.empty())
+            m_bar->show(MessageBar::Kind::Info,
+                        tr("Revision %1 is no longer kept.").arg(m_wantedRevision));
+        m_wantedRevision = 0;
+        m_table->setCurrentItem(rows.value(isKept ? wanted - m_revisions.begin() : 0));
         m_other->setCurrentIndex(std::max(0, m_other->findData(other)));
     }
     markDeployedRevision();

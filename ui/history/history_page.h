@@ -72,6 +72,7 @@ private:
     std::optional<HistorySubject> m_subject;
     std::vector<HistoryEntry> m_entries;
     std::vector<Revision> m_revisions; ///< Newest first.
+    qint64 m_wantedRevision = 0; ///< Selected when the revisions arrive.
     int m_round = 0; ///< Identifies the latest comparison.
     MessageBar *m_bar;
     QComboBox *m_subjects = nullptr;

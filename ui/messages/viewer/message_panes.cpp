@@ -14,6 +14,7 @@
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
@@ -41,6 +42,33 @@ ContentType earlierType(ContentType type)
     return type == ContentType::Sent ? ContentType::Encoded : ContentType::Raw;
 }
 
+// Returns a link to the revision of the channel that has received the displayed message.
+QWidget *createRevisionLink(MessagePanes *panes)
+{
+    auto *link = new LinkButton({});
+    link->setObjectName(u"messageRevision"_s);
+    link->setToolTip(MessagePanes::tr("Show this revision of the channel"));
+    link->hide();
+    const auto revision = [panes] {
+        const Message *message = panes->message();
+        return message && !message->connectorMessages.empty()
+            ? message->connectorMessages.front().revision
+            : 0;
+    };
+    QObject::connect(panes, &MessagePanes::messageChanged, link, [link, revision] {
+        link->setText(MessagePanes::tr("Revision %1").arg(revision()));
+        link->setVisible(revision() > 0);
+    });
+    QObject::connect(link, &QAbstractButton::clicked, panes, [panes, revision] {
+        const ChannelId id = panes->channel().id;
+        Q_EMIT panes->path()->navigationRequested({PageId::History, id,
+                                                   HistoryPlace{{HistorySubject::Kind::Channel, id},
+                                                                HistoryComparison::Previous,
+                                                                revision()}});
+    });
+    return link;
+}
+
 } // namespace
 
 MessagePanes::MessagePanes(QWidget *parent)
@@ -58,6 +86,7 @@ MessagePanes::MessagePanes(QWidget *parent)
         each->setSpacing(0);
     }
     lineLayout->addWidget(m_path, 1);
+    lineLayout->addWidget(createRevisionLink(this));
     lineLayout->addWidget(m_findBar);
     layout->addWidget(line);
     layout->addWidget(m_grid, 1);
