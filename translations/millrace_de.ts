@@ -4518,6 +4518,22 @@
         <source>%1 copies of selected messages</source>
         <translation>%1 Kopien ausgewählter Nachrichten</translation>
     </message>
+    <message>
+        <source>%1 with the same output</source>
+        <translation>%1 mit derselben Ausgabe</translation>
+    </message>
+    <message>
+        <source>Only the source runs, as no destination is to get them.</source>
+        <translation>Nur die Quelle läuft, da kein Ziel sie erhalten soll.</translation>
+    </message>
+    <message>
+        <source>No stored message is in the chosen scope.</source>
+        <translation>Im gewählten Umfang ist keine Nachricht gespeichert.</translation>
+    </message>
+    <message>
+        <source>A deploy script could not run completely in the comparison, which may affect it.</source>
+        <translation>Ein Deploy-Skript konnte beim Vergleich nicht vollständig laufen, was ihn beeinflussen kann.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -9954,6 +9970,105 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::EarlierJobs</name>
+    <message>
+        <source>%1 accepted</source>
+        <translation>%1 angenommen</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 wartend</translation>
+    </message>
+    <message>
+        <source>%1 filtered</source>
+        <translation>%1 gefiltert</translation>
+    </message>
+    <message>
+        <source>%1 not sent</source>
+        <translation>%1 nicht gesendet</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <translation>%1 abgelehnt</translation>
+    </message>
+    <message>
+        <source>%1 may have arrived</source>
+        <translation>%1 möglicherweise angekommen</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 no longer stored</source>
+        <translation>%1 nicht mehr gespeichert</translation>
+    </message>
+    <message>
+        <source>%1 left out</source>
+        <translation>%1 ausgelassen</translation>
+    </message>
+    <message>
+        <source>Running, %1 of %2</source>
+        <translation>Läuft, %1 von %2</translation>
+    </message>
+    <message>
+        <source>Paused after %1 of %2</source>
+        <translation>Pausiert nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>Canceled after %1 of %2</source>
+        <translation>Abgebrochen nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>Interrupted after %1 of %2</source>
+        <translation>Unterbrochen nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>Reparatur</translation>
+    </message>
+    <message>
+        <source>Resend</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>Repair to %1</source>
+        <translation>Reparatur an %1</translation>
+    </message>
+    <message>
+        <source>Resend to %1</source>
+        <translation>Erneut senden an %1</translation>
+    </message>
+    <message>
+        <source>Earlier jobs</source>
+        <translation>Frühere Aufträge</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No messages have been reprocessed yet.</source>
+        <translation>Bisher wurden keine Nachrichten neu verarbeitet.</translation>
+    </message>
+    <message>
+        <source>Job %1</source>
+        <translation>Auftrag %1</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::EditorSettingsForm</name>
     <message>
         <source>Wrap long lines</source>
@@ -11156,6 +11271,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <source>Show its messages</source>
         <translation>Ihre Nachrichten anzeigen</translation>
     </message>
+    <message>
+        <source>Revision %1 is no longer kept.</source>
+        <translation>Revision %1 wird nicht mehr aufbewahrt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ImportReviewDialog</name>
@@ -11659,6 +11778,26 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Failures that a user has resolved count as failed again.</source>
         <translation>Von Benutzern erledigte Fehlschläge zählen wieder als fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Earlier jobs</source>
+        <translation>Frühere Aufträge</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Only messages whose output would now differ</source>
+        <translation>Nur Nachrichten, deren Ausgabe jetzt anders wäre</translation>
+    </message>
+    <message>
+        <source>Runs each message in a preview, and sends it again to the destinations that would get something else</source>
+        <translation>Verarbeitet jede Nachricht in einer Vorschau und sendet sie erneut an die Ziele, die etwas anderes erhalten würden</translation>
+    </message>
+    <message>
+        <source>Save the changes first. Only a saved version can be compared.</source>
+        <translation>Speichern Sie zuerst die Änderungen. Nur eine gespeicherte Version kann verglichen werden.</translation>
     </message>
 </context>
 <context>
@@ -12880,10 +13019,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 neu verarbeitet.</translation>
     </message>
     <message>
-        <source>Show new messages</source>
-        <translation>Die neuen anzeigen</translation>
-    </message>
-    <message>
         <source>Deleting…</source>
         <translation>Wird gelöscht…</translation>
     </message>
@@ -13006,6 +13141,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Filtered, and not delivered: %1.</source>
         <translation>Gefiltert und nicht zugestellt: %1.</translation>
+    </message>
+    <message>
+        <source>Earlier jobs</source>
+        <translation>Frühere Aufträge</translation>
+    </message>
+    <message>
+        <source>List the repairs and resends, and resume an unfinished one</source>
+        <translation>Reparaturen und erneute Sendungen auflisten und eine unfertige fortsetzen</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Waiting in a queue: %1.</source>
+        <translation>In einer Warteschlange: %1.</translation>
+    </message>
+    <message>
+        <source>The job is paused.</source>
+        <translation>Der Auftrag ist pausiert.</translation>
+    </message>
+    <message>
+        <source>Show the results</source>
+        <translation>Ergebnisse anzeigen</translation>
     </message>
 </context>
 <context>
@@ -13192,6 +13351,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Message %1 is no longer in the list.</source>
         <translation>Nachricht %1 ist nicht mehr in der Liste.</translation>
+    </message>
+    <message>
+        <source>damaged content</source>
+        <translation>beschädigte Inhalte</translation>
+    </message>
+    <message>
+        <source>content that is not stored</source>
+        <translation>nicht gespeicherte Inhalte</translation>
+    </message>
+    <message>
+        <source>attachments</source>
+        <translation>Anhänge</translation>
+    </message>
+    <message>
+        <source>Base64 content</source>
+        <translation>Base64-Inhalte</translation>
+    </message>
+    <message>
+        <source>%1 (such as message %2)</source>
+        <translation>%1 (etwa Nachricht %2)</translation>
+    </message>
+    <message>
+        <source>Not searched: %1 in %2.</source>
+        <translation>Nicht durchsucht: %1 in %2.</translation>
+    </message>
+    <message>
+        <source>%1, some content not searched</source>
+        <translation>%1, nicht alles durchsucht</translation>
     </message>
 </context>
 <context>
@@ -13477,6 +13664,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Maximize the errors, maps and attachments</source>
         <translation>Fehler, Maps und Anhänge maximieren</translation>
+    </message>
+    <message>
+        <source>Show this revision of the channel</source>
+        <translation>Diese Revision des Kanals anzeigen</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>Revision %1</translation>
     </message>
 </context>
 <context>
@@ -15445,6 +15640,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>(no column)</source>
         <translation>(keine Spalte)</translation>
+    </message>
+    <message>
+        <source>Differences that count</source>
+        <translation>Maßgebliche Unterschiede</translation>
+    </message>
+    <message>
+        <source>Their output is not stored, they are unfinished, or a script needs files, the network or Java.</source>
+        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk oder Java.</translation>
+    </message>
+    <message>
+        <source>Left out because an unfinished job has sent them: %1.</source>
+        <translation>Ausgelassen, weil ein unfertiger Auftrag sie gesendet hat: %1.</translation>
+    </message>
+    <message>
+        <source>Sent again, although an unfinished job has sent them: %1.</source>
+        <translation>Erneut gesendet, obwohl ein unfertiger Auftrag sie gesendet hat: %1.</translation>
+    </message>
+    <message>
+        <source>Left out where they would now be filtered or fail: %1.</source>
+        <translation>Ausgelassen, wo sie jetzt gefiltert würden oder fehlschlügen: %1.</translation>
+    </message>
+    <message>
+        <source>Left out where their output cannot be compared: %1.</source>
+        <translation>Ausgelassen, wo ihre Ausgabe nicht vergleichbar ist: %1.</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
     </message>
 </context>
 <context>

@@ -217,7 +217,7 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
     }
     const CLI::Option *channel = app->get_option_no_throw("--channel");
     if (channel && channel->get_description().ends_with("(required)")
-        && line.value(u"--channel"_s).isEmpty())
+        && line.value(u"--channel"_s).isEmpty() && !line.has(u"--resume"_s)) // A job has its own.
         return usageError(u"%1 needs --channel NAME"_s.arg(line.command));
     if (app->get_option_no_throw("--alias") && line.value(u"--alias"_s).isEmpty())
         return usageError(u"%1 needs --alias NAME"_s.arg(line.command));

@@ -8,6 +8,7 @@
 #include "engine/model/message_reports.h"
 #include "engine/model/original.h"
 #include "engine/model/pruner_settings.h"
+#include "engine/model/search_gap.h"
 #include "engine/model/statistics.h"
 
 #include <QFuture>
@@ -42,6 +43,11 @@ public:
 
     /// Returns one page of matches, newest first.
     virtual QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) = 0;
+    /// Returns what a search for text cannot look into, among the messages that meet its other
+    /// conditions, with at most one gap of each kind for each query. Call it after the search,
+    /// which is what discovers damage. Can be canceled.
+    virtual QFuture<Result<std::vector<SearchGap>>> searchGaps(
+        const std::vector<MessageQuery> &queries) = 0;
     /// Returns a message with all stored contents and maps.
     virtual QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) = 0;
     /// Returns an attachment with its content.
@@ -67,13 +73,20 @@ public:
     /// A job that resolves or reopens failures, and returns how many messages it has changed. Fails
     /// with Invalid if the note is missing.
     virtual QFuture<Result<qint64>> resolve(const ResolveRequest &request) = 0;
-    /// A job that reprocesses messages in the order of their originals. Fails with Stopped like
-    /// send().
+    /// A job that reprocesses messages in the order of their originals, and is stored as a
+    /// ReprocessJob. Fails with Stopped like send().
     virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
     /// Like reprocess(), with one request for each channel. The messages of different channels go
     /// in the order in which their originals were received. One stopped channel ends the job.
     virtual QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) = 0;
+    /// Like reprocess(), for the rest of a stored job. Fails with NotFound, with Busy if the job is
+    /// running, and with Invalid if it has finished.
+    virtual QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) = 0;
+    /// Returns the stored jobs of `channels`, or of all if that is empty, newest first. Finished
+    /// ones after the first `maxFinished` are left out. Reads all their results; can be canceled.
+    virtual QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(
+        const std::vector<ChannelId> &channels, int maxFinished) = 0;
     /// A job that deletes messages and returns how many were affected. While the channel is
     /// running, messages that are still being processed are kept.
     virtual QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) = 0;

@@ -827,7 +827,8 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     ASSIGN_OR_RETURN(Turn turn,
                      waitForTurn(raw.trail.get(),
                                  maxWait ? Deadline::clock::now() + *maxWait : Deadline::max()));
-    if (!raw.inputId.isEmpty()) {
+    // A reprocessing job looks up its own progress, which saves a connection for each message.
+    if (!raw.inputId.isEmpty() && !raw.reprocessing) {
         Result<DispatchResult> earlier = findEarlierDispatch(m_compiled, raw.inputId);
         if (!earlier || earlier->messageId != 0)
             return earlier;

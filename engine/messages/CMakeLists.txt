@@ -6,6 +6,7 @@ millrace_add_module(millrace_messages COLD
         millrace_runtime
     PRIVATE_DEPENDS
         millrace_authoring
+        millrace_testing
         PkgConfig::libarchive
         PkgConfig::libcrypto
     SOURCES
@@ -22,5 +23,8 @@ millrace_add_module(millrace_messages COLD
         newer_deliveries.cpp
         prune_scheduler.cpp
         reprocess_decision.cpp
+        reprocess_job_store.cpp
+        reprocess_jobs.cpp
         reprocess_planner.cpp
+        reprocess_selection.cpp
 )

@@ -8,6 +8,7 @@
 
 namespace millrace {
 
+class ChannelRepository;
 class DeploymentRegistry;
 class ReservedFiles;
 class Spool;

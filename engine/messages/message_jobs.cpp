@@ -3,18 +3,12 @@
 
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
-#include "engine/base/log.h"
+#include "engine/channel/channel.h"
 #include "engine/channel/queue/queue_addresses.h"
 #include "engine/messages/message_audit.h"
-#include "engine/messages/reprocess_planner.h"
 #include "engine/runtime/channel_deployer.h"
-#include "engine/runtime/deployment_registry.h"
-#include "engine/runtime/message_router.h"
-#include "engine/workspace/channel_repository.h"
 
 #include <algorithm>
-#include <deque>
-#include <list>
 
 namespace millrace {
 
@@ -28,28 +22,6 @@ constexpr size_t summariesPerPage = 1000;
 bool runs(const Channel *channel)
 {
     return channel && channel->state() != ChannelState::Stopped;
-}
-
-// An overwritten message keeps the old results of the destinations that were not chosen.
-void countResult(MessageReader &reader, const ChannelId &channelId, const ReprocessStep &step,
-                 JobOutcome &outcome)
-{
-    MessageQuery query;
-    query.channelId = channelId;
-    query.ids = {outcome.lastMessageId};
-    Result<MessagePage> page = reader.find(query);
-    if (!page || page->messages.empty())
-        return;
-    MessageSummary &message = page->messages.front();
-    std::erase_if(message.connectors, [&step](const ConnectorSummary &connector) {
-        return connector.metaDataId != sourceMetaDataId
-            && std::ranges::count(step.decision.destinations, connector.metaDataId) == 0;
-    });
-    const MessageOutcome result = outcomeOf(message.connectors, message.processed, {});
-    outcome.endedInError += result == MessageOutcome::Failed ? 1 : 0;
-    outcome.filtered += result == MessageOutcome::Filtered && !step.decision.destinations.empty()
-        ? 1
-        : 0;
 }
 
 // Returns the selected messages by the connectors whose failures the request names. An empty list
@@ -88,53 +60,6 @@ Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution
     }
     return plan;
 }
-
-void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
-{
-    using Skip = ReprocessDecision::Skip;
-    const ReprocessDecision &decision = step.decision;
-    switch (decision.skip) {
-    case Skip::No: ++plan.messages; break;
-    case Skip::Delivered: ++plan.delivered; break;
-    case Skip::Resolved: ++plan.resolved; break;
-    case Skip::InProgress: ++plan.inProgress; break;
-    case Skip::NotChosen: ++plan.notChosen; break;
-    case Skip::Routed: ++plan.routed; break;
-    }
-    for (const MetaDataId destination : decision.destinations)
-        ++plan.sends[destination];
-    for (const MetaDataId destination : decision.repeats)
-        ++plan.repeats[destination];
-    for (const SendResult result : decision.groups)
-        plan.groups[result].add(step.messageId);
-    if (decision.isOutdated)
-        plan.outdated.add(step.messageId);
-    plan.lackingMaps += step.lacksMaps ? 1 : 0;
-    plan.droppingDestinations += decision.dropsDestination ? 1 : 0;
-}
-
-// The messages of one channel that a job has yet to reprocess.
-struct PendingReprocess
-{
-    ReprocessPlanner planner;
-    std::deque<MessageId> ids;
-    std::optional<Timestamp> received = {};
-
-    Timestamp nextReceived()
-    {
-        if (!received)
-            received = planner.firstReceived(ids.front());
-        return *received;
-    }
-
-    MessageId takeNext()
-    {
-        const MessageId id = ids.front();
-        ids.pop_front();
-        received.reset();
-        return id;
-    }
-};
 
 // Message IDs by the connectors whose messages are deleted. The source stands for all of them.
 using DeletionPlan = std::map<std::vector<MetaDataId>, std::vector<MessageId>>;
@@ -224,134 +149,6 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
     std::reverse(ids.begin(), ids.end());
     control.annotate(u"messageIds"_s, messageIdRanges(ids));
     return ids;
-}
-
-Result<std::vector<ReprocessPlan>> MessageJobs::planReprocess(
-    const std::vector<ReprocessRequest> &requests, const JobControl &control)
-{
-    const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    std::vector<ReprocessPlan> plans;
-    for (const ReprocessRequest &request : requests) {
-        ASSIGN_OR_RETURN(const ChannelConfig config,
-                         configOf(request.messages.query.channelId, request.plannedVersion));
-        ReprocessPlan &plan = plans.emplace_back();
-        plan.channelId = config.id;
-        const Result<std::vector<MessageId>> selected = selectMessages(*reader, request.messages,
-                                                                       control);
-        if (!selected && selected.error().code == ErrorCode::NotFound)
-            continue; // The channel has never been deployed.
-        RETURN_IF_ERROR(selected);
-        ReprocessPlanner planner(*reader, config, request, m_channels.ids());
-        ASSIGN_OR_RETURN(const auto ids, planner.order(*selected, control.stop));
-        plan.copies = std::ssize(*selected) - std::ssize(ids);
-        if (!ids.empty()) {
-            ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids.front(), control.stop));
-        }
-        for (auto id = ids.begin(); id != ids.end() && !control.isStopped(); ++id) {
-            if (const Result<ReprocessStep> step = planner.plan(*id))
-                addToPlan(plan, *step);
-            else
-                ++plan.unreadable;
-        }
-    }
-    if (control.isStopped())
-        return Error{ErrorCode::Stopped, JobControl::reason()};
-    return plans;
-}
-
-Result<ChannelConfig> MessageJobs::configOf(const ChannelId &id,
-                                            ReprocessRequest::Version version) const
-{
-    const auto deployed = m_deployments.channel(id);
-    if (deployed && version == ReprocessRequest::Version::Deployed)
-        return deployed->config();
-    return m_channels.config(id);
-}
-
-FairSemaphore &MessageJobs::reprocessingTurn(const ChannelId &id)
-{
-    const std::lock_guard lock(m_mutex);
-    return m_reprocessingTurns.try_emplace(id, 1).first->second;
-}
-
-Result<void> MessageJobs::reprocessOne(const ReprocessPlanner &planner, MessageReader &reader,
-                                       MessageId id, const std::stop_token &stop,
-                                       JobOutcome &outcome)
-{
-    const ChannelId &channelId = planner.channel().id;
-    // Otherwise two jobs could both find that a destination lacks the message.
-    const auto turn = reprocessingTurn(channelId).acquire(stop);
-    if (!turn)
-        return Error{ErrorCode::Stopped, JobControl::reason()};
-    ASSIGN_OR_RETURN(ReprocessStep step, planner.plan(id));
-    if (step.decision.skip != ReprocessDecision::Skip::No) {
-        ++outcome.skipped;
-        return {};
-    }
-    ASSIGN_OR_RETURN(DispatchResult result, m_router.reprocess(channelId, std::move(step.input)));
-    result.delivered({}); // There is no sender to reply to.
-    ++outcome.done;
-    outcome.lastMessageId = result.messageId;
-    countResult(reader, channelId, step, outcome);
-    return {};
-}
-
-Result<JobOutcome> MessageJobs::reprocess(const std::vector<ReprocessRequest> &requests,
-                                          const JobControl &control)
-{
-    const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    JobOutcome outcome;
-    qint64 total = 0;
-    std::list<ChannelConfig> configs;
-    std::list<PendingReprocess> pending;
-    for (const ReprocessRequest &request : requests) {
-        ASSIGN_OR_RETURN(
-            configs.emplace_back(),
-            configOf(request.messages.query.channelId, ReprocessRequest::Version::Deployed));
-        JobControl ofChannel = control;
-        if (requests.size() > 1) {
-            ofChannel.annotate = [&](const QString &key, const QString &value) {
-                control.annotate(u"%1 (%2)"_s.arg(key, configs.back().name), value);
-            };
-        }
-        ASSIGN_OR_RETURN(const std::vector<MessageId> selected,
-                         selectMessages(*reader, request.messages, ofChannel));
-        ReprocessPlanner planner(*reader, configs.back(), request, m_channels.ids());
-        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(selected, control.stop));
-        if (!ids.empty() && request.outdated == ReprocessRequest::Outdated::LeaveOut)
-            RETURN_IF_ERROR(planner.findOutdated(ids.front(), control.stop));
-        total += std::ssize(selected);
-        outcome.skipped += std::ssize(selected) - std::ssize(ids);
-        if (!ids.empty())
-            pending.push_back({planner, {ids.begin(), ids.end()}});
-    }
-
-    while (!pending.empty()) {
-        if (!control.checkpoint(outcome.done + outcome.failed + outcome.skipped, total)) {
-            outcome.abortReason = JobControl::reason();
-            break;
-        }
-        const auto next = std::ranges::min_element(pending, {}, &PendingReprocess::nextReceived);
-        const MessageId id = next->takeNext();
-        const Result<void> ran = reprocessOne(next->planner, *reader, id, control.stop, outcome);
-        if (!ran && ran.error().code == ErrorCode::Stopped) {
-            outcome.abortReason = ran.error().message;
-            break;
-        }
-        if (!ran) {
-            Log::error("engine", u"A message was not reprocessed"_s,
-                       {{"channel", next->planner.channel().name},
-                        {"message", QString::number(id)},
-                        Log::reason(ran.error())});
-            outcome.addFailure(id, ran.error().message);
-        }
-        if (next->ids.empty())
-            pending.erase(next);
-    }
-    control.setCount(outcome.done);
-    if (outcome.done == 0 && outcome.failed == 0 && !outcome.abortReason.isEmpty())
-        return Error{ErrorCode::Stopped, outcome.abortReason};
-    return outcome;
 }
 
 Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobControl &control)

@@ -14,10 +14,6 @@
 namespace millrace {
 
 class ChannelDeployer;
-class ChannelRepository;
-class DeploymentRegistry;
-class MessageRouter;
-class ReprocessPlanner;
 
 /// Lets a long-running job report progress and detect cancellation.
 struct JobControl
@@ -48,7 +44,7 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
                                               const MessageSelection &selection,
                                               const JobControl &control);
 
-/// Reprocesses, resolves and deletes stored messages in bulk.
+/// Resolves and deletes stored messages in bulk.
 ///
 /// Methods block until they finish or `control` stops them; completed work is not undone. They fail
 /// with NotFound for an unknown channel, or with Io. Thread-safe.
@@ -56,20 +52,10 @@ class MessageJobs
 {
 public:
     /// The arguments must outlive this object.
-    MessageJobs(const ChannelRepository &channels, const DeploymentRegistry &deployments,
-                ChannelDeployer &deployer, MessageRouter &router, MessageStore &store)
-        : m_channels(channels), m_deployments(deployments), m_deployer(deployer), m_router(router),
-          m_store(store)
+    MessageJobs(ChannelDeployer &deployer, MessageStore &store)
+        : m_deployer(deployer), m_store(store)
     {}
 
-    /// See MessageService::planReprocess().
-    Result<std::vector<ReprocessPlan>> planReprocess(const std::vector<ReprocessRequest> &requests,
-                                                     const JobControl &control);
-    /// Reprocesses messages one at a time in the order of their originals, recording those that
-    /// fail. Ends early if a channel stops, and fails with Stopped if that happens before the
-    /// first message.
-    Result<JobOutcome> reprocess(const std::vector<ReprocessRequest> &requests,
-                                 const JobControl &control);
     /// See MessageService::resolve().
     Result<qint64> resolve(const ResolveRequest &request, const JobControl &control);
     /// Deletes messages. While the channel is running, unprocessed ones are kept.
@@ -84,20 +70,9 @@ public:
                                       const JobControl &control);
 
 private:
-    /// Returns the saved version of a channel that is not deployed.
-    Result<ChannelConfig> configOf(const ChannelId &id, ReprocessRequest::Version version) const;
-    FairSemaphore &reprocessingTurn(const ChannelId &id);
-    Result<void> reprocessOne(const ReprocessPlanner &planner, MessageReader &reader, MessageId id,
-                              const std::stop_token &stop, JobOutcome &outcome);
-
-    const ChannelRepository &m_channels;
-    const DeploymentRegistry &m_deployments;
     ChannelDeployer &m_deployer;
-    MessageRouter &m_router;
     MessageStore &m_store;
     FairSemaphore m_deletions{2}; ///< Limits concurrent deletions over all channels.
-    std::mutex m_mutex;
-    std::map<ChannelId, FairSemaphore> m_reprocessingTurns; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -76,9 +76,9 @@ ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRe
 
 ReprocessDecision decideReprocessing(const MessageFacts &message, const ReprocessRequest &choices)
 {
-    ReprocessDecision decision = choices.recipients == ReprocessRequest::Recipients::All
-        ? chooseForResend(message, choices)
-        : chooseForRepair(message, choices);
+    ReprocessDecision decision = choices.recipients == ReprocessRequest::Recipients::Undelivered
+        ? chooseForRepair(message, choices)
+        : chooseForResend(message, choices);
     if (decision.skip != ReprocessDecision::Skip::No)
         return decision;
 

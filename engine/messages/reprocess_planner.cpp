@@ -328,16 +328,45 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
     return ordered;
 }
 
-Timestamp ReprocessPlanner::firstReceived(MessageId id) const
+std::vector<MetaDataId> ReprocessPlanner::requestedDestinations() const
 {
-    const Result<Family> family = loadFamily(id);
-    return family ? family->front().receivedDate : 0;
+    std::vector<MetaDataId> ids;
+    for (const ConnectorConfig &destination : m_channel.destinations) {
+        if (destination.enabled
+            && (!m_request.destinations
+                || std::ranges::count(*m_request.destinations, destination.metaDataId) > 0))
+            ids.push_back(destination.metaDataId);
+    }
+    return ids;
+}
+
+Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId id) const
+{
+    ASSIGN_OR_RETURN(const Family family, loadFamily(id));
+    const bool isClosedAtSource = std::ranges::any_of(family, [](const Message &member) {
+        const ConnectorMessage *source = connectorAt(member, sourceMetaDataId);
+        return source && source->resolvedBy == resolvedByUser;
+    });
+    std::map<MetaDataId, MessageId> outputs;
+    for (const MetaDataId destination : requestedDestinations()) {
+        if (const Message *delivery = deliveryTo(family, destination)) {
+            outputs[destination] = delivery->messageId;
+        } else if (!isClosedAtSource && isAwaitedAt(family, destination)) {
+            outputs[destination] = family.front().messageId;
+            for (const Message &member : family) {
+                if (connectorAt(member, destination))
+                    outputs[destination] = member.messageId;
+            }
+        }
+    }
+    return outputs;
 }
 
 Result<QString> ReprocessPlanner::findOutdated(MessageId oldest, const std::stop_token &stop)
 {
     const std::optional<QString> &wanted = m_request.keyColumn;
-    if (m_request.recipients == ReprocessRequest::Recipients::All || (wanted && wanted->isEmpty()))
+    if (m_request.recipients != ReprocessRequest::Recipients::Undelivered
+        || (wanted && wanted->isEmpty()))
         return QString();
     const auto column = std::ranges::find_if(
         m_channel.metaDataColumns, [&wanted](const MetaDataColumn &each) {
@@ -432,7 +461,8 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Family &family,
     return facts;
 }
 
-Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
+Result<ReprocessStep> ReprocessPlanner::plan(
+    MessageId id, const std::optional<std::vector<MetaDataId>> &destinations) const
 {
     ASSIGN_OR_RETURN(const Family family, loadFamily(id));
     const bool repairs = m_request.recipients == ReprocessRequest::Recipients::Undelivered;
@@ -451,19 +481,26 @@ Result<ReprocessStep> ReprocessPlanner::plan(MessageId id) const
             ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(family, destination));
         }
     }
-    ReprocessStep step{message.messageId, decideReprocessing(facts, m_request)};
+    ReprocessRequest choices = m_request;
+    if (destinations)
+        choices.destinations = destinations;
+    ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
+    step.original = family.front().messageId;
+    step.originalReceived = family.front().receivedDate;
     if (step.decision.skip != ReprocessDecision::Skip::No)
         return step;
 
     ASSIGN_OR_RETURN(step.input, inputFrom(message, m_request.target));
-    step.input.destinationIds = repairs ? step.decision.destinations : m_request.destinations;
+    const bool resendsAll = m_request.recipients == ReprocessRequest::Recipients::All
+        && step.decision.destinations == requestedDestinations();
+    step.input.destinationIds = resendsAll ? m_request.destinations : step.decision.destinations;
     step.input.reprocessing->settledConnectors = step.decision.settled;
     for (const Message &member : family) {
         if (&member != &message)
             step.input.reprocessing->copies.push_back(member.messageId);
     }
     recordPossibleArrivals(facts, step.input.sourceMap);
-    if (repairs)
+    if (!resendsAll)
         addSkippedMaps(family, m_channel, step);
     return step;
 }

@@ -20,6 +20,8 @@ struct ReprocessStep
     ReprocessDecision decision = {};
     RawMessage input = {}; ///< For the channel. Empty if the message is left out.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
+    MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
+    Timestamp originalReceived = 0;
 };
 
 /// Orders the messages of a ReprocessRequest, and reads what decideReprocessing() needs to know.
@@ -29,15 +31,19 @@ struct ReprocessStep
 class ReprocessPlanner
 {
 public:
-    /// `allChannels` are those that a Channel Writer may have sent to. The other arguments must
-    /// outlive this object.
+    /// `allChannels` are those that a Channel Writer may have sent to. `reader` must outlive this
+    /// object.
     ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel,
                      const ReprocessRequest &request, std::vector<ChannelId> allChannels)
         : m_reader(reader), m_channel(channel), m_request(request),
           m_allChannels(std::move(allChannels))
-    {}
+    {
+        m_request.messages = {}; // plan() copies the request.
+    }
 
     const ChannelConfig &channel() const { return m_channel; }
+    /// Returns the enabled destinations that the request names.
+    std::vector<MetaDataId> requestedDestinations() const;
     /// Returns `ids`, which are ascending, in the order of their originals. Only one message
     /// of each original remains. The result is incomplete if `stop` is requested.
     Result<std::vector<MessageId>> order(const std::vector<MessageId> &ids,
@@ -46,11 +52,14 @@ public:
     /// which is empty if there is none or the request is no repair. Fails with Invalid if the
     /// channel does not have the requested one.
     Result<QString> findOutdated(MessageId oldest, const std::stop_token &stop);
-    /// Returns when the original of a message was received, or 0 if that cannot be read.
-    Timestamp firstReceived(MessageId id) const;
-    /// Plans one message from what is stored now. Also fails with NotFound or Corrupt if its raw
-    /// content is missing or damaged.
-    Result<ReprocessStep> plan(MessageId id) const;
+    /// Returns, for each requested destination, the message or copy whose output there is the one
+    /// that counts: the last that was delivered, or else the last attempt. Lacks the destinations
+    /// whose failures a user has closed.
+    Result<std::map<MetaDataId, MessageId>> lastOutputs(MessageId id) const;
+    /// Plans one message from what is stored now. If `destinations` is set, it replaces those of
+    /// the request. Also fails with NotFound or Corrupt if the raw content is missing or damaged.
+    Result<ReprocessStep> plan(MessageId id,
+                               const std::optional<std::vector<MetaDataId>> &destinations) const;
 
 private:
     /// Returns the message `id` and its stored originals and copies, by ascending ID.
@@ -62,8 +71,8 @@ private:
     Result<bool> isKeptByTarget(const ConnectorMessage &row, const ConnectorConfig &writer) const;
 
     MessageReader &m_reader;
-    const ChannelConfig &m_channel;
-    const ReprocessRequest &m_request;
+    ChannelConfig m_channel;
+    ReprocessRequest m_request;
     std::vector<ChannelId> m_allChannels;
     NewerDeliveries m_newer;
 };

@@ -29,13 +29,15 @@ struct ReprocessRequest
         All,
         /// Those that have neither sent nor queued the message or a reprocessed copy of it.
         Undelivered,
+        /// Those that would now get something else than they got last, according to a preview.
+        Changed,
     };
     Recipients recipients = Recipients::All;
     /// The version of the channel that a plan assumes. Reprocessing always uses the deployed one.
     enum class Version { Deployed, Saved };
     Version plannedVersion = Version::Deployed;
 
-    // The other members apply to Recipients::Undelivered.
+    // The next three members apply to Recipients::Undelivered.
 
     /// A destination gets the message only if its result so far is one of these.
     std::set<SendResult> results = {SendResult::NotSent, SendResult::Refused};
@@ -45,9 +47,15 @@ struct ReprocessRequest
     /// What to do if a destination has since sent a newer message with the same value there.
     enum class Outdated { Send, LeaveOut };
     Outdated outdated = Outdated::Send;
+
+    /// For Recipients::Changed: the differences that do not count; see ReprocessPlan::differences.
+    QStringList ignored = {};
+    /// What a resend does with the messages that an unfinished resend has sent already.
+    enum class AlreadyResent { LeaveOut, Send };
+    AlreadyResent alreadyResent = AlreadyResent::LeaveOut;
 };
 
-/// Some of the messages of a ReprocessPlan.
+/// Some of the messages of a ReprocessPlan or a ReprocessJob.
 struct PlannedMessages
 {
     static constexpr size_t maxIds = 1000;
@@ -90,7 +98,78 @@ struct ReprocessPlan
     qint64 resolved = 0;
     qint64 inProgress = 0;
     qint64 unreadable = 0; ///< Their raw content is missing or damaged.
+    /// Those that an unfinished job has sent, or a running one is about to send. See
+    /// ReprocessRequest::alreadyResent for whether they are left out.
+    PlannedMessages alreadyResent = {};
+
+    // The other members apply to Recipients::Changed.
+
+    qint64 unchanged = 0; ///< Left out, because every destination would get the same again.
+    /// A destination has got them, but would now filter them or fail. It is sent nothing.
+    PlannedMessages dropped = {};
+    /// A destination is left out because its output is not stored, or a preview cannot produce it.
+    PlannedMessages uncompared = {};
+    /// In how many messages each field differs, even if it is ignored. A key, such as "OBX[*]-5",
+    /// is also the rule that ignores the field.
+    std::map<QString, qint64> differences = {};
+    /// Whether the preview has refused a call of a deploy script, which may affect the output.
+    bool isDeployScriptBlocked = false;
 };
+
+/// What has become of one message of a ReprocessJob.
+enum class ReprocessResult {
+    Accepted,
+    Waiting,
+    Filtered,
+    NotSent,
+    Refused,
+    MayHaveArrived,
+    Failed, ///< At its source, or after a destination had handed it over.
+    Removed, ///< The result is no longer stored.
+    LeftOut, ///< When its turn came, it needed no sending or could not be read.
+};
+
+/// A stored repair or resend, which has a fixed list of messages.
+struct ReprocessJob
+{
+    enum class State {
+        Running,
+        Paused, ///< Its first messages could not be sent, or its channel or the database stopped.
+        Canceled,
+        Interrupted, ///< The engine was shut down or has crashed.
+        Finished,
+    };
+
+    qint64 id = 0;
+    State state = State::Running;
+    QString reason = {}; ///< Why it is paused.
+    Timestamp created = 0;
+    Timestamp updated = 0; ///< When it was last started or has last ended.
+    ReprocessRequest::Recipients recipients = ReprocessRequest::Recipients::All;
+    std::vector<ChannelId> channelIds = {}; ///< Not empty.
+    QStringList destinationNames = {};
+    qint64 total = 0;
+    /// Of the messages that have had their turn, as they are stored now. No entry is zero.
+    std::map<ReprocessResult, qint64> results = {};
+    std::map<ChannelId, PlannedMessages> messages = {}; ///< Those that it has made or overwritten.
+
+    bool canResume() const { return state != State::Running && state != State::Finished; }
+    /// Returns how many messages have had their turn.
+    qint64 handled() const
+    {
+        qint64 sum = 0;
+        for (const auto &[result, count] : results)
+            sum += count;
+        return sum;
+    }
+};
+
+/// Returns the name that the command line, the event log and the database use, such as "paused".
+inline QString jobStateName(ReprocessJob::State state)
+{
+    constexpr const char *names[] = {"running", "paused", "canceled", "interrupted", "finished"};
+    return QString::fromLatin1(names[int(state)]);
+}
 
 /// Marks the failures of messages as resolved by the user, or takes that back. If the query names
 /// connectors or causes, only those failures are affected.
@@ -176,6 +255,8 @@ struct JobOutcome
     MessageId lastMessageId = 0; ///< For reprocessing: the last resulting message, or zero.
     qint64 skipped = 0; ///< For reprocessing: how many messages were left out on purpose.
     qint64 filtered = 0; ///< For reprocessing: how many of the `done` messages went nowhere.
+    qint64 waiting = 0; ///< For reprocessing: how many of the `done` messages were queued.
+    qint64 jobId = 0; ///< For reprocessing: the ReprocessJob, or zero if there was nothing to do.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

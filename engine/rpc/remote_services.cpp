@@ -282,6 +282,20 @@ public:
     {
         return call(__func__, request);
     }
+    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) override
+    {
+        return call(__func__, jobId);
+    }
+    QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(const std::vector<ChannelId> &channels,
+                                                             int maxFinished) override
+    {
+        return call(__func__, channels, maxFinished);
+    }
+    QFuture<Result<std::vector<SearchGap>>> searchGaps(
+        const std::vector<MessageQuery> &queries) override
+    {
+        return call(__func__, queries);
+    }
     QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) override
     {

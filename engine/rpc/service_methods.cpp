@@ -216,6 +216,9 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("resolve", &MessageService::resolve);
     messages.add("reprocess", &MessageService::reprocess, Status);
     messages.add("reprocessChannels", &MessageService::reprocessChannels, Status);
+    messages.add("resumeReprocessing", &MessageService::resumeReprocessing, Status);
+    messages.add("reprocessJobs", &MessageService::reprocessJobs);
+    messages.add("searchGaps", &MessageService::searchGaps);
     messages.add("deleteMessages", &MessageService::deleteMessages, Status);
     messages.add("deleteAllMessages", &MessageService::deleteAllMessages, Status);
     messages.add("exportMessages", &MessageService::exportMessages);

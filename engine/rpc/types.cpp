@@ -265,7 +265,12 @@ ENUM(publisher::StorageType, Guaranteed, Volatile);
 ENUM(Reprocessing::Target, NewMessage, Overwrite);
 ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
 ENUM(ReprocessRequest::Outdated, Send, LeaveOut);
-ENUM(ReprocessRequest::Recipients, All, Undelivered);
+ENUM(ReprocessRequest::Recipients, All, Undelivered, Changed);
+ENUM(ReprocessRequest::AlreadyResent, LeaveOut, Send);
+ENUM(ReprocessJob::State, Running, Paused, Canceled, Interrupted, Finished);
+ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArrived, Failed,
+     Removed, LeftOut);
+ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
 ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
@@ -365,14 +370,18 @@ STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, impor
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered);
+       filtered, waiting, jobId);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
-       keyColumn, outdated);
+       keyColumn, outdated, ignored, alreadyResent);
 STRUCT(PlannedMessages, count, ids);
 STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, droppingDestinations,
        groups, keyColumn, outdated, delivered, copies, notChosen, routed, resolved, inProgress,
-       unreadable);
+       unreadable, alreadyResent, unchanged, dropped, uncompared, differences,
+       isDeployScriptBlocked);
+STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
+       total, results, messages);
+STRUCT(SearchGap, kind, channelId, example);
 STRUCT(ResolveRequest, messages, action, note);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
        unresolved, first, last);

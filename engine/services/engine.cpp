@@ -14,6 +14,7 @@
 #include "engine/messages/message_files.h"
 #include "engine/messages/message_tracer.h"
 #include "engine/messages/prune_scheduler.h"
+#include "engine/messages/reprocess_jobs.h"
 #include "engine/net/in_flight_budget.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
@@ -304,7 +305,8 @@ struct Engine::Components
     ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
-    MessageJobs jobs{repository, deployments, deployer, router, *store};
+    MessageJobs jobs{deployer, *store};
+    ReprocessJobs reprocessing{repository, deployments, router, previews, *store};
     MessageFiles messageFiles{repository,     deployments, *store,
                               store->spool(), archiveKeys, reservedFiles};
     MessageAudit audit{events};
@@ -322,8 +324,8 @@ struct Engine::Components
         workspaceFiles, connectors, pruner, folderService, options.lowestSuggestedPort};
     LocalDeploymentService deploymentService{deployer,       operations,    workspace, compiler,
                                              pendingChanges, folderService, runner};
-    LocalMessageService messageService{runner, reader,       audit,  repository, router,
-                                       jobs,   messageFiles, pruner, *store};
+    LocalMessageService messageService{runner, reader,       audit,        repository, router,
+                                       jobs,   reprocessing, messageFiles, pruner,     *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
                                                    mailer, certificates, workspaceFiles, compiler};
     LocalHistoryService historyService{
@@ -422,6 +424,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
                               u"The previous run ended without an orderly shutdown"_s};
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
+        components->reprocessing.reportInterrupted(components->events);
         if (!damaged.isEmpty()) {
             const Error error{ErrorCode::Corrupt, damaged.join(u", "_s)};
             components->events.publish(auditEvent(u"Damaged items are not used"_s, error, {}));
@@ -518,6 +521,7 @@ Engine::~Engine()
     d->diskMonitor.reset();
     d->pruner.close();
     d->mailer.close();
+    d->reprocessing.close();
     d->runner.shutDown();
     d->folderService.stop();
     deployment().undeployAll().waitForFinished();

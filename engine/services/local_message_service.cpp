@@ -7,6 +7,8 @@
 #include "engine/messages/message_files.h"
 #include "engine/messages/message_jobs.h"
 #include "engine/messages/prune_scheduler.h"
+#include "engine/messages/reprocess_jobs.h"
+#include "engine/model/storage_settings.h"
 #include "engine/runtime/message_router.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
@@ -21,15 +23,30 @@ RequestRunner::Audit channelAudit(const QString &name, const ChannelId &id)
     return {name, {{u"channelId"_s, id}}};
 }
 
+// Returns whether `query` looks for a text in stages that the channel does not store. Messages
+// without any content are found by the store, if it has a row for them.
+bool searchesUnstoredStages(const MessageQuery &query, StorageMode mode)
+{
+    const auto isStored = [settings = StorageSettings::forMode(mode)](ContentType type) {
+        return settings.stores(type, true) || settings.stores(type, false);
+    };
+    return std::ranges::any_of(
+        query.contents, [&isStored, mode](const ContentCondition &condition) {
+            return condition.types.empty() ? mode == StorageMode::Disabled
+                                           : std::ranges::none_of(condition.types, isStored);
+        });
+}
+
 } // namespace
 
 LocalMessageService::LocalMessageService(RequestRunner &runner, ReaderThread &reader,
                                          MessageAudit &audit, const ChannelRepository &repository,
                                          MessageRouter &router, MessageJobs &jobs,
-                                         MessageFiles &files, PruneScheduler &pruner,
-                                         MessageStore &store)
+                                         ReprocessJobs &reprocessing, MessageFiles &files,
+                                         PruneScheduler &pruner, MessageStore &store)
     : m_runner(runner), m_reader(reader), m_audit(audit), m_repository(repository),
-      m_router(router), m_jobs(jobs), m_files(files), m_pruner(pruner), m_store(store)
+      m_router(router), m_jobs(jobs), m_reprocessing(reprocessing), m_files(files),
+      m_pruner(pruner), m_store(store)
 {}
 
 QFuture<Result<SendOutcome>> LocalMessageService::send(const ChannelId &id, RawMessage message)
@@ -55,6 +72,30 @@ QFuture<Result<MessagePage>> LocalMessageService::findMessages(const MessageQuer
             audit.searched(actor, query, *page);
         return page;
     });
+}
+
+QFuture<Result<std::vector<SearchGap>>> LocalMessageService::searchGaps(
+    const std::vector<MessageQuery> &queries)
+{
+    const auto work = [this, queries](std::stop_token stop) -> Result<std::vector<SearchGap>> {
+        const std::unique_ptr<MessageReader> reader = m_store.openReader();
+        std::vector<SearchGap> all;
+        for (const MessageQuery &query : queries) {
+            if (stop.stop_requested())
+                return Error{ErrorCode::Stopped, JobControl::reason()};
+            Result<std::vector<SearchGap>> gaps = reader->searchGaps(query);
+            if (!gaps && gaps.error().code == ErrorCode::NotFound)
+                continue; // The channel has never been deployed.
+            RETURN_IF_ERROR(gaps);
+            const auto channel = m_repository.find(query.channelId);
+            if (channel && searchesUnstoredStages(query, channel->storageMode)
+                && std::ranges::count(*gaps, SearchGap::Kind::NotStored, &SearchGap::kind) == 0)
+                gaps->push_back({SearchGap::Kind::NotStored, query.channelId});
+            all.insert(all.end(), gaps->begin(), gaps->end());
+        }
+        return all;
+    };
+    return m_runner.runCancelable(std::nullopt, work);
 }
 
 QFuture<Result<Message>> LocalMessageService::loadMessage(const ChannelId &id, MessageId messageId)
@@ -112,7 +153,7 @@ QFuture<Result<std::vector<ReprocessPlan>>> LocalMessageService::planReprocess(
     const std::vector<ReprocessRequest> &requests)
 {
     return m_runner.runCancelable(std::nullopt, [this, requests](std::stop_token stop) {
-        return m_jobs.planReprocess(requests, JobControl{std::move(stop)});
+        return m_reprocessing.plan(requests, JobControl{std::move(stop)});
     });
 }
 
@@ -129,20 +170,37 @@ QFuture<Result<qint64>> LocalMessageService::resolve(const ResolveRequest &reque
 QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessRequest &request)
 {
     const auto work = [this, request](const JobControl &control) {
-        return m_jobs.reprocess({request}, control);
+        return m_reprocessing.start({request}, control);
     };
     return m_runner.job(u"Message Reprocess Thread"_s,
-                        channelAudit(u"Reprocess messages"_s, request.messages.query.channelId),
+                        channelAudit(ReprocessJobs::eventName(), request.messages.query.channelId),
                         work);
 }
 
 QFuture<Result<JobOutcome>> LocalMessageService::reprocessChannels(
     const std::vector<ReprocessRequest> &requests)
 {
-    return m_runner.job(u"Message Reprocess Thread"_s, {u"Reprocess messages"_s},
+    return m_runner.job(u"Message Reprocess Thread"_s, {ReprocessJobs::eventName()},
                         [this, requests](const JobControl &control) {
-                            return m_jobs.reprocess(requests, control);
+                            return m_reprocessing.start(requests, control);
                         });
+}
+
+QFuture<Result<JobOutcome>> LocalMessageService::resumeReprocessing(qint64 jobId)
+{
+    return m_runner.job(
+        u"Message Reprocess Thread"_s,
+        {ReprocessJobs::eventName(), {{u"job"_s, QString::number(jobId)}}},
+        [this, jobId](const JobControl &control) { return m_reprocessing.run(jobId, control); });
+}
+
+QFuture<Result<std::vector<ReprocessJob>>> LocalMessageService::reprocessJobs(
+    const std::vector<ChannelId> &channels, int maxFinished)
+{
+    return m_runner.runCancelable(std::nullopt,
+                                  [this, channels, maxFinished](std::stop_token stop) {
+                                      return m_reprocessing.list(channels, maxFinished, stop);
+                                  });
 }
 
 QFuture<Result<qint64>> LocalMessageService::deleteMessages(const DeleteRequest &request)

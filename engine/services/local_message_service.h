@@ -13,6 +13,7 @@ class MessageRouter;
 class MessageStore;
 class PruneScheduler;
 class ReaderThread;
+class ReprocessJobs;
 class RequestRunner;
 
 /// Implements MessageService for the engine in this process.
@@ -24,11 +25,13 @@ public:
     /// The arguments must outlive this object.
     LocalMessageService(RequestRunner &runner, ReaderThread &reader, MessageAudit &audit,
                         const ChannelRepository &repository, MessageRouter &router,
-                        MessageJobs &jobs, MessageFiles &files, PruneScheduler &pruner,
-                        MessageStore &store);
+                        MessageJobs &jobs, ReprocessJobs &reprocessing, MessageFiles &files,
+                        PruneScheduler &pruner, MessageStore &store);
 
     QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) override;
     QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) override;
+    QFuture<Result<std::vector<SearchGap>>> searchGaps(
+        const std::vector<MessageQuery> &queries) override;
     QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) override;
     QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
                                            const QString &attachmentId) override;
@@ -44,6 +47,9 @@ public:
     QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override;
     QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) override;
+    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) override;
+    QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(const std::vector<ChannelId> &channels,
+                                                             int maxFinished) override;
     QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override;
     QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override;
     QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override;
@@ -67,6 +73,7 @@ private:
     const ChannelRepository &m_repository;
     MessageRouter &m_router;
     MessageJobs &m_jobs;
+    ReprocessJobs &m_reprocessing;
     MessageFiles &m_files;
     PruneScheduler &m_pruner;
     MessageStore &m_store;

@@ -142,6 +142,15 @@ public:
                                     audit.attributes, audit.actor));
     }
 
+    /// An overload for which a job that has ended early is a failure.
+    void record(const Audit &audit, const Result<JobOutcome> &outcome)
+    {
+        if (outcome && !outcome->abortReason.isEmpty())
+            record<void>(audit, Error{ErrorCode::Stopped, outcome->abortReason});
+        else
+            record<JobOutcome>(audit, outcome);
+    }
+
     /// Returns a token that shutDown() triggers.
     std::stop_token shutdownToken() const { return m_shutdown.get_token(); }
 

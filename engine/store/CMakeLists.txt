@@ -45,6 +45,7 @@ millrace_add_module(millrace_store UNITY_PER_FOLDER
         search/search_indexer.cpp
         search/search_queries.cpp
         search/search_terms.cpp
+        search/searchable_content.cpp
         spool/spool.cpp
         spool/spool_copy.cpp
         spool/spooled_attachments.cpp

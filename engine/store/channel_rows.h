@@ -12,6 +12,8 @@
 
 namespace millrace {
 
+class SkippedMessages;
+
 /// Custom metadata values by message and connector, or the reason why they cannot be decoded.
 using MetaDataRows = std::map<std::pair<MessageId, MetaDataId>, Result<ValueMap>>;
 
@@ -40,6 +42,7 @@ struct ChannelRows
     ChannelId id;
     LocalChannelId local = 0; ///< The number in the table names.
     QString serverId;
+    SkippedMessages *skipped = nullptr; ///< Set for a search.
 };
 
 } // namespace millrace

@@ -7,6 +7,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_query.h"
+#include "engine/model/search_gap.h"
 #include "engine/model/statistics.h"
 #include "engine/store/write_batch.h"
 
@@ -109,6 +110,11 @@ public:
     virtual Result<MessagePage> find(const MessageQuery &query) = 0;
     /// Like find(), but returns only the IDs.
     virtual Result<std::vector<MessageId>> findIds(const MessageQuery &query) = 0;
+    /// See MessageService::searchGaps(). Does not know the channel's storage mode.
+    virtual Result<std::vector<SearchGap>> searchGaps(const MessageQuery &)
+    {
+        return std::vector<SearchGap>();
+    }
     /// Returns a message with all stored content. Destinations get the source's Encoded content as
     /// their Raw content, and the source's source map. Fails with NotFound for an unknown message.
     /// Damaged content is not a failure: it sets ConnectorMessage::damage, which is also added to

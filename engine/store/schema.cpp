@@ -448,6 +448,7 @@ Result<void> alterToVersion10(SqlConnection &connection)
         sql += QByteArray("DROP INDEX IF EXISTS d_mm@_failed;")
                    .append(failureIndex)
                    .replace('@', QByteArray::number(local));
+        RETURN_IF_ERROR(rebuildSearchIndex(connection, local)); // It gains the elements of DICOM.
     }
     RETURN_IF_ERROR(connection.execute(sql + "UPDATE schema_version SET version = 10;"));
     return convertEarlierPaths(connection);

@@ -24,6 +24,12 @@ Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &que
     return SearchQueries::findIds(channel, query);
 }
 
+Result<std::vector<SearchGap>> SqlMessageReader::searchGaps(const MessageQuery &query)
+{
+    ASSIGN_OR_RETURN(const ChannelRows channel, rowsOf(query.channelId, Recent::Optional));
+    return SearchQueries::gaps(channel, query);
+}
+
 Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId,
                                                              std::optional<Timestamp> from,
                                                              std::optional<Timestamp> before)
@@ -161,7 +167,7 @@ Result<ChannelRows> SqlMessageReader::rowsOf(const ChannelId &channelId, Recent 
         return local.error();
     if (!local->has_value())
         return Error{ErrorCode::NotFound, u"channel %1 has no messages here"_s.arg(channelId)};
-    return ChannelRows{*m_connection, m_codec, channelId, **local, m_serverId};
+    return ChannelRows{*m_connection, m_codec, channelId, **local, m_serverId, &m_skipped};
 }
 
 Result<void> SqlMessageReader::connect()

@@ -17,11 +17,12 @@ class Spool;
 class SqlMessageReader final : public MessageReader
 {
 public:
-    /// `database` is a path or URI, as for SqlConnection::open(). `spool` and `journal`, which may
-    /// be null, must outlive the reader.
-    SqlMessageReader(QString database, ContentCodec codec, const Spool &spool, Journal *journal)
+    /// `database` is a path or URI, as for SqlConnection::open(). `spool`, `skipped` and
+    /// `journal`, which may be null, must outlive the reader.
+    SqlMessageReader(QString database, ContentCodec codec, const Spool &spool,
+                     SkippedMessages &skipped, Journal *journal)
         : m_database(std::move(database)), m_codec(std::move(codec)), m_spool(spool),
-          m_journal(journal)
+          m_skipped(skipped), m_journal(journal)
     {}
 
     Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after,
@@ -40,6 +41,7 @@ public:
     Result<MessageId> highestId(const ChannelId &channelId) override;
     Result<MessagePage> find(const MessageQuery &query) override;
     Result<std::vector<MessageId>> findIds(const MessageQuery &query) override;
+    Result<std::vector<SearchGap>> searchGaps(const MessageQuery &query) override;
     Result<std::optional<IdRange>> idsReceived(const ChannelId &channelId,
                                                std::optional<Timestamp> from,
                                                std::optional<Timestamp> before) override;
@@ -67,6 +69,7 @@ private:
     const QString m_database;
     const ContentCodec m_codec;
     const Spool &m_spool;
+    SkippedMessages &m_skipped;
     Journal *const m_journal;
     std::unique_ptr<SqlConnection> m_connection;
     QString m_serverId;

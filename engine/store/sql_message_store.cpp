@@ -843,7 +843,7 @@ bool SqlMessageStore::mayNeedRecovery(const ChannelId &channelId)
 
 std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 {
-    return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool,
+    return std::make_unique<SqlMessageReader>(m_options.database, m_codec, m_spool, m_skipped,
                                               m_journal.get());
 }
 

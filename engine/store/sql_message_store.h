@@ -3,6 +3,7 @@
 
 #include "engine/store/keys/key_location.h"
 #include "engine/store/message_store.h"
+#include "engine/store/search/skipped_messages.h"
 #include "engine/store/spool/spool.h"
 #include "engine/store/sql_configuration_store.h"
 #include "engine/store/sql_event_store.h"
@@ -111,6 +112,7 @@ private:
     const QByteArray m_serverId;
     const ContentCodec m_codec;
     Spool m_spool;
+    SkippedMessages m_skipped;
     const std::shared_ptr<SpooledAttachments> m_attachments; // Null if read-only.
     mutable std::shared_mutex m_mutex; // Guards the maps.
     std::map<ChannelId, std::shared_ptr<OpenChannel>> m_channels;

@@ -17,6 +17,7 @@ millrace_add_module(millrace_testing COLD
         hl7_xml_values.cpp
         ignore_rules.cpp
         message_results.cpp
+        output_comparison.cpp
         stored_input.cpp
         test_files.cpp
         test_runner.cpp

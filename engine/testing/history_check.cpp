@@ -53,10 +53,10 @@ ChannelPreview::Replay replayOf(const Message &stored)
 class HistoryCheck
 {
 public:
-    HistoryCheck(const HistoryCheckRequest &request, MessageReader &reader, std::stop_token stop,
-                 const std::function<void(qint64)> &progress)
-        : m_setup(request.setup), m_reader(reader), m_stop(std::move(stop)), m_progress(progress),
-          m_tally(m_setup.channel, request.ignored)
+    HistoryCheck(const PreviewSetup &setup, MessageReader &reader, ReplayObserver &observer,
+                 std::stop_token stop, const std::function<void(qint64)> &progress)
+        : m_setup(setup), m_reader(reader), m_stop(std::move(stop)), m_progress(progress),
+          m_observer(observer)
     {
         m_setup.replies.clear();
         m_setup.timeout = testScriptTimeout;
@@ -71,7 +71,7 @@ public:
         }
     }
 
-    Result<HistoryCheckReport> run(const std::vector<MessageId> &ids, const OpenPreview &open)
+    Result<TestObstacle> run(const std::vector<MessageId> &ids, const OpenPreview &open)
     {
         TestObstacle obstacle;
         const Result<void> opened = start({}, [&](std::vector<Rerun> &) {
@@ -82,7 +82,7 @@ public:
             return opened.error();
         finishOldest();
         if (!obstacle.text.isEmpty() && !m_stop.stop_requested())
-            return HistoryCheckReport{obstacle};
+            return obstacle;
 
         constexpr size_t batchesAhead = 3;
         for (auto next = ids.begin(); next != ids.end() && !m_stop.stop_requested();) {
@@ -97,10 +97,11 @@ public:
             finishOldest();
         if (m_stop.stop_requested())
             return Error{ErrorCode::Stopped, u"The check was canceled"_s};
-        HistoryCheckReport report = m_tally.report();
-        report.obstacle.blocked = m_blocked | obstacle.blocked;
-        return report;
+        return obstacle;
     }
+
+    /// Returns what the scripts of the messages were refused.
+    SideEffects blocked() const { return m_blocked; }
 
 private:
     using IdIterator = std::vector<MessageId>::const_iterator;
@@ -136,7 +137,7 @@ private:
                                                                 : reasonFor(input.error());
             if (!reason)
                 return input.error();
-            m_tally.addUnchecked(id, *reason);
+            m_observer.addUnchecked(id, *reason);
             ++m_done;
         }
         return reruns;
@@ -188,12 +189,12 @@ private:
             const MessageId id = rerun.stored.messageId;
             m_blocked |= rerun.obstacle.blocked;
             if (rerun.obstacle.blocked)
-                m_tally.addUnchecked(id, UncheckedReason::Blocked);
+                m_observer.addUnchecked(id, UncheckedReason::Blocked);
             else if (rerun.output.messages.empty())
-                m_tally.addRefused(id, rerun.output.error);
+                m_observer.addRefused(id, rerun.output.error);
             else
-                m_tally.compare(std::move(rerun.stored), std::move(rerun.output.messages.front()),
-                                rerun.span);
+                m_observer.compare(std::move(rerun.stored),
+                                   std::move(rerun.output.messages.front()), rerun.span);
             ++m_done;
         }
         m_running.pop_front();
@@ -204,7 +205,7 @@ private:
     MessageReader &m_reader;
     const std::stop_token m_stop;
     const std::function<void(qint64)> &m_progress;
-    HistoryTally m_tally;
+    ReplayObserver &m_observer;
     SideEffects m_blocked;
     qint64 m_done = 0;
     std::unique_ptr<ChannelPreview> m_preview;
@@ -220,7 +221,20 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                const std::stop_token &stop,
                                                const std::function<void(qint64)> &progress)
 {
-    return HistoryCheck(request, reader, stop, progress).run(ids, open);
+    HistoryTally tally(request.setup.channel, request.ignored);
+    HistoryCheck check(request.setup, reader, tally, stop, progress);
+    ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(ids, open));
+    HistoryCheckReport report = tally.report();
+    report.obstacle = {obstacle.text, obstacle.blocked | check.blocked()};
+    return report;
+}
+
+Result<TestObstacle> replayMessages(const PreviewSetup &setup, const std::vector<MessageId> &ids,
+                                    MessageReader &reader, const OpenPreview &open,
+                                    ReplayObserver &observer, const std::stop_token &stop,
+                                    const std::function<void(qint64)> &progress)
+{
+    return HistoryCheck(setup, reader, observer, stop, progress).run(ids, open);
 }
 
 } // namespace millrace

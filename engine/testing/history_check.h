@@ -6,6 +6,8 @@
 
 namespace millrace {
 
+class ReplayObserver;
+
 /// Runs the stored messages `ids`, which must be in ascending order, through a preview and compares
 /// the results with the stored ones. See TestService::checkHistory().
 ///
@@ -17,5 +19,12 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                MessageReader &reader, const OpenPreview &open,
                                                const std::stop_token &stop,
                                                const std::function<void(qint64)> &progress);
+
+/// Like checkAgainstHistory(), but passes each message to `observer`. Returns the obstacle of the
+/// deployment; if that has a text, no message was run.
+Result<TestObstacle> replayMessages(const PreviewSetup &setup, const std::vector<MessageId> &ids,
+                                    MessageReader &reader, const OpenPreview &open,
+                                    ReplayObserver &observer, const std::stop_token &stop,
+                                    const std::function<void(qint64)> &progress);
 
 } // namespace millrace

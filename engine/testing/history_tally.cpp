@@ -7,15 +7,6 @@ namespace millrace {
 
 namespace {
 
-TimeSpan processingSpan(const Message &message)
-{
-    const Timestamp received = message.connectorMessages.front().receivedDate;
-    TimeSpan span{received, received};
-    for (const ConnectorMessage &connector : message.connectorMessages)
-        span.to = std::max({span.to, connector.receivedDate, connector.responseDate});
-    return span;
-}
-
 void removeResults(ConnectorMessage &message)
 {
     message.encoded.reset();
@@ -49,17 +40,6 @@ void alignWithStored(ConnectorMessage &stored, ConnectorMessage &rerun)
     }
 }
 
-// The same field of a message is one group, wherever the message goes.
-QString groupName(const TestDifference &difference)
-{
-    static const QRegularExpression index(uR"(\[\d+\])"_s);
-    const bool isMessage = difference.part.endsWith(u"/encoded")
-        || difference.part.endsWith(u"/sent");
-    const bool isNamed = !difference.field.isEmpty() && !difference.field.startsWith(u"line ");
-    return (isMessage && isNamed ? QString(difference.field) : difference.path())
-        .replace(index, u"[*]"_s);
-}
-
 TestDifference shortened(TestDifference difference)
 {
     constexpr qsizetype longestExample = 10'000;
@@ -71,6 +51,25 @@ TestDifference shortened(TestDifference difference)
 }
 
 } // namespace
+
+TimeSpan processingSpan(const Message &message)
+{
+    const Timestamp received = message.connectorMessages.front().receivedDate;
+    TimeSpan span{received, received};
+    for (const ConnectorMessage &connector : message.connectorMessages)
+        span.to = std::max({span.to, connector.receivedDate, connector.responseDate});
+    return span;
+}
+
+QString groupName(const TestDifference &difference)
+{
+    static const QRegularExpression index(uR"(\[\d+\])"_s);
+    const bool isMessage = difference.part.endsWith(u"/encoded")
+        || difference.part.endsWith(u"/sent");
+    const bool isNamed = !difference.field.isEmpty() && !difference.field.startsWith(u"line ");
+    return (isMessage && isNamed ? QString(difference.field) : difference.path())
+        .replace(index, u"[*]"_s);
+}
 
 HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &ignored)
     : m_channel(channel), m_rules(ignored)

@@ -7,20 +7,37 @@
 
 namespace millrace {
 
+/// Receives the results of replayMessages().
+class ReplayObserver
+{
+public:
+    virtual ~ReplayObserver() = default;
+
+    /// Takes what is stored of a message, and `rerun`, which was made during `span`.
+    virtual void compare(Message stored, Message rerun, const TimeSpan &span) = 0;
+    /// Takes a message that the channel now refuses with `error`.
+    virtual void addRefused(MessageId messageId, const QString &error) = 0;
+    /// Takes a message that could not be run.
+    virtual void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason) = 0;
+};
+
+/// Returns the time during which a stored message was processed.
+TimeSpan processingSpan(const Message &message);
+/// Returns the name of a difference's field, such as "OBX[*]-5". It is the same wherever the
+/// message goes.
+QString groupName(const TestDifference &difference);
+
 /// Compares stored messages with their new results and groups the differences by field. No
 /// operation can fail. Not thread-safe.
-class HistoryTally
+class HistoryTally final : public ReplayObserver
 {
 public:
     /// `channel` must outlive this object.
     HistoryTally(const ChannelConfig &channel, const QStringList &ignored);
 
-    /// Compares what is stored of a message with `rerun`, which was made during `span`.
-    void compare(Message stored, Message rerun, const TimeSpan &span);
-    /// Counts a message that the channel now refuses with `error`.
-    void addRefused(MessageId messageId, const QString &error);
-    /// Counts a message that could not be checked.
-    void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason);
+    void compare(Message stored, Message rerun, const TimeSpan &span) override;
+    void addRefused(MessageId messageId, const QString &error) override;
+    void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason) override;
     /// Returns the report on all messages so far.
     HistoryCheckReport report() const;
 

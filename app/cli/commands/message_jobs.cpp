@@ -2,15 +2,22 @@
 // Bulk operations on stored messages.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/terminal.h"
 #include "app/cli/message_selection.h"
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
+#include "engine/model/message_json.h"
 #include "engine/services/engine.h"
 
 #include <QEventLoop>
 #include <QJsonArray>
+#include <QJsonDocument>
+
+#include <csignal>
+#include <unistd.h>
 
 namespace millrace::commands {
 
@@ -38,8 +45,54 @@ QJsonObject jobJson(const JobOutcome &outcome)
             {u"skipped"_s, outcome.skipped},
             {u"endedInError"_s, outcome.endedInError},
             {u"filtered"_s, outcome.filtered},
+            {u"waiting"_s, outcome.waiting},
+            {u"job"_s, outcome.jobId},
             {u"failures"_s, failures},
             {u"endedBecause"_s, outcome.abortReason}};
+}
+
+QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QString> &channelNames)
+{
+    // In the order of ReprocessResult and ReprocessRequest::Recipients.
+    constexpr const char *resultNames[] = {"accepted", "waiting",          "filtered",
+                                           "not-sent", "refused",          "may-have-arrived",
+                                           "failed",   "no-longer-stored", "left-out"};
+    constexpr const char *kinds[] = {"resend", "repair", "resend-changed"};
+    QJsonObject results;
+    QStringList summary;
+    for (const auto &[result, count] : job.results) {
+        const QLatin1String name(resultNames[int(result)]);
+        results.insert(name, count);
+        summary += u"%1 %2"_s.arg(count).arg(name);
+    }
+    QJsonArray ids;
+    QStringList names;
+    for (const ChannelId &id : job.channelIds) {
+        ids.append(id);
+        names += channelNames.value(id, id);
+    }
+    return {{u"id"_s, job.id},
+            {u"state"_s, jobStateName(job.state)},
+            {u"reason"_s, job.reason},
+            {u"kind"_s, QLatin1String(kinds[int(job.recipients)])},
+            {u"created"_s, timestampToJson(job.created)},
+            {u"updated"_s, timestampToJson(job.updated)},
+            {u"channelId"_s, job.channelIds.front()},
+            {u"channelIds"_s, ids},
+            {u"channel"_s, names.join(u", "_s)},
+            {u"destinations"_s, QJsonArray::fromStringList(job.destinationNames)},
+            {u"total"_s, job.total},
+            {u"handled"_s, job.handled()},
+            {u"results"_s, results},
+            {u"summary"_s, summary.join(u", "_s)}};
+}
+
+QJsonObject plannedMessagesJson(const PlannedMessages &messages)
+{
+    QJsonArray ids;
+    for (const MessageId id : messages.ids)
+        ids.append(id);
+    return {{u"count"_s, messages.count}, {u"messageIds"_s, ids}};
 }
 
 QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
@@ -55,7 +108,15 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
     for (const SendResult result : allSendResults)
         groups.insert(sendResultName(result),
                       plan.groups.contains(result) ? plan.groups.at(result).count : 0);
+    QJsonObject differences;
+    for (const auto &[field, count] : plan.differences)
+        differences.insert(field, count);
     return {{u"messages"_s, plan.messages},
+            {u"alreadyResent"_s, plannedMessagesJson(plan.alreadyResent)},
+            {u"differences"_s, differences},
+            {u"unchanged"_s, plan.unchanged},
+            {u"dropped"_s, plannedMessagesJson(plan.dropped)},
+            {u"uncompared"_s, plannedMessagesJson(plan.uncompared)},
             {u"groups"_s, groups},
             {u"keyColumn"_s, plan.keyColumn},
             {u"outdated"_s, plan.outdated.count},
@@ -111,6 +172,40 @@ Result<ExitCode> finishJob(const QFuture<Result<JobOutcome>> &job)
     return outcome.failed == 0 && outcome.abortReason.isEmpty() ? ExitCode::Done : ExitCode::Failed;
 }
 
+// Global because a signal handler has no context.
+volatile std::sig_atomic_t isCancelRequested = 0;
+
+// Like finishJob(), for a stored job. SIGINT and SIGTERM cancel it after the current message, and a
+// second signal ends the command at once.
+Result<ExitCode> finishReprocessing(const std::function<QFuture<Result<JobOutcome>>()> &start)
+{
+    struct sigaction action = {};
+    action.sa_handler = [](int) { isCancelRequested = 1; };
+    action.sa_flags = int(SA_RESETHAND | SA_RESTART);
+    for (const int number : {SIGINT, SIGTERM})
+        ::sigaction(number, &action, nullptr);
+    QFuture<Result<JobOutcome>> job = start();
+    for (ProgressLine progress("Reprocessing"); !job.isFinished();) {
+        if (isCancelRequested && !job.isCanceled()) {
+            job.cancel();
+            printError(u"canceling after the current message"_s, LogLevel::Warning);
+        }
+        progress.setProgress(job.progressValue(), job.progressMaximum());
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    if (job.resultCount() == 0) {
+        return Error{ErrorCode::Stopped,
+                     u"the job was canceled; the command \"jobs\" says what it has sent, and "
+                     "\"reprocess --resume JOB\" sends the rest"_s};
+    }
+    if (const Result<JobOutcome> outcome = job.result();
+        outcome && !outcome->abortReason.isEmpty()) {
+        printError(u"%1; \"reprocess --resume %2\" sends the rest"_s.arg(
+            outcome->abortReason, QString::number(outcome->jobId)));
+    }
+    return finishJob(job);
+}
+
 Result<ConnectorCounts> countUndelivered(const CommandLine &line, const EngineServices &services,
                                          const DeleteRequest &request)
 {
@@ -147,7 +242,7 @@ void warnOfUndelivered(const DeleteRequest &request, const ConnectorCounts &unde
     }
 }
 
-// Applies the options that choose among the messages of a repair.
+// Applies the options that choose among the selected messages.
 Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &request)
 {
     for (const QString &option : {u"--include"_s, u"--exclude"_s}) {
@@ -166,16 +261,36 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
         request.keyColumn = line.value(u"--key-column"_s);
     if (line.has(u"--leave-out-outdated"_s))
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
+    if (line.has(u"--include-resent"_s))
+        request.alreadyResent = ReprocessRequest::AlreadyResent::Send;
+    request.ignored = line.values(u"--ignore"_s);
+    if (line.has(u"--only-changed"_s))
+        request.recipients = ReprocessRequest::Recipients::Changed;
+    else if (!request.ignored.isEmpty())
+        return Error{ErrorCode::Invalid, u"--ignore goes with --only-changed"_s};
     return {};
 }
 
-// Says what a repair leaves out, and what is risky about it.
+// Says what a job leaves out, and what is risky about it.
 void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
 {
     const auto warn = [](qint64 count, const QString &text) {
         if (count > 0)
             printError(u"warning: "_s + text.arg(count), LogLevel::Warning);
     };
+    warn(
+        request.alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut
+            ? plan.alreadyResent.count
+            : 0,
+        u"%1 messages are left out because an unfinished job has sent them, or is sending them; --include-resent repeats them"_s);
+    warn(
+        plan.uncompared.count,
+        u"%1 messages are left out because their output cannot be compared; --dry-run lists them"_s);
+    warn(
+        plan.dropped.count,
+        u"%1 messages are left out because they would now be filtered or fail; --dry-run lists them"_s);
+    warn(plan.isDeployScriptBlocked ? plan.messages : 0,
+         u"%1 messages differ, but a deploy script could not run completely in the comparison"_s);
     for (const auto &[result, group] : plan.groups) {
         const QString name = sendResultName(result);
         if (!request.results.contains(result))
@@ -202,8 +317,48 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
          u"%1 messages are already delivered or resolved; --resend sends them again"_s);
 }
 
+Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
+{
+    const auto id = line.number(u"--resume"_s, std::nullopt, 1, std::numeric_limits<int>::max());
+    if (!id)
+        return misused(id.error());
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::RunningEngine, rpc::Subscription::Status));
+    return finishReprocessing([&] { return services.messages.resumeReprocessing(*id); });
+}
+
+Result<ExitCode> listJobs(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Inspect, rpc::Subscription::Status));
+    std::vector<ChannelId> channels;
+    if (line.has(u"--channel"_s)) {
+        ASSIGN_OR_RETURN(channels.emplace_back(),
+                         namedChannel(services.channels, line.value(u"--channel"_s)));
+    }
+    ASSIGN_OR_RETURN(
+        const auto jobs,
+        awaitResult(services.messages.reprocessJobs(channels, std::numeric_limits<int>::max())));
+    QHash<ChannelId, QString> names;
+    for (const ChannelSnapshot &channel : services.channels.snapshots())
+        names.insert(channel.id, channel.name);
+    QJsonArray rows;
+    for (const ReprocessJob &job : jobs)
+        rows.append(storedJobJson(job, names));
+    const auto printArray = [](const QJsonObject &record) {
+        const QByteArray json =
+            QJsonDocument(record[u"jobs"].toArray()).toJson(QJsonDocument::Compact);
+        printOut(::isatty(STDOUT_FILENO) ? escapedForTerminal(QString::fromUtf8(json)).toUtf8()
+                                         : json);
+    };
+    Listing(line, printArray).print({{u"jobs"_s, rows}});
+    return ExitCode::Done;
+}
+
 Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
 {
+    if (line.has(u"--resume"_s))
+        return resumeJob(line, engine);
     const auto selection = messageSelection(line);
     if (!selection)
         return misused(selection.error());
@@ -219,12 +374,12 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     if (const Result<void> read = readRepairChoices(line, request); !read)
         return misused(read.error());
     const bool onlyPlans = line.has(u"--dry-run"_s);
+    // A resend depends on the running jobs, and a comparison on the deployed version.
+    const Need planning = request.recipients == Undelivered ? Need::Read : Need::Inspect;
     ASSIGN_OR_RETURN(
         const EngineServices services,
-        engine.open(onlyPlans ? Need::Read : Need::RunningEngine, subscriptionForSelection(line)));
+        engine.open(onlyPlans ? planning : Need::RunningEngine, subscriptionForSelection(line)));
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
-    if (request.recipients == All && !onlyPlans)
-        return finishJob(services.messages.reprocess(request));
     ASSIGN_OR_RETURN(const auto plans, awaitResult(services.messages.planReprocess({request})));
     const ReprocessPlan &plan = plans.front();
     if (onlyPlans) {
@@ -236,7 +391,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         return misused(
             {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
     warnOfPlan(request, plan);
-    return finishJob(services.messages.reprocess(request));
+    return finishReprocessing([&] { return services.messages.reprocess(request); });
 }
 
 Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
@@ -404,9 +559,18 @@ void addMessageJobCommands(CommandList &list)
         .option("--exclude", "RESULT", "Leave out what is not-sent or refused (repeatable)")
         .option("--key-column", "NAME", "The metadata column that identifies the patient")
         .flag("--leave-out-outdated", "Leave out what a newer delivered message has overtaken")
+        .flag("--only-changed", "Send again where the output would now differ")
+        .option("--ignore", "FIELD", "With --only-changed: a field that may differ (repeatable)")
+        .flag("--include-resent", "Also repeat what an unfinished resend has sent")
         .flag("--dry-run", "Only say what would go where")
         .exclusive("--resend", "--exclude")
-        .exclusive("--resend", "--leave-out-outdated");
+        .exclusive("--resend", "--leave-out-outdated")
+        .exclusive("--only-changed", "--exclude")
+        .exclusive("--only-changed", "--leave-out-outdated")
+        .mode("--resume", "JOB", "Send the rest of a paused, canceled or interrupted job",
+              OptionBuilder::Earlier::ExcludeIt);
+    list.add(Topic::Message, "jobs", listJobs, "List the repairs and resends, with their results")
+        .option("--channel", "NAME", "Only the jobs of this channel");
     list.add(Topic::Message, "resolve", resolveMessages, "Mark failed messages as resolved")
         .selection()
         .option("--note", "TEXT", "How the failure was resolved")

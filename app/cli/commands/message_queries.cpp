@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/message_queries.h"
 
+#include "app/cli/commands/console.h"
 #include "engine/base/literals.h"
 #include "engine/search/message_filter.h"
 
@@ -70,6 +71,28 @@ Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
     return queries;
 }
 
+void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries)
+{
+    // In the order of SearchGap::Kind.
+    constexpr const char *contents[] = {"damaged content", "content that is not stored",
+                                        "attachments", "Base64 content"};
+    if (queries.empty() || queries.front().contents.empty())
+        return;
+    const Result<std::vector<SearchGap>> gaps = awaitResult(services.messages.searchGaps(queries));
+    if (!gaps)
+        return; // The search fails for the same reason.
+    const std::vector<ChannelSnapshot> channels = services.channels.snapshots();
+    for (const SearchGap &gap : *gaps) {
+        const auto channel = std::ranges::find(channels, gap.channelId, &ChannelSnapshot::id);
+        QString text = u"warning: not searched in \"%1\": %2"_s.arg(
+            channel == channels.end() ? gap.channelId : channel->name,
+            QLatin1String(contents[int(gap.kind)]));
+        if (gap.example > 0)
+            text += u", as in message %1"_s.arg(gap.example);
+        printError(text, LogLevel::Warning);
+    }
+}
+
 Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
                                         MessageSelection selection)
 {
@@ -79,6 +102,7 @@ Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineSer
     if (line.has(u"--query"_s))
         selection.query = queries.front();
     selection.query.channelId = queries.front().channelId;
+    warnOfSearchGaps(services, {selection.query});
     return selection;
 }
 

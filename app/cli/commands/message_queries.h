@@ -15,7 +15,9 @@ Result<void> checkSearchedChannels(const CommandLine &line);
 /// Returns a query for each channel that those options name.
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
                                                 const EngineServices &services);
-/// Adds `--channel` and `--query` to the result of messageSelection().
+/// Says on stderr what a search for text cannot look into, if anything.
+void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries);
+/// Adds `--channel` and `--query` to the result of messageSelection(). Calls warnOfSearchGaps().
 Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
                                         MessageSelection selection);
 

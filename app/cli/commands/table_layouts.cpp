@@ -57,6 +57,10 @@ const std::vector<CommandTables> &commandTables()
         {"messages", "--all-channels --group --tag", {{{
             {"RECEIVED", "receivedDate", Time}, {"CHANNEL", "channel"}, {"ID", "messageId", Number},
             {"OUTCOME", "outcome"}}}}},
+        {"jobs", "", {{{
+            {"JOB", "id", Number}, {"STARTED", "created", Time}, {"STATE", "state"},
+            {"CHANNEL", "channel"}, {"HANDLED", "handled", Number}, {"TOTAL", "total", Number},
+            {"RESULTS", "summary"}}, "jobs"}}},
         {"errors", "", {{{
             {"COUNT", "count", Number}, {"UNRESOLVED", "unresolved", Number}, {"CAUSE", "cause"},
             {"CHANNEL", "channel"}, {"CONNECTOR", "connectorName"}, {"WHERE", "location"},

@@ -163,6 +163,7 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         printed = printMessages(engine, services, queries.front(),
                                 filters ? Listed::Matches : Listed::All, listing);
     }
+    warnOfSearchGaps(services, queries);
     return printed ? ExitCode::Done : failed(printed.error());
 }
 

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
+#include "engine/store/search/searchable_content.h"
 
 #include <QtEndian>
 
@@ -75,7 +76,7 @@ Result<std::vector<SearchTerm>> termsOfBlock(const ChannelRows &channel, Block b
             && ContentCodec::originalSize(stored) <= maxIndexedBytes;
         const Result<QByteArray> content = isWanted ? contentOf(channel, row) : QByteArray();
         if (isWanted && content && content->size() <= maxIndexedBytes)
-            terms.addContent(*content);
+            terms.addContent(searchableContent(*content, row.value(3).toString()));
         else
             terms.setIncomplete();
         return {};

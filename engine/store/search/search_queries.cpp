@@ -11,6 +11,8 @@
 #include "engine/store/schema.h"
 #include "engine/store/search/message_matcher.h"
 #include "engine/store/search/search_index.h"
+#include "engine/store/search/searchable_content.h"
+#include "engine/store/search/skipped_messages.h"
 
 #include <QDeadlineTimer>
 
@@ -191,6 +193,8 @@ Result<void> filterIds(const ChannelRows &channel, std::vector<MessageId> &ids,
         if (!doesMatch && doesMatch.error().code == ErrorCode::Corrupt) {
             Log::warning("store", u"A search skipped a damaged message"_s,
                          {{"channel", channel.id}, {"message", QString::number(id)}});
+            if (channel.skipped)
+                channel.skipped->add(channel.id, id);
             continue;
         }
         if (!doesMatch)
@@ -251,9 +255,11 @@ Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery
     return clauses;
 }
 
-// Returns the IDs that pass the conditions that SQL can evaluate, newest first.
+// Returns the IDs that pass the conditions that SQL can evaluate, newest first. `extraClause` is a
+// further condition on the message row, aliased m.
 Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const MessageQuery &query,
-                                          const MessageMatcher &matcher, int limit)
+                                          const MessageMatcher &matcher, int limit,
+                                          const QString &extraClause = {})
 {
     using enum MessageStatus;
     const bool hasIndex = areAllOf({Error, Filtered, Pending, Queued}, query.statuses);
@@ -288,6 +294,8 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
     QStringList ofMessage = messageClauses(channel.local, query, values);
     ASSIGN_OR_RETURN(const QStringList ofColumns, columnClauses(channel, query, matcher, values));
     ofMessage += ofColumns;
+    if (!extraClause.isEmpty())
+        ofMessage += extraClause;
     if (!ofMessage.isEmpty()) {
         const QString clauses = ofMessage.join(u" AND "_s);
         sql += hasIndex
@@ -330,10 +338,11 @@ private:
                               stored.begin()))
                 return content;
         }
-        const Result<QByteArray> content = contentOf(m_channel, row);
-        if (content && m_known.size() < maxKnown && content->size() > stored.size())
-            m_known.emplace_back(stored, *content);
-        return content;
+        ASSIGN_OR_RETURN(const QByteArray content, contentOf(m_channel, row));
+        const QByteArray searchable = searchableContent(content, row.value(3).toString());
+        if (m_known.size() < maxKnown && content.size() > stored.size())
+            m_known.emplace_back(stored, searchable);
+        return searchable;
     }
 
     const ChannelRows &m_channel;
@@ -495,7 +504,7 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
     return {};
 }
 
-Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &found)
+Result<MessageMatcher> matcherFor(const ChannelRows &channel, const MessageQuery &query)
 {
     const Result<qint64> lastEncrypted = query.columns.empty()
         ? Result<qint64>(0)
@@ -505,8 +514,12 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
     if (!lastEncrypted)
         return lastEncrypted.error();
     using Columns = MessageMatcher::Columns;
-    const Result<MessageMatcher> matcher = MessageMatcher::of(
-        query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
+    return MessageMatcher::of(query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
+}
+
+Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &found)
+{
+    const Result<MessageMatcher> matcher = matcherFor(channel, query);
     if (!matcher)
         return matcher.error();
     if (!query.outcomes.empty() && query.ids.empty()) {
@@ -547,7 +560,117 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
     return {};
 }
 
+// Returns whether a condition looks at the message itself, rather than at its maps or errors.
+bool searchesStages(const ContentCondition &condition)
+{
+    return condition.types.empty() || std::ranges::any_of(condition.types, [](ContentType type) {
+               return type <= ContentType::Sent;
+           });
+}
+
+// Returns the parts of the query's range that are examined for gaps, newest first. Reading a large
+// range would undo the benefit of the index. Its two ends show what is pruned and what arrives.
+Result<std::vector<IdRange>> rangesToExamine(const ChannelRows &channel, const MessageQuery &query)
+{
+    constexpr MessageId idsAtEachEnd = 10'000;
+    const QString sql = u"SELECT %2(id) FROM d_m%1"_s.arg(channel.local);
+    ASSIGN_OR_RETURN(MessageId lowest, channel.number(sql.arg(u"min"_s)));
+    ASSIGN_OR_RETURN(MessageId highest, channel.number(sql.arg(u"max"_s)));
+    lowest = std::max(lowest, query.since.value_or(0));
+    highest = std::clamp<MessageId>(query.before.value_or(highest + 1), 0, highest + 1) - 1;
+    if (highest < lowest || highest - lowest < 2 * idsAtEachEnd || !query.ids.empty())
+        return std::vector<IdRange>{{lowest, highest}};
+    return std::vector<IdRange>{{highest - idsAtEachEnd + 1, highest},
+                                {lowest, lowest + idsAtEachEnd - 1}};
+}
+
+// Returns the first of `ids` whose raw content has at least the `wanted` part of Base64, or 0.
+Result<MessageId> firstWithBase64(const ChannelRows &channel, const std::vector<MessageId> &ids,
+                                  Base64Part wanted)
+{
+    constexpr qint64 maxBytes = 4 << 20;
+    qint64 bytes = 0;
+    for (auto id = ids.begin(); id != ids.end() && bytes < maxBytes; ++id) {
+        ASSIGN_OR_RETURN(
+            QSqlQuery row,
+            channel.connection.query(
+                u"SELECT %1 FROM d_mc%2 x WHERE message_id = ? AND metadata_id = 0 AND content_type = ?"_s
+                    .arg(contentColumns, QString::number(channel.local)),
+                {*id, int(ContentType::Raw)}));
+        const Result<QByteArray> content = row.next() ? contentOf(channel, row) : QByteArray();
+        if (!content)
+            continue; // The search reports damage.
+        bytes += content->size();
+        // Content that can be made searchable is no gap.
+        if (base64PartOf(*content) >= wanted
+            && searchableContent(*content, row.value(3).toString()) == *content)
+            return *id;
+    }
+    return MessageId(0);
+}
+
 } // namespace
+
+Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQuery &wanted)
+{
+    using Kind = SearchGap::Kind;
+    constexpr int sampleSize = 200;
+    std::vector<SearchGap> found;
+    MessageQuery query = wanted;
+    query.contents.clear();
+    MessageId lowestId = 0;
+    ASSIGN_OR_RETURN(const bool bounded, boundByDates(channel, query, lowestId));
+    if (!bounded || wanted.contents.empty())
+        return found;
+    ASSIGN_OR_RETURN(const MessageMatcher matcher, matcherFor(channel, query));
+    // Returns the newest messages that meet the other conditions of the search, and `clause`.
+    const auto sample = [&](const QString &clause) -> Result<std::vector<MessageId>> {
+        ASSIGN_OR_RETURN(auto ids, candidates(channel, query, matcher, sampleSize, clause));
+        if (!query.outcomes.empty() && !ids.empty())
+            RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
+        RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
+        return ids;
+    };
+    const auto add = [&](Kind kind, MessageId example) {
+        if (example > 0 && std::ranges::count(found, kind, &SearchGap::kind) == 0)
+            found.push_back({kind, channel.id, example});
+    };
+    const auto addIfAny = [&](Kind kind, const QString &clause) -> Result<void> {
+        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, sample(clause));
+        add(kind, ids.empty() ? 0 : ids.front());
+        return {};
+    };
+
+    if (const std::vector<MessageId> damaged = channel.skipped->of(channel.id); !damaged.empty())
+        RETURN_IF_ERROR(addIfAny(Kind::Damaged, u"m.id IN (%1)"_s.arg(sqlList(damaged))));
+    if (std::ranges::none_of(wanted.contents, searchesStages))
+        return found;
+    const QString lacksRaw =
+        u"NOT EXISTS (SELECT 1 FROM d_mc%1 x WHERE x.message_id = m.id AND x.metadata_id = 0 AND x.content_type = %2)"_s
+            .arg(channel.local)
+            .arg(int(ContentType::Raw));
+    // The pixel data of an image has no text to find.
+    const QString hasAttachment =
+        u"EXISTS (SELECT 1 FROM d_ma%1 x WHERE x.message_id = m.id AND coalesce(x.type, '') <> 'DICOM')"_s
+            .arg(channel.local);
+    // An embedded document does not keep a search from reading the fields around it.
+    const bool readsOnlyFields = std::ranges::none_of(wanted.contents, &QString::isEmpty,
+                                                      &ContentCondition::field);
+    ASSIGN_OR_RETURN(const std::vector<IdRange> ranges, rangesToExamine(channel, query));
+    for (const IdRange &range : ranges) {
+        query.since = range.lowest;
+        query.before = range.highest + 1;
+        RETURN_IF_ERROR(addIfAny(Kind::NotStored, lacksRaw));
+        RETURN_IF_ERROR(addIfAny(Kind::Attachment, hasAttachment));
+        ASSIGN_OR_RETURN(const std::vector<MessageId> newest, sample({}));
+        ASSIGN_OR_RETURN(
+            const MessageId encoded,
+            firstWithBase64(channel, newest,
+                            readsOnlyFields ? Base64Part::Whole : Base64Part::Embedded));
+        add(Kind::Base64, encoded);
+    }
+    return found;
+}
 
 Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
 {

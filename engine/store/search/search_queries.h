@@ -16,6 +16,8 @@ namespace millrace::SearchQueries {
 Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted);
 /// Like find(), but returns only the IDs.
 Result<std::vector<MessageId>> findIds(const ChannelRows &channel, const MessageQuery &wanted);
+/// See MessageReader::searchGaps(). Requires ChannelRows::skipped.
+Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQuery &wanted);
 /// Returns the ID range of the messages received in [`from`, `before`), if there are any.
 Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,
                                            std::optional<Timestamp> from,

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void reprocessesAsNewMessages();
     void reprocessesInPlace();
     void resendsEachOriginalOnce();
+    void keepsALimitedNumberOfJobs();
     void findsMessagesByRevision();
     void reprocessesChannelsInOrderOfReceipt();
     void reprocessingKeepsAttachments();
@@ -198,6 +199,26 @@ void TestMessageJobs::resendsEachOriginalOnce()
     QCOMPARE(plan.messages, 2);
     QCOMPARE(plan.copies, 1);
     QCOMPARE(m_engine->messages().reprocess({matching({})}).result()->done, 2);
+}
+
+void TestMessageJobs::keepsALimitedNumberOfJobs()
+{
+    send("one");
+    send("two");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, m_id).result());
+    QVERIFY(!m_engine->messages().reprocess({named({1})}).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Start, m_id).result());
+    for (int i = 0; i < 101; ++i)
+        QVERIFY(m_engine->messages()
+                    .reprocess({named({2}), {}, ReprocessRequest::Target::Overwrite})
+                    .result());
+    const auto jobs = *m_engine->messages().reprocessJobs({m_id}, 1000).result();
+    QCOMPARE(jobs.size(), 100u);
+    QCOMPARE(jobs.front().id, 102);
+    QVERIFY(jobs.back().id == 1 && jobs.back().state == ReprocessJob::State::Paused);
+    QCOMPARE(m_engine->messages().reprocessJobs({}, 2).result()->size(), 3u);
+    QVERIFY(m_engine->messages().reprocessJobs({u"other"_s}, 2).result()->empty());
+    QCOMPARE(m_engine->messages().resumeReprocessing(1).result()->done, 1);
 }
 
 void TestMessageJobs::findsMessagesByRevision()

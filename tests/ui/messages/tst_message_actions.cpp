@@ -98,6 +98,9 @@ private Q_SLOTS:
     void exportsEncryptedArchive();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
+    void saysWhyNothingWouldBeSent();
+    void reprocessFollowsTheSelectedErrorGroup();
+    void saysWhatWasNotSearched();
     void exportsAndImportsWholeMessages();
     void exportsOneContentByteForByte();
     void deletesSelection();
@@ -224,9 +227,9 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QCOMPARE(again.connectorMessages.size(),
              2u); // the source and the one destination that was left ticked
     ui::test::keepScreen(*m_browser, u"messages-reprocessed"_s);
-    clickLink(u"Show new messages"_s);
-    QCOMPARE(m_browser->filterText(), u"original:2..3 id:4.."_s);
+    clickLink(u"Show the results"_s);
     QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->filterText(), u"id:4..5"_s);
     QCOMPARE(model()->rowCount(), 2);
 }
 
@@ -247,7 +250,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     QVERIFY(m_browser->messageActions()->panel()->isVisible());
     resend();
     click("jobStart");
-    clickLink(u"Show new messages"_s);
+    clickLink(u"Show the results"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(8));
@@ -505,9 +508,80 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     clickLink(u"Cancel"_s);
     QVERIFY(gate.remove());
     QVERIFY(waitForIdle());
-    QVERIFY2(barText().startsWith(u"Canceled."_s), qPrintable(barText()));
     const size_t stored = m_engine->messages().messageIds(m_channel, 0, 1000).result()->size();
     QVERIFY2(stored == 21 || stored == 22, qPrintable(QString::number(stored)));
+    const QString canceled = u"Canceled after %1 of 20: %1 accepted"_s.arg(stored - 20);
+    QCOMPARE(barText().trimmed(), canceled);
+
+    // Starting it again would leave out what the job has sent.
+    click("reprocess");
+    click("which1");
+    resend();
+    QCOMPARE(startText(), u"Reprocess %1 messages"_s.arg(40 - stored));
+    QVERIFY(find<QLabel>("resentWarning")->isVisible());
+    QCOMPARE(find<QLabel>("progressOfJob1")->text(), canceled);
+    ui::test::keepScreen(*m_browser, u"messages-earlier-jobs"_s);
+    click("leaveOutResent");
+    QVERIFY(waitForIdle());
+    QCOMPARE(startText(), u"Reprocess 20 messages"_s);
+    click("resumeJob1");
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_engine->messages().messageIds(m_channel, 0, 1000).result()->size(), 40u);
+
+    press(Qt::Key_J, Qt::ControlModifier | Qt::AltModifier);
+    QVERIFY(waitForIdle());
+    QCOMPARE(find<QLabel>("progressOfJob1")->text(), u"Done: 20 accepted"_s);
+    QVERIFY(find<QWidget>("resumeJob1")->isHidden());
+    click("showJob1");
+    QCOMPARE(m_browser->filterText(), u"id:21..40"_s);
+}
+
+void tst_MessageActions::saysWhyNothingWouldBeSent()
+{
+    send(1, 1);
+    open();
+    QVERIFY(waitForIdle());
+    DeleteRequest everything;
+    everything.messages.query.channelId = m_channel;
+    click("reprocess");
+    QVERIFY(m_engine->messages().deleteMessages(everything).result());
+    click("which1");
+    QVERIFY(waitForIdle());
+    QCOMPARE(meaning(), u"Sends nothing. No stored message is in the chosen scope."_s);
+}
+
+void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
+{
+    savePreprocessor("if ($gc('seen')) throw 'later';\n$gc('seen', true); throw 'first';");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 3);
+    open();
+    m_browser->setView(MessageBrowser::View::Errors);
+    QVERIFY(waitForIdle());
+    click("reprocess");
+    QVERIFY(waitForIdle());
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    auto *groups = find<QAbstractItemView>("errorGroups");
+    groups->setCurrentIndex(groups->model()->index(1, 0));
+    QVERIFY(waitForIdle());
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+}
+
+void tst_MessageActions::saysWhatWasNotSearched()
+{
+    send(1, 1);
+    savePreprocessor("addAttachment('Sampleson', 'text/plain');");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(2, 2);
+    open();
+    m_browser->setFilterText(u"sampleson"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(find<QLabel>("searchResult")->text(), u"0 found, some content not searched"_s);
+    QVERIFY(find<QLabel>("emptyText")->text().contains(u"Not searched: attachments in"_s));
+    ui::test::keepScreen(*m_browser, u"messages-not-searched"_s);
+    m_browser->setFilterText(u"sampleson id:1"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(find<QLabel>("searchResult")->text(), u"0 found"_s);
 }
 
 void tst_MessageActions::exportsAndImportsWholeMessages()

@@ -14,6 +14,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         millrace_ui_messages_viewer
     SOURCES
         compare_page.cpp
+        earlier_jobs.cpp
         error_groups_view.cpp
         fields_view.cpp
         job_panel.cpp

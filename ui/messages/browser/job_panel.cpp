@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/browser/earlier_jobs.h"
 #include "ui/messages/browser/repair_choices.h"
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/viewer/stage_content.h"
@@ -105,6 +106,7 @@ void JobPanel::clear()
     m_destinations.clear();
     m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = m_resends =
         nullptr;
+    m_onlyChanged = nullptr;
     m_choices = nullptr;
     m_content = m_archive = nullptr;
     m_fileName = m_path = m_password = m_note = nullptr;
@@ -112,9 +114,55 @@ void JobPanel::clear()
     m_start = nullptr;
 }
 
-void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
+QVBoxLayout *JobPanel::createBody(const QString &title)
 {
     clear();
+    setAccessibleName(title);
+    m_body = new QWidget(this);
+    layout()->addWidget(m_body);
+    auto *frame = new QVBoxLayout(m_body);
+    frame->setContentsMargins(0, 0, 0, 0);
+    frame->setSpacing(0);
+    return frame;
+}
+
+void JobPanel::addEarlierJobs(QVBoxLayout *frame, EarlierJobs *jobs)
+{
+    frame->addWidget(jobs);
+    connect(jobs, &EarlierJobs::filterRequested, this, &JobPanel::filterRequested);
+    connect(jobs, &EarlierJobs::resumeRequested, this, [this](qint64 id) {
+        dismiss();
+        Q_EMIT resumeRequested(id);
+    });
+}
+
+void JobPanel::openEarlierJobs(const JobScope &scope)
+{
+    QVBoxLayout *frame = createBody(tr("Earlier jobs"));
+    auto *jobs = new EarlierJobs(m_messageService, scope, EarlierJobs::Place::Alone);
+    auto *close = new LinkButton(tr("Close"));
+    close->setObjectName(u"jobCancel"_s);
+    connect(close, &QAbstractButton::clicked, this, &JobPanel::dismiss);
+    jobs->header()->addButton(close);
+    addEarlierJobs(frame, jobs);
+    frame->addStretch(1);
+    show();
+    Q_EMIT opened();
+    close->setFocus(Qt::OtherFocusReason);
+}
+
+void JobPanel::setSameCause(const MessageQuery &query)
+{
+    if (isHidden() || !m_which || m_which->button(SameCause)->isHidden()
+        || (m_scope.sameCause->channelId == query.channelId
+            && m_scope.sameCause->causes == query.causes))
+        return;
+    m_scope.sameCause = query;
+    describe();
+}
+
+void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
+{
     m_job = job;
     m_openedAt = QDateTime::currentMSecsSinceEpoch();
     m_scope = scope;
@@ -126,16 +174,10 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
         QT_TR_NOOP("Reprocess"), QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),
         QT_TR_NOOP("Import messages"), QT_TR_NOOP("Resolve failures")};
     const QString title = tr(titles[int(job)]);
-    setAccessibleName(title);
-    m_body = new QWidget(this);
-    layout()->addWidget(m_body);
-    auto *frame = new QVBoxLayout(m_body);
-    frame->setContentsMargins(0, 0, 0, 0);
-    frame->setSpacing(0);
+    QVBoxLayout *frame = createBody(title);
     frame->addWidget(new PaneHeader(title));
     auto *column = new QVBoxLayout;
     frame->addLayout(column);
-    frame->addStretch(1);
     column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
                                scaled(10, this));
     column->setSpacing(scaled(8, this));
@@ -161,6 +203,10 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     if (m_undelivered)
         addRow({}, m_undelivered);
     addButtons();
+    if (job == Job::Reprocess)
+        addEarlierJobs(frame,
+                       new EarlierJobs(m_messageService, scope, EarlierJobs::Place::BelowForm));
+    frame->addStretch(1);
     describe();
     show();
     Q_EMIT opened();
@@ -247,7 +293,16 @@ void JobPanel::addReprocess()
     m_resends = new QCheckBox(tr("Also send to destinations that have already sent or queued it"));
     m_resends->setObjectName(u"resend"_s);
     connect(m_resends, &QCheckBox::toggled, this, &JobPanel::describe);
+    m_onlyChanged = new QCheckBox(tr("Only messages whose output would now differ"));
+    m_onlyChanged->setObjectName(u"onlyChanged"_s);
+    m_onlyChanged->setToolTip(tr("Runs each message in a preview, and sends it again to the "
+                                 "destinations that would get something else"));
+    connect(m_onlyChanged, &QCheckBox::toggled, this, [this](bool isChecked) {
+        m_resends->setDisabled(isChecked);
+        describe();
+    });
     addRow({}, m_resends);
+    addRow({}, m_onlyChanged);
     m_deploysFirst = new QCheckBox;
     m_deploysFirst->setObjectName(u"deployFirst"_s);
     m_deploysFirst->setChecked(true);
@@ -523,7 +578,9 @@ std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
             {messages, toAll ? std::nullopt : std::optional(chosenDestinations()),
              m_how->checkedId() == Overwrite ? Request::Target::Overwrite
                                              : Request::Target::NewMessages,
-             m_resends->isChecked() ? Request::Recipients::All : Request::Recipients::Undelivered,
+             m_onlyChanged->isChecked()   ? Request::Recipients::Changed
+                 : m_resends->isChecked() ? Request::Recipients::All
+                                          : Request::Recipients::Undelivered,
              m_deploysFirst->isChecked() ? Request::Version::Saved : Request::Version::Deployed});
         m_choices->applyTo(requests.back());
     }
@@ -546,8 +603,7 @@ void JobPanel::planReprocess()
                   }
                   m_plans = *plans;
                   m_choices->setPlans(*plans);
-                  m_choices->setHidden(std::ranges::all_of(
-                      *plans, [](const ReprocessPlan &plan) { return plan.groups.empty(); }));
+                  m_choices->setHidden(m_choices->isEmpty());
                   // A deployment that the user has not seen offered must not begin by itself.
                   const bool wasOffered = !m_deploysFirst->isHidden();
                   showPlans();
@@ -599,11 +655,16 @@ void JobPanel::showPlans()
     const bool lacksDestination = !m_destinations.empty() && chosenDestinations().empty();
     if (m_start->hasFocus() && m_plans && count == 0)
         m_resends->setFocus(Qt::OtherFocusReason);
-    m_start->setEnabled(!lacksDestination && (!m_plans || count > 0));
+    // A comparison can select far more than the user expects, so its plan must be seen first.
+    const bool compares = m_onlyChanged->isChecked();
+    const bool lacksEdits = compares && deploys && saves;
+    m_start->setEnabled(!lacksDestination && !lacksEdits && (m_plans ? count > 0 : !compares));
 
     QStringList lines{lacksDestination ? tr("Select at least one destination.")
                           : m_plans    ? reprocessPlanText(*m_plans, m_scope)
                                        : tr("Finding out what would go where…")};
+    if (lacksEdits)
+        lines = {tr("Save the changes first. Only a saved version can be compared.")};
     if (m_how->checkedId() == Overwrite)
         lines += tr("Each message is reprocessed under its existing ID. Its previous results are "
                     "permanently replaced.");

@@ -17,6 +17,7 @@ class QGridLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
+class QVBoxLayout;
 
 namespace millrace {
 class MessageService;
@@ -25,6 +26,7 @@ class MessageService;
 namespace millrace::ui {
 
 class ColorLabel;
+class EarlierJobs;
 class RepairChoices;
 
 /// An inline form in which the user sets up and confirms a job that reprocesses, resolves,
@@ -48,6 +50,10 @@ public:
     /// Rebuilds the form for `job` and shows it. Only Reprocess and Resolve can apply to other
     /// channels than `channel`.
     void open(Job job, const JobScope &scope, const ChannelId &channel);
+    /// Shows only the earlier repairs and resends.
+    void openEarlierJobs(const JobScope &scope);
+    /// Replaces JobScope::sameCause in an open form that offers it.
+    void setSameCause(const MessageQuery &query);
     /// Sets the files to import.
     void setFiles(const QStringList &files);
     /// Sets the file or folder to export to.
@@ -59,6 +65,7 @@ Q_SIGNALS:
     /// The user wants the channels `toDeploy` saved and deployed, and then `requests` run.
     void reprocessRequested(const std::vector<millrace::ReprocessRequest> &requests,
                             const std::vector<millrace::ChannelId> &toDeploy);
+    void resumeRequested(qint64 jobId);
     void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
     void deleteRequested(const millrace::DeleteRequest &request);
     void deleteAllRequested(const millrace::DeleteAllRequest &request);
@@ -80,6 +87,9 @@ private:
     QButtonGroup *addChoices(const QString &label, const QString &objectName,
                              const QStringList &choices);
     void addRow(const QString &label, QWidget *widget);
+    /// Replaces the form with an empty one, and returns its layout.
+    QVBoxLayout *createBody(const QString &title);
+    void addEarlierJobs(QVBoxLayout *frame, EarlierJobs *jobs);
     void addScope();
     void addReprocess();
     void addResolve();
@@ -137,6 +147,7 @@ private:
     QCheckBox *m_includeCredentials = nullptr;
     QCheckBox *m_deploysFirst = nullptr;
     QCheckBox *m_resends = nullptr;
+    QCheckBox *m_onlyChanged = nullptr;
     RepairChoices *m_choices = nullptr;
     QLineEdit *m_note = nullptr;
     QComboBox *m_content = nullptr;

@@ -4,6 +4,8 @@
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/messages/browser/earlier_jobs.h"
+#include "ui/messages/browser/repair_choices.h"
 #include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/engine_path.h"
@@ -62,6 +64,10 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I), tr("Import exported messages"));
     addAction(Command::Delete, tr("De&lete…"), u"trash"_s, QKeySequence(Qt::CTRL | Qt::Key_Delete),
               tr("Delete messages permanently"));
+    addAction(Command::Jobs, tr("Earlier jobs"), u"reprocess"_s,
+              QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_J),
+              tr("List the repairs and resends, and resume an unfinished one"));
+    connect(m_panel, &JobPanel::resumeRequested, this, &MessageActions::resume);
     connect(m_panel, &JobPanel::reprocessRequested, this,
             [this](const std::vector<ReprocessRequest> &requests,
                    const std::vector<ChannelId> &toDeploy) {
@@ -81,9 +87,9 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
     static constexpr const char *ids[] = {
-        "messages.reprocess", "messages.resolve",    "messages.resend",
-        "messages.preview",   "messages.saveAsTest", "messages.trace",
-        "messages.export",    "messages.import",     "messages.delete"};
+        "messages.reprocess",  "messages.resolve", "messages.resend", "messages.preview",
+        "messages.saveAsTest", "messages.trace",   "messages.export", "messages.import",
+        "messages.delete",     "messages.jobs"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -128,6 +134,7 @@ void MessageActions::trigger(Command command)
     case Command::Export: m_panel->open(JobPanel::Job::Export, currentScope(), m_channel); break;
     case Command::Import: m_panel->open(JobPanel::Job::Import, currentScope(), m_channel); break;
     case Command::Delete: m_panel->open(JobPanel::Job::Delete, currentScope(), m_channel); break;
+    case Command::Jobs: m_panel->openEarlierJobs(currentScope()); break;
     case Command::Resend: Q_EMIT resendRequested(); break;
     case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
@@ -159,7 +166,7 @@ void MessageActions::browse(JobPanel::Job job, bool isFolder)
 
 template<typename T>
 void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
-                         std::function<void(const T &)> succeeded, const QString &whenCancelled)
+                         std::function<void(const T &)> succeeded, std::function<void()> canceled)
 {
     m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."),
                 {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
@@ -180,8 +187,11 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
             showFailure(result.error());
         Q_EMIT done();
     };
-    const auto cancelled = [this, whenCancelled] {
-        m_bar->show(MessageBar::Kind::Info, tr("Canceled."), whenCancelled);
+    const auto cancelled = [this, canceled = std::move(canceled)] {
+        m_bar->show(MessageBar::Kind::Info, tr("Canceled."),
+                    tr("Completed changes are not undone."));
+        if (canceled)
+            canceled();
         Q_EMIT done();
     };
     whenReady(this, job, ended, cancelled);
@@ -307,46 +317,69 @@ void MessageActions::resolve(const std::vector<ResolveRequest> &requests)
 
 void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
 {
-    if (requests.size() > 1) {
-        run<JobOutcome>(tr("Reprocessing…"), m_messageService.reprocessChannels(requests),
-                        [this](const JobOutcome &outcome) { showReprocessed(outcome, {}); });
-        return;
-    }
-    const ReprocessRequest &request = requests.front();
-    const auto &ids = request.messages.ids;
-    if (request.target == ReprocessRequest::Target::Overwrite || !ids || ids->empty()
-        || m_scope().hasSeveralChannels) {
-        runAgain(request, {});
-        return;
-    }
-    // Earlier runs may have created messages from the same originals, so the link also requires an
-    // ID above the current newest.
-    const auto [first, last] = std::minmax_element(ids->begin(), ids->end());
-    const QString originals = *first == *last ? QString::number(*first)
-                                              : u"%1..%2"_s.arg(*first).arg(*last);
-    MessageQuery newest;
-    newest.channelId = m_channel;
-    newest.limit = 1;
-    whenReady(this, m_messageService.findMessages(newest),
-              [this, request, originals](const Result<MessagePage> &page) {
-                  const MessageId known = page ? page->newestId : 0;
-                  runAgain(request, u"original:%1 id:%2.."_s.arg(originals).arg(known + 1));
+    std::vector<ChannelId> channels;
+    for (const ReprocessRequest &request : requests)
+        channels.push_back(request.messages.query.channelId);
+    const bool isNew = requests.front().target == ReprocessRequest::Target::NewMessages;
+    runReprocessing(requests.size() > 1 ? m_messageService.reprocessChannels(requests)
+                                        : m_messageService.reprocess(requests.front()),
+                    channels, [this, isNew, channels](const JobOutcome &outcome) {
+                        if (isNew && outcome.done == 1 && channels == std::vector{m_channel})
+                            Q_EMIT messageCreated(outcome.lastMessageId);
+                    });
+}
+
+void MessageActions::resume(qint64 jobId)
+{
+    runReprocessing(m_messageService.resumeReprocessing(jobId), {});
+}
+
+void MessageActions::runReprocessing(const QFuture<Result<JobOutcome>> &job,
+                                     const std::vector<ChannelId> &channels,
+                                     const std::function<void(const JobOutcome &)> &succeeded)
+{
+    const auto ended = [this, succeeded](const JobOutcome &outcome) {
+        showReprocessed(outcome);
+        if (succeeded)
+            succeeded(outcome);
+    };
+    run<JobOutcome>(tr("Reprocessing…"), job, ended, [this, job, channels] {
+        if (job.progressMaximum() > 0) // Otherwise it was still being planned.
+            showCanceledJob(channels);
+    });
+}
+
+// A canceled future has no result that would name its job.
+void MessageActions::showCanceledJob(const std::vector<ChannelId> &channels)
+{
+    whenReady(this, m_messageService.reprocessJobs(channels, 1),
+              [this, shown = m_bar->text()](const Result<std::vector<ReprocessJob>> &jobs) {
+                  if (!jobs || jobs->empty() || m_bar->text() != shown)
+                      return;
+                  const ReprocessJob &job = *std::ranges::max_element(*jobs, {},
+                                                                      &ReprocessJob::updated);
+                  if (job.state == ReprocessJob::State::Canceled) {
+                      m_bar->show(MessageBar::Kind::Info, EarlierJobs::progressText(job), {},
+                                  {{tr("Resume"), [this, id = job.id] { resume(id); }}});
+                  }
               });
 }
 
-void MessageActions::runAgain(const ReprocessRequest &request, const QString &newOnes)
+void MessageActions::showResultsOf(qint64 jobId)
 {
-    const bool isNew = request.target == ReprocessRequest::Target::NewMessages;
-    run<JobOutcome>(
-        tr("Reprocessing…"), m_messageService.reprocess(request),
-        [this, newOnes, isNew, id = request.messages.query.channelId](const JobOutcome &outcome) {
-            showReprocessed(outcome, newOnes);
-            if (isNew && outcome.done == 1 && id == m_channel)
-                Q_EMIT messageCreated(outcome.lastMessageId);
-        });
+    constexpr int recentJobs = 3;
+    whenReady(this, m_messageService.reprocessJobs({}, recentJobs),
+              [this, jobId](const Result<std::vector<ReprocessJob>> &jobs) {
+                  const auto job = jobs ? findItemBy(*jobs, &ReprocessJob::id, jobId)
+                                        : std::nullopt;
+                  if (!job)
+                      return trigger(Command::Jobs);
+                  chooseFilter(m_bar, job->messages, m_scope(),
+                               [this](const QString &filter) { Q_EMIT filterRequested(filter); });
+              });
 }
 
-void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &newOnes)
+void MessageActions::showReprocessed(const JobOutcome &outcome)
 {
     QString text = tr("%1 reprocessed.").arg(counted(outcome.done));
     if (outcome.endedInError > 0)
@@ -356,16 +389,24 @@ void MessageActions::showReprocessed(const JobOutcome &outcome, const QString &n
                    : tr("%1 ended with an error.").arg(counted(outcome.endedInError)));
     if (outcome.filtered > 0)
         text += u' ' + tr("Filtered, and not delivered: %1.").arg(grouped(outcome.filtered));
+    if (outcome.waiting > 0)
+        text += u' ' + tr("Waiting in a queue: %1.").arg(grouped(outcome.waiting));
     if (outcome.skipped > 0)
         text += u' ' + tr("Left out: %1.").arg(grouped(outcome.skipped));
-    if (outcome.failed > 0 || !outcome.abortReason.isEmpty()) {
+    const qint64 id = outcome.jobId;
+    if (!outcome.abortReason.isEmpty()) {
+        m_bar->show(MessageBar::Kind::Error, tr("The job is paused."),
+                    outcome.abortReason + u". "_s + text,
+                    {{tr("Resume"), [this, id] { resume(id); }}});
+        return;
+    }
+    if (outcome.failed > 0) {
         showOutcome(text, outcome);
         return;
     }
     std::vector<MessageBar::Link> links;
-    if (!newOnes.isEmpty() && outcome.done > 0)
-        links.push_back(
-            {tr("Show new messages"), [this, newOnes] { Q_EMIT filterRequested(newOnes); }});
+    if (outcome.done > 0)
+        links.push_back({tr("Show the results"), [this, id] { showResultsOf(id); }});
     m_bar->show(outcome.endedInError > 0   ? MessageBar::Kind::Error
                     : outcome.filtered > 0 ? MessageBar::Kind::Warning
                                            : MessageBar::Kind::Good,
@@ -419,7 +460,11 @@ void MessageActions::exportMessages(const ExportRequest &request)
             m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path),
                         {}, links);
         },
-        isFolder ? tr("Files already written are kept.") : tr("The file was not written."));
+        [this, isFolder] {
+            m_bar->show(MessageBar::Kind::Info, tr("Canceled."),
+                        isFolder ? tr("Files already written are kept.")
+                                 : tr("The file was not written."));
+        });
 }
 
 void MessageActions::importMessages(const QStringList &files, const QString &password)

@@ -35,9 +35,10 @@ public:
         Trace,
         Export,
         Import,
-        Delete
+        Delete,
+        Jobs
     };
-    static constexpr int commandCount = int(Command::Delete) + 1;
+    static constexpr int commandCount = int(Command::Jobs) + 1;
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
     /// `scope` is called to learn which messages a command can apply to. `deploymentService` and
@@ -86,11 +87,10 @@ private:
                    const QKeySequence &key, const QString &what);
     void trigger(Command command);
     void browse(JobPanel::Job job, bool isFolder);
-    /// Shows the progress and result of `job`. `whenCancelled` explains the state after canceling.
+    /// Shows the progress and result of `job`.
     template<typename T>
     void run(const QString &running, const QFuture<Result<T>> &job,
-             std::function<void(const T &)> succeeded,
-             const QString &whenCancelled = tr("Completed changes are not undone."));
+             std::function<void(const T &)> succeeded, std::function<void()> canceled = {});
     JobScope currentScope() const;
     void reprocess(const std::vector<ReprocessRequest> &requests);
     void resolve(const std::vector<ResolveRequest> &requests);
@@ -98,14 +98,20 @@ private:
     template<typename T>
     void runAll(const QString &running, const QList<QFuture<Result<T>>> &jobs,
                 std::function<void(const std::vector<Result<T>> &)> ended);
-    /// `newOnes` holds the filter terms for the new messages. If it is empty, no link is offered.
-    void runAgain(const ReprocessRequest &request, const QString &newOnes);
+    void resume(qint64 jobId);
+    /// Runs a repair or resend of `channels`, or of any channels if that is empty.
+    void runReprocessing(const QFuture<Result<JobOutcome>> &job,
+                         const std::vector<ChannelId> &channels,
+                         const std::function<void(const JobOutcome &)> &succeeded = {});
+    /// Shows how far the last job that was canceled has got, and offers to resume it.
+    void showCanceledJob(const std::vector<ChannelId> &channels);
+    void showResultsOf(qint64 jobId);
     void deleteMessages(const DeleteRequest &request);
     void deleteAll(const DeleteAllRequest &request);
     void exportMessages(const ExportRequest &request);
     void importMessages(const QStringList &files, const QString &password);
     void showOutcome(const QString &done, const JobOutcome &outcome);
-    void showReprocessed(const JobOutcome &outcome, const QString &newOnes);
+    void showReprocessed(const JobOutcome &outcome);
     void deployThen(const std::vector<ChannelId> &channels, const std::function<void()> &next);
     void deployInTurn(std::vector<ChannelId> channels, const std::function<void()> &next);
     void showFailure(const Error &error);

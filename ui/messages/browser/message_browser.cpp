@@ -55,6 +55,38 @@ QString idTerm(MessageId id)
     return u"id:%1"_s.arg(id);
 }
 
+QString gapLabel(SearchGap::Kind kind)
+{
+    switch (kind) {
+    case SearchGap::Kind::Damaged: return MessageBrowser::tr("damaged content");
+    case SearchGap::Kind::NotStored: return MessageBrowser::tr("content that is not stored");
+    case SearchGap::Kind::Attachment: return MessageBrowser::tr("attachments");
+    case SearchGap::Kind::Base64: return MessageBrowser::tr("Base64 content");
+    }
+    Q_UNREACHABLE();
+}
+
+// Returns one line for each kind, such as "Not searched: attachments in Lab, as in message 7."
+QStringList gapLines(const std::vector<SearchGap> &gaps, const QHash<ChannelId, QString> &names)
+{
+    constexpr qsizetype maxNames = 3;
+    std::map<SearchGap::Kind, QStringList> places;
+    for (const SearchGap &gap : gaps) {
+        const QString name = names.value(gap.channelId);
+        places[gap.kind] += gap.example > 0
+            ? MessageBrowser::tr("%1 (such as message %2)").arg(name, grouped(gap.example))
+            : name;
+    }
+    QStringList lines;
+    for (auto &[kind, where] : places) {
+        if (where.size() > maxNames)
+            where = where.first(maxNames) << u"…"_s;
+        lines +=
+            MessageBrowser::tr("Not searched: %1 in %2.").arg(gapLabel(kind), where.join(u", "_s));
+    }
+    return lines;
+}
+
 } // namespace
 
 MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService &deploymentService,
@@ -143,6 +175,7 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
 MessageBrowser::~MessageBrowser()
 {
     m_report.cancel();
+    m_findingGaps.cancel();
     saveLayout();
 }
 
@@ -314,6 +347,8 @@ void MessageBrowser::showCurrentGroup()
     if (const ErrorGroup *group = m_errorGroups->currentGroup()) {
         enterChannel(group->channelId);
         loadMessage(group->newestId);
+        if (const std::optional<MessageQuery> query = sameCauseQuery())
+            m_actions->panel()->setSameCause(*query);
     } else {
         m_shown = m_wanted = 0;
         m_panes->clear({});
@@ -434,8 +469,8 @@ void MessageBrowser::connectActions()
     menu->addSeparator();
     menu->addAction(m_compare);
     for (const Command command :
-         {Command::Resolve, Command::Resend, Command::Preview, Command::SaveAsTest, Command::Trace,
-          Command::Export, Command::Import})
+         {Command::Resolve, Command::Jobs, Command::Resend, Command::Preview, Command::SaveAsTest,
+          Command::Trace, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
@@ -722,6 +757,7 @@ QWidget *MessageBrowser::buildTable()
 void MessageBrowser::connectTable()
 {
     connect(m_model, &MessageListModel::pageLoaded, this, &MessageBrowser::rowsArrived);
+    connect(m_model, &MessageListModel::pageLoaded, this, &MessageBrowser::findSearchGaps);
     connect(m_model, &MessageListModel::loadingChanged, this, &MessageBrowser::updateSearchState);
     connect(m_model, &MessageListModel::searchProgressed, this, &MessageBrowser::updateSearchState);
     connect(m_model, &MessageListModel::loadFailed, this, [this](const QString &message) {
@@ -826,6 +862,9 @@ void MessageBrowser::runFilter()
     m_shownFailed = false;
     m_panes->clear({});
     m_ranLine = m_filterLine->text().trimmed();
+    m_findingGaps.cancel();
+    m_awaitingGaps.reset();
+    m_gaps.clear();
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setQueries(m_queries);
     if (view() != View::List)
@@ -943,14 +982,33 @@ void MessageBrowser::updateSearchState()
     }
     m_slowSearch->stop();
     m_showsProgress = false;
-    if (m_ranLine.isEmpty())
-        m_searchBar->showResult({});
-    else if (m_model->searchedPercent() < 100 && !m_model->hasOlder())
-        m_searchBar->showResult(
-            tr("%1 found, stopped at %2 %").arg(found).arg(m_model->searchedPercent()));
-    else
-        m_searchBar->showResult(m_model->hasOlder() ? tr("More than %1 found").arg(found)
-                                                    : tr("%1 found").arg(found));
+    QString result = m_model->hasOlder() ? tr("More than %1 found").arg(found)
+                                         : tr("%1 found").arg(found);
+    if (m_model->searchedPercent() < 100 && !m_model->hasOlder())
+        result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model->searchedPercent());
+    else if (!m_gaps.isEmpty())
+        result = tr("%1, some content not searched").arg(result);
+    m_searchBar->showResult(m_ranLine.isEmpty() ? QString() : result, m_gaps);
+}
+
+// Only a search that has reached the oldest message can be taken for complete, or has met all
+// damage.
+void MessageBrowser::findSearchGaps()
+{
+    if (m_awaitingGaps || m_model->isLoading() || m_model->hasOlder() || m_queries.empty()
+        || m_queries.front().contents.empty())
+        return;
+    m_awaitingGaps = std::make_unique<QObject>();
+    const auto finding = m_messageService.searchGaps(m_queries);
+    m_findingGaps = QFuture<void>(finding);
+    whenReady(m_awaitingGaps.get(), finding, [this](const Result<std::vector<SearchGap>> &gaps) {
+        m_gaps = gaps ? gapLines(*gaps, m_channelNames) : QStringList(gaps.error().message);
+        if (m_gaps.isEmpty())
+            return;
+        updateSearchState();
+        updateEmptyState();
+        updateSplit();
+    });
 }
 
 void MessageBrowser::updateEmptyState()
@@ -971,8 +1029,10 @@ void MessageBrowser::updateEmptyState()
     const bool keepsNothing = !m_hasSeveralChannels
         && m_channel.storageMode == StorageMode::Disabled;
     if (isFiltered)
-        m_emptyText->setText(tr("No messages match: all are hidden by %1.")
-                                 .arg(m_filterLine->displayText().trimmed()));
+        m_emptyText->setText((QStringList{tr("No messages match: all are hidden by %1.")
+                                              .arg(m_filterLine->displayText().trimmed())}
+                              + m_gaps)
+                                 .join(u'\n'));
     else if (keepsNothing)
         m_emptyText->setText(tr("No messages: message storage is DISABLED for this channel. New "
                                 "messages are counted, but not stored."));

@@ -137,6 +137,7 @@ private:
     void rowsArrived();
     void updateEmptyState();
     void updateSearchState();
+    void findSearchGaps();
     void loadMessage(MessageId id);
     void loadAgain();
     void messageArrived(MessageId id, const Message &message);
@@ -170,6 +171,10 @@ private:
     bool m_refreshWaits = false;
 
     bool m_showsProgress = false;
+    /// Finds what the search could not look into. Null until the search is complete.
+    std::unique_ptr<QObject> m_awaitingGaps;
+    QFuture<void> m_findingGaps;
+    QStringList m_gaps; ///< One line for each kind of such content.
     QString m_ranLine; ///< The filter that the table shows.
 
     QAction *m_compare = nullptr;

@@ -58,6 +58,43 @@ QWidget *packedRow(std::initializer_list<QWidget *> widgets)
 
 } // namespace
 
+QString filterFor(const ChannelId &channel, const PlannedMessages &messages, const JobScope &scope)
+{
+    const auto [lowest, highest] = std::ranges::minmax(messages.ids);
+    QStringList ids;
+    for (const MessageId id : messages.ids)
+        ids += QString::number(id);
+    const bool isRange = ids.size() > 1 && highest - lowest + 1 == ids.size();
+    const QString filter = isRange ? u"id:%1..%2"_s.arg(lowest).arg(highest)
+                                   : u"id:%1"_s.arg(ids.join(u','));
+    return scope.hasSeveralChannels
+        ? u"channel:%1 %2"_s.arg(quotedFilterValue(scope.channel(channel).config.name), filter)
+        : filter;
+}
+
+void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobScope &scope,
+                  const std::function<void(const QString &)> &apply)
+{
+    MessagesByChannel listed = messages;
+    if (!scope.hasSeveralChannels) { // A job can span more channels than this browser.
+        std::erase_if(listed, [&scope](const auto &entry) {
+            return std::ranges::count(scope.matching, entry.first, &MessageQuery::channelId) == 0;
+        });
+    }
+    if (listed.size() == 1)
+        return apply(filterFor(listed.begin()->first, listed.begin()->second, scope));
+    if (listed.empty())
+        return;
+    auto *menu = new QMenu(link);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const auto &[channel, some] : listed) {
+        QString name = scope.channel(channel).config.name;
+        menu->addAction(u"%1 (%2)"_s.arg(name.replace(u'&', u"&&"_s), grouped(some.count)), link,
+                        [apply, filter = filterFor(channel, some, scope)] { apply(filter); });
+    }
+    menu->popup(link->mapToGlobal(link->rect().bottomLeft()));
+}
+
 RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
     : QWidget(parent), m_scope(scope)
 {
@@ -98,61 +135,78 @@ RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
         Q_EMIT changed();
     });
     m_keyRow = packedRow({keyLabel, m_keyColumns});
-    m_outdatedRow = createOutdatedRow();
-    for (QWidget *wide : {m_keyRow, m_outdatedRow})
+
+    constexpr int maxFields = 4;
+    m_moreFields = new ColorLabel(Token::Text2);
+    m_fieldRow = packedRow(
+        {new ColorLabel(tr("Differences that count"), Token::Text2), m_moreFields});
+    for (int at = 0; at < maxFields; ++at) {
+        QCheckBox *box = m_fields.emplace_back(new QCheckBox);
+        box->setObjectName(u"difference%1"_s.arg(at));
+        static_cast<QBoxLayout *>(m_fieldRow->layout())->insertWidget(at + 1, box);
+        connect(box, &QCheckBox::clicked, this, [this, at](bool counts) {
+            m_ignored.removeAll(m_fieldNames[at]);
+            if (!counts)
+                m_ignored += m_fieldNames[at];
+            Q_EMIT changed();
+        });
+    }
+    for (QWidget *wide : {m_keyRow, createRemark(m_outdated, u"Outdated"_s, &m_leavesOutOutdated),
+                          m_fieldRow, createRemark(m_resent, u"Resent"_s, &m_leavesOutResent),
+                          createRemark(m_dropped, u"Dropped"_s, nullptr),
+                          createRemark(m_uncompared, u"Uncompared"_s, nullptr)})
         grid->addWidget(wide, row++, Box, 1, Rest + 1);
+    m_uncompared.text->setToolTip(tr("Their output is not stored, they are unfinished, or a script "
+                                     "needs files, the network or Java."));
     setPlans({});
 }
 
-QWidget *RepairChoices::createOutdatedRow()
+QWidget *RepairChoices::createRemark(Remark &remark, const QString &name, bool *isLeftOut)
 {
-    m_outdatedText = new ColorLabel(Token::Warning);
-    m_outdatedText->setObjectName(u"outdatedWarning"_s);
-    m_outdatedText->setTextFormat(Qt::PlainText);
-    LinkButton *link = createShowLink(m_outdated);
-    link->setObjectName(u"showOutdated"_s);
-    m_leaveOut = new LinkButton({});
-    m_leaveOut->setObjectName(u"leaveOutOutdated"_s);
-    connect(m_leaveOut, &QAbstractButton::clicked, this, [this] {
-        m_leavesOutOutdated = !m_leavesOutOutdated;
+    remark.text = new ColorLabel(Token::Warning);
+    remark.text->setObjectName(name.toLower() + "Warning"_L1);
+    remark.text->setTextFormat(Qt::PlainText);
+    LinkButton *link = createShowLink(remark.messages);
+    link->setObjectName(u"show"_s + name);
+    if (!isLeftOut)
+        return remark.row = packedRow({remark.text, link});
+    remark.toggle = new LinkButton({});
+    remark.toggle->setObjectName(u"leaveOut"_s + name);
+    connect(remark.toggle, &QAbstractButton::clicked, this, [this, isLeftOut] {
+        *isLeftOut = !*isLeftOut;
         Q_EMIT changed();
     });
-    return packedRow({m_outdatedText, link, m_leaveOut});
+    return remark.row = packedRow({remark.text, link, remark.toggle});
 }
 
-// IDs are unique only within a channel, so the list shows one channel at a time.
+void RepairChoices::Remark::show(const std::vector<ReprocessPlan> &plans,
+                                 PlannedMessages ReprocessPlan::*member, const QString &pattern)
+{
+    messages.clear();
+    for (const ReprocessPlan &plan : plans) {
+        if ((plan.*member).count > 0)
+            messages[plan.channelId] = plan.*member;
+    }
+    text->setText(pattern.arg(grouped(totalOf(messages))));
+    row->setHidden(messages.empty());
+}
+
 LinkButton *RepairChoices::createShowLink(const MessagesByChannel &messages)
 {
     auto *link = new LinkButton(tr("Show"));
     link->setToolTip(
         tr("List these messages, up to %1 of a channel").arg(grouped(PlannedMessages::maxIds)));
     connect(link, &QAbstractButton::clicked, this, [this, link, &messages] {
-        if (messages.size() == 1) {
-            Q_EMIT filterRequested(filterFor(messages.begin()->first, messages.begin()->second));
-            return;
-        }
-        auto *menu = new QMenu(link);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        for (const auto &[channel, some] : messages) {
-            QString name = m_scope.channel(channel).config.name;
-            menu->addAction(
-                u"%1 (%2)"_s.arg(name.replace(u'&', u"&&"_s), grouped(some.count)), this,
-                [this, filter = filterFor(channel, some)] { Q_EMIT filterRequested(filter); });
-        }
-        menu->popup(link->mapToGlobal(link->rect().bottomLeft()));
+        chooseFilter(link, messages, m_scope,
+                     [this](const QString &filter) { Q_EMIT filterRequested(filter); });
     });
     return link;
 }
 
-QString RepairChoices::filterFor(const ChannelId &channel, const PlannedMessages &messages) const
+bool RepairChoices::isEmpty() const
 {
-    QStringList ids;
-    for (const MessageId id : messages.ids)
-        ids += QString::number(id);
-    const QString filter = u"id:"_s + ids.join(u',');
-    return m_scope.hasSeveralChannels
-        ? u"channel:%1 %2"_s.arg(quotedFilterValue(m_scope.channel(channel).config.name), filter)
-        : filter;
+    return std::ranges::all_of(findChildren<QWidget *>(Qt::FindDirectChildrenOnly),
+                               &QWidget::isHidden);
 }
 
 void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
@@ -168,23 +222,53 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
             widget->setHidden(group.messages.empty());
     }
 
-    m_outdated.clear();
     QStringList columns;
     for (const ReprocessPlan &plan : plans) {
-        if (plan.outdated.count > 0) {
-            m_outdated[plan.channelId] = plan.outdated;
+        if (plan.outdated.count > 0)
             columns += plan.keyColumn;
-        }
     }
     columns.removeDuplicates();
-    const QString warning = m_leavesOutOutdated
+    QString warning = m_leavesOutOutdated
         ? tr("Left out where a newer message with the same %2 has been delivered since: %1.")
         : tr("For %1 of the chosen messages, a newer one with the same %2 has been delivered "
              "since.");
-    m_outdatedText->setText(warning.arg(grouped(totalOf(m_outdated)), columns.join(u'/')));
-    m_leaveOut->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
-    m_outdatedRow->setHidden(m_outdated.empty());
+    m_outdated.show(plans, &ReprocessPlan::outdated, warning.replace(u"%2"_s, columns.join(u'/')));
+    m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
+    m_resent.show(plans, &ReprocessPlan::alreadyResent,
+                  m_leavesOutResent
+                      ? tr("Left out because an unfinished job has sent them: %1.")
+                      : tr("Sent again, although an unfinished job has sent them: %1."));
+    m_resent.toggle->setText(m_leavesOutResent ? tr("Send anyway") : tr("Leave out"));
+    m_dropped.show(plans, &ReprocessPlan::dropped,
+                   tr("Left out where they would now be filtered or fail: %1."));
+    m_uncompared.show(plans, &ReprocessPlan::uncompared,
+                      tr("Left out where their output cannot be compared: %1."));
     offerKeyColumns(plans);
+    offerFields(plans);
+}
+
+void RepairChoices::offerFields(const std::vector<ReprocessPlan> &plans)
+{
+    QMap<QString, qint64> counts;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[field, count] : plan.differences)
+            counts[field] += count;
+    }
+    m_fieldNames = counts.keys();
+    std::ranges::stable_sort(m_fieldNames, std::greater(),
+                             [&counts](const QString &field) { return counts.value(field); });
+    for (size_t at = 0; at < m_fields.size(); ++at) {
+        const QString field = m_fieldNames.value(qsizetype(at));
+        QString label = fontMetrics().elidedText(field, Qt::ElideLeft, scaled(130, this));
+        m_fields[at]->setText(
+            u"%1 (%2)"_s.arg(label.replace(u'&', u"&&"_s), grouped(counts.value(field))));
+        m_fields[at]->setToolTip(field.toHtmlEscaped());
+        m_fields[at]->setChecked(!m_ignored.contains(field));
+        m_fields[at]->setHidden(field.isEmpty());
+    }
+    const qsizetype more = m_fieldNames.size() - std::ssize(m_fields);
+    m_moreFields->setText(more > 0 ? tr("and %1 more").arg(more) : QString());
+    m_fieldRow->setHidden(counts.isEmpty());
 }
 
 void RepairChoices::offerKeyColumns(const std::vector<ReprocessPlan> &plans)
@@ -217,6 +301,9 @@ void RepairChoices::applyTo(ReprocessRequest &request) const
     }
     if (m_leavesOutOutdated)
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
+    if (!m_leavesOutResent)
+        request.alreadyResent = ReprocessRequest::AlreadyResent::Send;
+    request.ignored = m_ignored;
     if (!m_keyColumn)
         return;
     const ChannelConfig channel = m_scope.channel(request.messages.query.channelId).config;

@@ -14,9 +14,19 @@ namespace millrace::ui {
 
 class LinkButton;
 
+using MessagesByChannel = std::map<ChannelId, PlannedMessages>;
+
+/// Returns the filter that lists the IDs of `messages` in the browser that `scope` is from.
+QString filterFor(const ChannelId &channel, const PlannedMessages &messages, const JobScope &scope);
+/// Calls `apply` with the filter for `messages`. IDs are unique only within a channel, so if there
+/// are several, the user first chooses one in a menu below `link`.
+void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobScope &scope,
+                  const std::function<void(const QString &)> &apply);
+
 /// The part of the Reprocess panel that groups a repair's messages by whether the receiver has
-/// them, lets the user choose among the groups, and warns of outdated messages. It has no height
-/// while there is nothing to choose. No operation can fail. UI thread only.
+/// them, lets the user choose among the groups, and warns of outdated messages. For a resend,
+/// it lists the fields that differ and the messages that are left out. No operation can fail. UI
+/// thread only.
 class RepairChoices : public QWidget
 {
     Q_OBJECT
@@ -26,6 +36,8 @@ public:
 
     /// Shows the figures of `plans`, and keeps the choices.
     void setPlans(const std::vector<ReprocessPlan> &plans);
+    /// Returns whether there is nothing to show.
+    bool isEmpty() const;
     /// Puts the choices into the request for one channel.
     void applyTo(ReprocessRequest &request) const;
 
@@ -36,7 +48,17 @@ Q_SIGNALS:
     void filterRequested(const QString &filter);
 
 private:
-    using MessagesByChannel = std::map<ChannelId, PlannedMessages>;
+    /// A line that counts some messages of the plans. It is hidden if there are none.
+    struct Remark
+    {
+        QWidget *row = nullptr;
+        QLabel *text = nullptr;
+        LinkButton *toggle = nullptr; ///< Null unless the user can choose whether to send them.
+        MessagesByChannel messages;
+
+        void show(const std::vector<ReprocessPlan> &plans, PlannedMessages ReprocessPlan::*member,
+                  const QString &pattern);
+    };
 
     struct Group
     {
@@ -46,19 +68,26 @@ private:
         MessagesByChannel messages;
     };
 
-    QWidget *createOutdatedRow();
+    /// If `isLeftOut` is not null, the remark gets a link that toggles it.
+    QWidget *createRemark(Remark &remark, const QString &name, bool *isLeftOut);
     LinkButton *createShowLink(const MessagesByChannel &messages);
-    QString filterFor(const ChannelId &channel, const PlannedMessages &messages) const;
+    void offerFields(const std::vector<ReprocessPlan> &plans);
     void offerKeyColumns(const std::vector<ReprocessPlan> &plans);
 
     const JobScope m_scope;
     std::map<SendResult, Group> m_groups;
-    MessagesByChannel m_outdated;
+    Remark m_outdated;
+    Remark m_resent;
+    Remark m_dropped;
+    Remark m_uncompared;
     std::optional<QString> m_keyColumn; ///< Unset until the user chooses one.
     bool m_leavesOutOutdated = false;
-    QWidget *m_outdatedRow = nullptr;
-    QLabel *m_outdatedText = nullptr;
-    LinkButton *m_leaveOut = nullptr;
+    bool m_leavesOutResent = true;
+    QStringList m_ignored;
+    QStringList m_fieldNames; ///< Those of `m_fields`, the most frequent first.
+    std::vector<QCheckBox *> m_fields;
+    QLabel *m_moreFields = nullptr;
+    QWidget *m_fieldRow = nullptr;
     QWidget *m_keyRow = nullptr;
     QComboBox *m_keyColumns = nullptr;
 };

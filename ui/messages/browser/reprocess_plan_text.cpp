@@ -47,6 +47,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
     QStringList leftOut;
     const std::pair<qint64 ReprocessPlan::*, QString> reasons[] = {
         {&ReprocessPlan::delivered, ReprocessPlanTr::tr("%1 already sent or queued")},
+        {&ReprocessPlan::unchanged, ReprocessPlanTr::tr("%1 with the same output")},
         {&ReprocessPlan::notChosen, ReprocessPlanTr::tr("%1 not chosen above")},
         {&ReprocessPlan::routed,
          ReprocessPlanTr::tr("%1 passed on to another channel (repair them there)")},
@@ -61,8 +62,21 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
     QString text = sends.isEmpty()
         ? ReprocessPlanTr::tr("Sends nothing.")
         : ReprocessPlanTr::tr("Sends %1, in the original order.").arg(sends.join(u", "_s));
+    const bool hasRemarks = std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
+        return plan.alreadyResent.count + plan.dropped.count + plan.uncompared.count > 0;
+    });
+    if (sends.isEmpty() && sumOverPlans(plans, &ReprocessPlan::messages) > 0)
+        text += u' '
+            + ReprocessPlanTr::tr("Only the source runs, as no destination is to get them.");
+    else if (sends.isEmpty() && leftOut.isEmpty() && !hasRemarks)
+        text += u' ' + ReprocessPlanTr::tr("No stored message is in the chosen scope.");
     if (!leftOut.isEmpty())
         text += u' ' + ReprocessPlanTr::tr("Left out: %1.").arg(leftOut.join(u", "_s));
+    if (std::ranges::any_of(plans, &ReprocessPlan::isDeployScriptBlocked))
+        text +=
+            u' '
+            + ReprocessPlanTr::tr(
+                "A deploy script could not run completely in the comparison, which may affect it.");
     return text;
 }
 

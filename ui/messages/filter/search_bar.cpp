@@ -18,6 +18,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QShortcut>
+#include <QTextDocument>
 
 namespace millrace::ui {
 
@@ -216,6 +217,7 @@ void SearchBar::fillSaved()
 void SearchBar::showProgress(const QString &text, int percent)
 {
     m_text->setText(text);
+    m_text->setToolTip({});
     m_text->show();
     m_progress->setValue(std::max(0, percent));
     m_progress->setVisible(percent >= 0);
@@ -223,8 +225,12 @@ void SearchBar::showProgress(const QString &text, int percent)
     makeRoomForStatus();
 }
 
-void SearchBar::showResult(const QString &text)
+void SearchBar::showResult(const QString &text, const QStringList &warnings)
 {
+    m_text->setToolTip(warnings.isEmpty()
+                           ? QString()
+                           : Qt::convertFromPlainText(warnings.join(u'\n'), Qt::WhiteSpaceNormal));
+    m_text->setAccessibleDescription(warnings.join(u' '));
     m_progress->hide();
     m_cancel->hide();
     m_text->setText(text);

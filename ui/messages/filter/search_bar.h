@@ -38,8 +38,9 @@ public:
     QSize minimumSizeHint() const override;
     /// Shows progress and a cancel link. `percent` is -1 if unknown.
     void showProgress(const QString &text, int percent);
-    /// Replaces the progress display with `text`, which may be empty.
-    void showResult(const QString &text);
+    /// Replaces the progress display with `text`, which may be empty. `warnings` are plain lines
+    /// for its tooltip.
+    void showResult(const QString &text, const QStringList &warnings = {});
     /// Opens the row in which the user names and saves the current filter.
     void beginSaving();
 

@@ -7,6 +7,7 @@
 #include "engine/store/schema.h"
 #include "engine/store/search/search_index.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/dicom_samples.h"
 #include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -122,6 +123,40 @@ private Q_SLOTS:
         open();
     }
     void cleanup() { m_store.reset(); }
+
+    void searchesDicomByItsElements()
+    {
+        DicomBytes image;
+        image.element(0x00080005, "CS", "ISO_IR 100")
+            .element(0x00080050, "SH", "ACC47110")
+            .element(0x00100010, "PN", "M\xfcller^Robin")
+            .element(0x7fe00010, "OW", "in the pixels ");
+        addPatients(20);
+        add(21, dicomFile(DicomUid::explicitLittle, image.bytes).toBase64());
+        // Without a preamble, only the data type says what this is.
+        const ConnectorMessage source = connectorMessage(22, 0);
+        inBoth([&source](WriteBatch &batch) {
+            batch.insertMessage(22, someTime);
+            batch.insertConnectorMessage(source);
+            batch.storeContent(source, ContentType::Raw,
+                               sampleDataSet(DicomForm::Implicit).toBase64(), u"DICOM"_s);
+        });
+        index();
+        for (const ChannelId &channel : {channelA, channelB}) {
+            QCOMPARE(found(withText(u"müller"_s), channel), Ids{21});
+            QCOMPARE(found(withText(u"acc47110"_s), channel), Ids{21});
+            QCOMPARE(found(withText(u"doe^jane"_s), channel), Ids{22});
+            QCOMPARE(found(withText(u"head scan"_s), channel), Ids{22});
+            QCOMPARE(found(withText(u"pixels"_s), channel), Ids{});
+        }
+        QCOMPARE(scanned(withText(u"müller"_s)), SearchIndex::blockMessages);
+        QVERIFY(need(m_store->openReader()->searchGaps(withText(u"nobody"_s))).empty());
+
+        add(23, dicomFile(DicomUid::explicitLittle, image.bytes).chopped(3).toBase64());
+        const auto gaps = need(m_store->openReader()->searchGaps(withText(u"nobody"_s)));
+        QCOMPARE(gaps.size(), 1u);
+        QVERIFY(gaps.front().kind == SearchGap::Kind::Base64 && gaps.front().example == 23);
+    }
 
     void narrowsASearchToTheBlocksThatCanMatch()
     {

@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/reprocess_job_store.h"
+
+#include "engine/db/sql_connection.h"
+#include "engine/db/writer_pool.h"
+#include "engine/store/separate_settings.h"
+#include "engine/store/sql_message_store.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace millrace {
+
+namespace {
+
+// In both categories, the name of a setting is the ID of its job.
+const QString jobCategory = u"reprocess.jobs"_s;
+const QString itemCategory = u"reprocess.items"_s;
+
+// An input ID is "job" and three numbers of this width: the job, the item and the run. With digits
+// alone, the IDs of a job form a range in every collation.
+constexpr int inputIdDigits = 10;
+constexpr qint64 highestInputNumber = 9'999'999'999;
+const QString resultCondition = u" WHERE channel_id = ? AND input_id BETWEEN ? AND ?"_s;
+
+QString inputIdOf(qint64 job, qint64 index, qint64 run)
+{
+    QString id = u"job"_s;
+    for (const qint64 number : {job, index, run})
+        id += QString::number(number).rightJustified(inputIdDigits, u'0');
+    return id;
+}
+
+QVariantList resultRange(const StoredJob &job, const ChannelId &channel)
+{
+    return {channel, inputIdOf(job.id, 0, 0),
+            inputIdOf(job.id, highestInputNumber, highestInputNumber)};
+}
+
+template<typename Numbers>
+QJsonArray numbersToJson(const Numbers &numbers)
+{
+    QJsonArray array;
+    for (const auto number : numbers)
+        array.append(int(number));
+    return array;
+}
+
+QJsonObject choicesToJson(const ReprocessRequest &request)
+{
+    QJsonObject json{
+        {u"channelId"_s, request.messages.query.channelId},
+        {u"overwrites"_s, request.target == ReprocessRequest::Target::Overwrite},
+        {u"repairs"_s, request.recipients == ReprocessRequest::Recipients::Undelivered},
+        {u"onlyChanged"_s, request.recipients == ReprocessRequest::Recipients::Changed},
+        {u"results"_s, numbersToJson(request.results)},
+        {u"leavesOutOutdated"_s, request.outdated == ReprocessRequest::Outdated::LeaveOut}};
+    if (request.destinations)
+        json.insert(u"destinations"_s, numbersToJson(*request.destinations));
+    if (request.keyColumn)
+        json.insert(u"keyColumn"_s, *request.keyColumn);
+    return json;
+}
+
+ReprocessRequest choicesFromJson(const QJsonObject &json)
+{
+    using enum ReprocessRequest::Recipients;
+    ReprocessRequest request;
+    request.messages.query.channelId = json[u"channelId"].toString();
+    if (json[u"overwrites"].toBool())
+        request.target = ReprocessRequest::Target::Overwrite;
+    request.recipients = json[u"repairs"].toBool() ? Undelivered
+        : json[u"onlyChanged"].toBool()            ? Changed
+                                                   : All;
+    request.results.clear();
+    for (const QJsonValue result : json[u"results"].toArray())
+        request.results.insert(SendResult(result.toInt()));
+    if (json[u"leavesOutOutdated"].toBool())
+        request.outdated = ReprocessRequest::Outdated::LeaveOut;
+    if (json.contains(u"destinations"))
+        request.destinations.emplace();
+    for (const QJsonValue id : json[u"destinations"].toArray())
+        request.destinations->push_back(id.toInt());
+    if (json.contains(u"keyColumn"))
+        request.keyColumn = json[u"keyColumn"].toString();
+    return request;
+}
+
+QString jobToText(const StoredJob &job)
+{
+    QJsonArray requests;
+    for (const ReprocessRequest &request : job.requests)
+        requests.append(choicesToJson(request));
+    const QJsonObject json{
+        {u"id"_s, job.id},
+        {u"state"_s, jobStateName(job.state)},
+        {u"reason"_s, job.reason},
+        {u"user"_s, job.user},
+        {u"created"_s, job.created},
+        {u"updated"_s, job.updated},
+        {u"requests"_s, requests},
+        {u"destinationNames"_s, QJsonArray::fromStringList(job.destinationNames)},
+        {u"total"_s, job.total},
+        {u"position"_s, job.position},
+        {u"run"_s, job.run},
+        {u"newestJob"_s, job.newestJob}};
+    return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
+Result<StoredJob> jobFromText(const QString &text)
+{
+    using enum ReprocessJob::State;
+    const QJsonObject json = QJsonDocument::fromJson(text.toUtf8()).object();
+    StoredJob job{.id = json[u"id"].toInteger(),
+                  .reason = json[u"reason"].toString(),
+                  .user = json[u"user"].toString(),
+                  .created = json[u"created"].toInteger(),
+                  .updated = json[u"updated"].toInteger(),
+                  .destinationNames = json[u"destinationNames"].toVariant().toStringList(),
+                  .total = json[u"total"].toInteger(),
+                  .position = json[u"position"].toInteger(),
+                  .run = json[u"run"].toInt(),
+                  .newestJob = json[u"newestJob"].toInteger()};
+    for (const ReprocessJob::State state : {Running, Paused, Canceled, Interrupted, Finished}) {
+        if (json[u"state"].toString() == jobStateName(state))
+            job.state = state;
+    }
+    for (const QJsonValue request : json[u"requests"].toArray())
+        job.requests.push_back(choicesFromJson(request.toObject()));
+    if (job.requests.empty() || job.position < 0)
+        return Error{ErrorCode::Corrupt, u"A stored job is malformed"_s};
+    return job;
+}
+
+// Each line has the numbers of the request, the message, its original and its destinations.
+QString itemsToText(const std::vector<ReprocessItem> &items)
+{
+    QString text;
+    for (const ReprocessItem &item : items) {
+        text += u"%1 %2 %3"_s.arg(item.request).arg(item.messageId).arg(item.original);
+        for (const MetaDataId destination : item.destinations)
+            text += u" %1"_s.arg(destination);
+        text += u'\n';
+    }
+    return text;
+}
+
+} // namespace
+
+QString ReprocessJobStore::inputId(const StoredJob &job, qint64 index)
+{
+    return inputIdOf(job.id, index, job.run);
+}
+
+qint64 ReprocessJobStore::position(const StoredJob &job, const ItemResults &results)
+{
+    qint64 next = job.position;
+    for (const auto &[index, result] : results) {
+        if (job.state == ReprocessJob::State::Running && result.run == job.run)
+            next = std::max(next, index + 1);
+    }
+    return next;
+}
+
+Result<qint64> ReprocessJobStore::newestId() const
+{
+    ASSIGN_OR_RETURN(const QStringList names, m_store.configuration().settingNames(jobCategory));
+    qint64 newest = 0;
+    for (const QString &name : names)
+        newest = std::max(newest, name.toLongLong());
+    return newest;
+}
+
+Result<void> ReprocessJobStore::add(StoredJob &job, const std::vector<ReprocessItem> &items)
+{
+    ASSIGN_OR_RETURN(const qint64 newest, newestId());
+    job.id = newest + 1;
+    job.total = std::ssize(items);
+    job.created = job.updated = QDateTime::currentMSecsSinceEpoch();
+    RETURN_IF_ERROR(removeResults(job)); // A damaged job that was set aside may have had this ID.
+    const QString name = QString::number(job.id);
+    RETURN_IF_ERROR(m_store.configuration().saveSettings(
+        {{jobCategory, name, jobToText(job)}, {itemCategory, name, itemsToText(items)}}));
+    return removeOldJobs();
+}
+
+Result<void> ReprocessJobStore::save(StoredJob &job, Activity activity)
+{
+    if (activity == Activity::Active) {
+        job.updated = QDateTime::currentMSecsSinceEpoch();
+        ASSIGN_OR_RETURN(job.newestJob, newestId());
+    }
+    return m_store.configuration().saveSetting(jobCategory, QString::number(job.id),
+                                               jobToText(job));
+}
+
+Result<void> ReprocessJobStore::removeResults(const StoredJob &job)
+{
+    RETURN_IF_ERROR(m_store.applyJournal());
+    return m_store.writers().write([&job](SqlConnection &connection) -> Result<void> {
+        for (size_t request = 0; request < job.requests.size(); ++request) {
+            RETURN_IF_ERROR(connection.query(u"DELETE FROM batch_position"_s + resultCondition,
+                                             resultRange(job, job.channelOf(request))));
+        }
+        return {};
+    });
+}
+
+Result<void> ReprocessJobStore::removeOldJobs()
+{
+    using State = ReprocessJob::State;
+    ASSIGN_OR_RETURN(std::vector<StoredJob> all, jobs());
+    std::ranges::stable_partition(
+        all, [](const StoredJob &job) { return job.state != State::Finished; });
+    for (size_t at = maxJobs; at < all.size(); ++at) {
+        if (all[at].state == State::Running)
+            continue;
+        // Results without a job do no harm, whereas a job without its results would resend them.
+        const QString name = QString::number(all[at].id);
+        RETURN_IF_ERROR(m_store.configuration().saveSettings(
+            {{jobCategory, name, std::nullopt}, {itemCategory, name, std::nullopt}}));
+        RETURN_IF_ERROR(removeResults(all[at]));
+    }
+    return {};
+}
+
+Result<std::vector<StoredJob>> ReprocessJobStore::jobs() const
+{
+    ASSIGN_OR_RETURN(const auto texts, separateSettings(m_store.configuration(), jobCategory));
+    std::vector<StoredJob> all;
+    for (const auto &[name, text] : texts) {
+        if (const Result<StoredJob> parsed = text ? jobFromText(*text) : text.error())
+            all.push_back(*parsed);
+    }
+    std::ranges::sort(all, std::greater(), &StoredJob::id);
+    return all;
+}
+
+Result<StoredJob> ReprocessJobStore::job(qint64 id) const
+{
+    ASSIGN_OR_RETURN(const std::optional<QString> text,
+                     m_store.configuration().setting(jobCategory, QString::number(id)));
+    if (!text)
+        return Error{ErrorCode::NotFound, u"There is no job %1"_s.arg(id)};
+    return jobFromText(*text);
+}
+
+Result<std::vector<ReprocessItem>> ReprocessJobStore::items(const StoredJob &job) const
+{
+    ASSIGN_OR_RETURN(const std::optional<QString> stored,
+                     m_store.configuration().setting(itemCategory, QString::number(job.id)));
+    const QString text = stored.value_or(QString());
+    std::vector<ReprocessItem> list;
+    for (const QStringView line : QStringView(text).split(u'\n', Qt::SkipEmptyParts)) {
+        const QList<QStringView> numbers = line.split(u' ');
+        if (numbers.size() < 3 || numbers[0].toUInt() >= job.requests.size())
+            break;
+        ReprocessItem item{
+            numbers[1].toLongLong(), numbers[2].toLongLong(), {}, numbers[0].toUInt()};
+        for (const QStringView destination : numbers.sliced(3))
+            item.destinations.push_back(destination.toInt());
+        list.push_back(std::move(item));
+    }
+    if (std::ssize(list) != job.total)
+        return Error{ErrorCode::Corrupt, u"The list of job %1 is incomplete"_s.arg(job.id)};
+    return list;
+}
+
+Result<ItemResults> ReprocessJobStore::results(const StoredJob &job) const
+{
+    RETURN_IF_ERROR(m_store.applyJournal());
+    ItemResults found;
+    RETURN_IF_ERROR(m_store.writers().read([&](SqlConnection &connection) -> Result<void> {
+        for (size_t request = 0; request < job.requests.size(); ++request) {
+            const ChannelId &channel = job.channelOf(request);
+            ASSIGN_OR_RETURN(QSqlQuery rows,
+                             connection.query(u"SELECT input_id, first_id FROM batch_position"_s
+                                                  + resultCondition,
+                                              resultRange(job, channel)));
+            while (rows.next()) {
+                const QString id = rows.value(0).toString();
+                const int run = id.right(inputIdDigits).toInt();
+                ItemResult &result =
+                    found[id.right(2 * inputIdDigits).left(inputIdDigits).toLongLong()];
+                if (run > result.run)
+                    result = {channel, rows.value(1).toLongLong(), run};
+            }
+        }
+        return {};
+    }));
+    return found;
+}
+
+} // namespace millrace

@@ -1,0 +1,629 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/reprocess_jobs.h"
+
+#include "engine/base/log.h"
+#include "engine/channel/channel.h"
+#include "engine/messages/message_audit.h"
+#include "engine/messages/reprocess_planner.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/message_router.h"
+#include "engine/store/sql_message_store.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/event_log.h"
+
+#include <deque>
+
+namespace millrace {
+
+namespace {
+
+using JobState = ReprocessJob::State;
+
+// A run pauses if this many messages in a row, from its start, could not be sent.
+constexpr int unsentBeforePause = 3;
+
+// Returns those of `ids` that are still stored. An overwritten message keeps the old results of the
+// destinations that were not chosen, which are left out here.
+Result<std::vector<MessageSummary>> loadResults(MessageReader &reader, const StoredJob &job,
+                                                const ChannelId &channel,
+                                                std::vector<MessageId> ids)
+{
+    MessageQuery query;
+    query.channelId = channel;
+    query.limit = int(ids.size());
+    query.ids = std::move(ids);
+    ASSIGN_OR_RETURN(MessagePage page, reader.find(query));
+    for (MessageSummary &message : page.messages) {
+        if (job.requests.front().target == ReprocessRequest::Target::NewMessages
+            || message.connectors.empty())
+            continue;
+        std::erase_if(message.connectors,
+                      [start = message.connectors.front().receivedDate](
+                          const ConnectorSummary &row) { return row.receivedDate < start; });
+    }
+    return std::move(page.messages);
+}
+
+// A failure counts even if a later job has repaired it.
+ReprocessResult reprocessResultOf(const MessageSummary &message)
+{
+    for (const ConnectorSummary &row : message.connectors) {
+        if (row.status != MessageStatus::Error)
+            continue;
+        if (row.metaDataId == sourceMetaDataId)
+            return ReprocessResult::Failed;
+        switch (row.sendResult) {
+        case SendResult::NotSent: return ReprocessResult::NotSent;
+        case SendResult::Refused: return ReprocessResult::Refused;
+        case SendResult::MayHaveArrived: return ReprocessResult::MayHaveArrived;
+        case SendResult::Accepted:
+        case SendResult::Routed: return ReprocessResult::Failed;
+        }
+    }
+    switch (message.outcome()) {
+    case MessageOutcome::Resolved:
+    case MessageOutcome::Failed: return ReprocessResult::Failed;
+    case MessageOutcome::Waiting: return ReprocessResult::Waiting;
+    case MessageOutcome::Filtered: return ReprocessResult::Filtered;
+    case MessageOutcome::Delivered: break;
+    }
+    return ReprocessResult::Accepted;
+}
+
+// Returns the names of the destinations that have tried to send the message, if none of them has
+// reached its receiver. A script that fails as "not sent" has not tried to reach one.
+QStringList unreachedDestinations(const MessageSummary &message, const ChannelConfig &channel)
+{
+    QStringList names;
+    for (const ConnectorSummary &row : message.connectors) {
+        if (row.metaDataId == sourceMetaDataId || row.status == MessageStatus::Filtered)
+            continue;
+        const ConnectorConfig *config = channel.connector(row.metaDataId);
+        if (row.status != MessageStatus::Error || row.sendResult != SendResult::NotSent
+            || row.sendAttempts == 0 || !config || config->transportName == "JavaScript Writer"_L1)
+            return {};
+        names += row.connectorName;
+    }
+    return names;
+}
+
+// Merges the lists of several channels by the time of their originals, keeping the order of each.
+std::vector<ReprocessItem> mergeByReceipt(std::vector<std::deque<ReprocessItem>> lists)
+{
+    std::vector<ReprocessItem> merged;
+    for (;;) {
+        std::erase_if(lists, [](const auto &list) { return list.empty(); });
+        if (lists.empty())
+            return merged;
+        const auto next = std::ranges::min_element(
+            lists, {}, [](const auto &list) { return list.front().received; });
+        merged.push_back(std::move(next->front()));
+        next->pop_front();
+    }
+}
+
+// Returns the attributes of the event of a run, which has reprocessed the items `done`.
+QMap<QString, QString> runAttributes(const StoredJob &job, const std::vector<ReprocessItem> &done,
+                                     const ChannelRepository &channels)
+{
+    QMap<QString, QString> attributes{{u"job"_s, QString::number(job.id)},
+                                      {u"state"_s, jobStateName(job.state)},
+                                      {u"count"_s, QString::number(done.size())},
+                                      {u"remaining"_s, QString::number(job.total - job.position)}};
+    std::map<size_t, std::vector<MessageId>> ids;
+    for (const ReprocessItem &item : done)
+        ids[item.request].push_back(item.messageId);
+    if (job.requests.size() == 1) {
+        attributes.insert(u"channelId"_s, job.channelOf(0));
+        attributes.insert(u"messageIds"_s, messageIdRanges(ids[0]));
+        return attributes;
+    }
+    for (const auto &[request, ofChannel] : ids) {
+        const auto channel = channels.find(job.channelOf(request));
+        attributes.insert(
+            u"messageIds (%1)"_s.arg(channel ? channel->name : job.channelOf(request)),
+            messageIdRanges(ofChannel));
+    }
+    return attributes;
+}
+
+Result<ReprocessJob> describeJob(const StoredJob &stored, const ItemResults &results,
+                                 MessageReader &reader, const std::stop_token &stop)
+{
+    constexpr size_t resultsPerQuery = 1000;
+    ReprocessJob job{.id = stored.id,
+                     .state = stored.state,
+                     .reason = stored.reason,
+                     .created = stored.created,
+                     .updated = stored.updated,
+                     .recipients = stored.requests.front().recipients,
+                     .destinationNames = stored.destinationNames,
+                     .total = stored.total};
+    for (size_t request = 0; request < stored.requests.size(); ++request)
+        job.channelIds.push_back(stored.channelOf(request));
+    std::map<ChannelId, std::vector<MessageId>> idsByChannel;
+    for (const auto &[index, result] : results) {
+        idsByChannel[result.channelId].push_back(result.messageId);
+        job.messages[result.channelId].add(result.messageId);
+    }
+    for (const auto &[channel, ids] : idsByChannel) {
+        for (size_t start = 0; start < ids.size(); start += resultsPerQuery) {
+            if (stop.stop_requested())
+                return Error{ErrorCode::Stopped, JobControl::reason()};
+            const auto page = std::span(ids).subspan(start,
+                                                     std::min(resultsPerQuery, ids.size() - start));
+            ASSIGN_OR_RETURN(const auto messages,
+                             loadResults(reader, stored, channel, {page.begin(), page.end()}));
+            for (const MessageSummary &message : messages)
+                ++job.results[reprocessResultOf(message)];
+        }
+    }
+    // A paused job has results past its position, which it will try again.
+    const qint64 handled = std::max(stored.position,
+                                    results.empty() ? 0 : results.rbegin()->first + 1);
+    job.results[ReprocessResult::Removed] = std::ssize(results) - job.handled();
+    job.results[ReprocessResult::LeftOut] = handled - std::ssize(results);
+    std::erase_if(job.results, [](const auto &entry) { return entry.second == 0; });
+    return job;
+}
+
+} // namespace
+
+// One start of a stored job.
+class ReprocessJobs::Run
+{
+public:
+    Run(ReprocessJobs &owner, const JobControl &control)
+        : m_owner(owner), m_control(control), m_reader(owner.m_messages.openReader())
+    {}
+
+    // Also ends a run that is left by std::bad_alloc.
+    ~Run()
+    {
+        const std::lock_guard lock(m_owner.m_jobsMutex);
+        if (m_hasBegun)
+            m_owner.m_running.erase(m_job.id);
+    }
+
+    Result<JobOutcome> execute(qint64 id)
+    {
+        RETURN_IF_ERROR(prepare(id));
+        RETURN_IF_ERROR(begin());
+        while (m_state == JobState::Running)
+            step();
+        if (const Result<void> ended = end(); !ended && m_outcome.abortReason.isEmpty())
+            m_outcome.abortReason = ended.error().message;
+        const QMap<QString, QString> attributes = runAttributes(m_job, m_done, m_owner.m_channels);
+        for (auto attribute = attributes.begin(); attribute != attributes.end(); ++attribute)
+            m_control.annotate(attribute.key(), attribute.value());
+        if (m_outcome.done == 0 && m_outcome.failed == 0 && !m_outcome.abortReason.isEmpty())
+            return Error{ErrorCode::Stopped, m_outcome.abortReason};
+        return m_outcome;
+    }
+
+private:
+    Result<void> prepare(qint64 id)
+    {
+        m_outcome.jobId = id;
+        ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(id));
+        ASSIGN_OR_RETURN(m_items, m_owner.m_jobs.items(m_job));
+        for (const ReprocessRequest &request : m_job.requests) {
+            ASSIGN_OR_RETURN(
+                ReprocessPlanner planner,
+                m_owner.plannerFor(*m_reader, request, ReprocessRequest::Version::Deployed));
+            const auto first = std::ranges::find(m_items, m_planners.size(),
+                                                 &ReprocessItem::request);
+            if (first != m_items.end() && request.outdated == ReprocessRequest::Outdated::LeaveOut)
+                RETURN_IF_ERROR(planner.findOutdated(first->messageId, m_control.stop));
+            m_planners.push_back(std::move(planner));
+        }
+        return {};
+    }
+
+    Result<void> begin()
+    {
+        const std::lock_guard lock(m_owner.m_jobsMutex);
+        if (m_owner.m_running.contains(m_job.id))
+            return Error{ErrorCode::Busy, u"Job %1 is running"_s.arg(m_job.id)};
+        ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(m_job.id)); // It may have run meanwhile.
+        if (m_job.state == JobState::Finished)
+            return Error{ErrorCode::Invalid, u"Job %1 has finished"_s.arg(m_job.id)};
+        ASSIGN_OR_RETURN(const ItemResults results, m_owner.m_jobs.results(m_job));
+        m_job.position = ReprocessJobStore::position(m_job, results);
+        m_firstUntried = results.empty() ? 0 : results.rbegin()->first + 1;
+        if (!m_job.isRepair()) {
+            ASSIGN_OR_RETURN(m_sentByOthers, m_owner.sendsSince(m_job));
+        }
+        SendSet own;
+        for (size_t at = size_t(m_job.position); at < m_items.size(); ++at) {
+            ReprocessItem item = m_items[at];
+            const ChannelId &channel = m_job.channelOf(item.request);
+            if (m_sentByOthers.subtractFrom(channel, item) != SendSet::Overlap::All)
+                own.add(channel, item);
+        }
+        m_job.state = JobState::Running;
+        m_job.reason.clear();
+        m_job.user = Actor::current().user;
+        ++m_job.run;
+        RETURN_IF_ERROR(m_owner.m_jobs.save(m_job, ReprocessJobStore::Activity::Active));
+        m_owner.m_running[m_job.id] = std::move(own);
+        m_hasBegun = true;
+        return {};
+    }
+
+    void stop(JobState state, const QString &reason)
+    {
+        m_state = state;
+        m_outcome.abortReason = reason;
+    }
+
+    // Handles the item at the job's position, or ends the run.
+    void step()
+    {
+        if (m_job.position >= m_job.total)
+            return stop(JobState::Finished, {});
+        if (!m_control.checkpoint(m_job.position, m_job.total)) {
+            return m_owner.m_isClosing ? stop(JobState::Interrupted, u"The engine was shut down"_s)
+                                       : stop(JobState::Canceled, u"The job was canceled"_s);
+        }
+        const ReprocessItem &item = m_items[size_t(m_job.position)];
+        if (const Result<void> ran = reprocess(item); !ran) {
+            if (ran.error().code == ErrorCode::Stopped && m_control.isStopped())
+                return; // The next step ends the run.
+            if (!isAboutMessage(ran.error()))
+                return stop(JobState::Paused, ran.error().message);
+            Log::error("engine", u"A message was not reprocessed"_s,
+                       {{"channel", m_planners[item.request].channel().name},
+                        {"message", QString::number(item.messageId)},
+                        Log::reason(ran.error())});
+            m_outcome.addFailure(item.messageId, ran.error().message);
+        }
+        ++m_job.position;
+        // Each pause needs a new message that has failed, so that resuming always gets further.
+        if (m_unsent >= unsentBeforePause && m_job.position > m_firstUntried
+            && m_job.position < m_job.total) {
+            m_unreached.removeDuplicates();
+            stop(JobState::Paused,
+                 u"The first %1 messages could not be sent to %2"_s.arg(m_unsent).arg(
+                     m_unreached.join(u", "_s)));
+        }
+    }
+
+    // Returns false if the following messages would fail with `error` too. Only a write can tell an
+    // outage of the database from, say, the missing file of one attachment.
+    bool isAboutMessage(const Error &error)
+    {
+        if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Corrupt)
+            return true;
+        const std::lock_guard lock(m_owner.m_jobsMutex);
+        return error.code != ErrorCode::Stopped
+            && m_owner.m_jobs.save(m_job, ReprocessJobStore::Activity::Active).ok();
+    }
+
+    Result<void> reprocess(ReprocessItem item)
+    {
+        const ReprocessPlanner &planner = m_planners[item.request];
+        const ChannelId &channelId = planner.channel().id;
+        if (m_sentByOthers.subtractFrom(channelId, item) == SendSet::Overlap::All) {
+            ++m_outcome.skipped;
+            return {};
+        }
+        // Otherwise two repairs could both find that a destination lacks the message.
+        const auto turn = m_owner.turnOf(channelId).acquire(m_control.stop);
+        if (!turn)
+            return Error{ErrorCode::Stopped, JobControl::reason()};
+        ASSIGN_OR_RETURN(ReprocessStep planned, planner.plan(item.messageId, item.destinations));
+        if (planned.decision.skip != ReprocessDecision::Skip::No) {
+            ++m_outcome.skipped;
+            return {};
+        }
+        planned.input.inputId = ReprocessJobStore::inputId(m_job, m_job.position);
+        ASSIGN_OR_RETURN(DispatchResult result,
+                         m_owner.m_router.reprocess(channelId, std::move(planned.input)));
+        result.delivered({}); // There is no sender to reply to.
+        ++m_outcome.done;
+        m_outcome.lastMessageId = result.messageId;
+        m_done.push_back(item);
+        const auto stored = loadResults(*m_reader, m_job, channelId, {result.messageId});
+        if (stored && !stored->empty())
+            count(stored->front(), item);
+        else
+            endFirstAttempts();
+        return {};
+    }
+
+    void count(const MessageSummary &message, const ReprocessItem &item)
+    {
+        switch (reprocessResultOf(message)) {
+        case ReprocessResult::Filtered:
+            m_outcome.filtered += item.destinations.empty() ? 0 : 1;
+            return; // This says nothing about the receiver.
+        case ReprocessResult::Accepted: break;
+        case ReprocessResult::Waiting: ++m_outcome.waiting; break;
+        default: ++m_outcome.endedInError;
+        }
+        const QStringList names = unreachedDestinations(message,
+                                                        m_planners[item.request].channel());
+        if (names.isEmpty() || !m_areFirstAttempts)
+            return endFirstAttempts();
+        if (m_unsent++ == 0)
+            m_firstUnsent = m_job.position;
+        m_unreached += names;
+    }
+
+    void endFirstAttempts()
+    {
+        m_areFirstAttempts = false;
+        m_unsent = 0;
+    }
+
+    Result<void> end()
+    {
+        const std::lock_guard lock(m_owner.m_jobsMutex);
+        m_hasBegun = false;
+        m_owner.m_running.erase(m_job.id);
+        if (m_state != JobState::Finished) {
+            // A halted channel may have stored the last message, although its dispatch has failed.
+            ASSIGN_OR_RETURN(const ItemResults results, m_owner.m_jobs.results(m_job));
+            const qint64 next = ReprocessJobStore::position(m_job, results);
+            // No receiver has got the first attempts, so the next run begins with them again.
+            m_job.position = m_unsent > 0 && next == m_job.position ? m_firstUnsent : next;
+        }
+        m_job.state = m_state;
+        m_job.reason = m_state == JobState::Paused ? m_outcome.abortReason : QString();
+        RETURN_IF_ERROR(m_owner.m_jobs.save(m_job, ReprocessJobStore::Activity::Active));
+        if (m_state != JobState::Finished)
+            return {};
+        SendSet all;
+        for (const ReprocessItem &item : m_items)
+            all.add(m_job.channelOf(item.request), item);
+        return m_owner.finishSuperseded(all);
+    }
+
+    ReprocessJobs &m_owner;
+    const JobControl &m_control;
+    const std::unique_ptr<MessageReader> m_reader;
+    StoredJob m_job;
+    std::vector<ReprocessItem> m_items;
+    std::vector<ReprocessPlanner> m_planners; // By request.
+    SendSet m_sentByOthers; // Since this job was made.
+    bool m_hasBegun = false;
+    JobState m_state = JobState::Running;
+    JobOutcome m_outcome;
+    std::vector<ReprocessItem> m_done;
+
+    bool m_areFirstAttempts = true; // No message of this run has reached a receiver.
+    int m_unsent = 0; // How many of those attempts there were.
+    qint64 m_firstUnsent = 0;
+    QStringList m_unreached;
+    qint64 m_firstUntried = 0; // By the earlier runs.
+};
+
+ReprocessJobs::ReprocessJobs(const ChannelRepository &channels,
+                             const DeploymentRegistry &deployments, MessageRouter &router,
+                             const PreviewRunner &previews, SqlMessageStore &store)
+    : m_channels(channels), m_deployments(deployments), m_router(router), m_previews(previews),
+      m_messages(store), m_jobs(store)
+{}
+
+// A channel that is not deployed has only its saved version.
+Result<ReprocessPlanner> ReprocessJobs::plannerFor(MessageReader &reader,
+                                                   const ReprocessRequest &request,
+                                                   ReprocessRequest::Version version) const
+{
+    const ChannelId &id = request.messages.query.channelId;
+    const auto deployed = m_deployments.channel(id);
+    if (deployed && version == ReprocessRequest::Version::Deployed)
+        return ReprocessPlanner(reader, deployed->config(), request, m_channels.ids());
+    ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(id));
+    return ReprocessPlanner(reader, saved, request, m_channels.ids());
+}
+
+FairSemaphore &ReprocessJobs::turnOf(const ChannelId &id)
+{
+    const std::lock_guard lock(m_turnsMutex);
+    return m_turns.try_emplace(id, 1).first->second;
+}
+
+Result<SendSet> ReprocessJobs::sendsOfJobs(
+    const std::function<bool(const StoredJob &)> &wanted) const
+{
+    SendSet sends;
+    for (const auto &[id, running] : m_running)
+        sends.add(running);
+    ASSIGN_OR_RETURN(const std::vector<StoredJob> jobs, m_jobs.jobs());
+    for (const StoredJob &job : jobs) {
+        if (!wanted(job))
+            continue;
+        const Result<std::vector<ReprocessItem>> items = m_jobs.items(job);
+        if (!items && items.error().code == ErrorCode::Corrupt)
+            continue; // It must not block all resends.
+        RETURN_IF_ERROR(items);
+        ASSIGN_OR_RETURN(const ItemResults results, m_jobs.results(job));
+        const qint64 end = std::min(ReprocessJobStore::position(job, results), job.total);
+        for (const auto &[index, result] : results) {
+            if (index < end)
+                sends.add(result.channelId, (*items)[size_t(index)]);
+        }
+    }
+    return sends;
+}
+
+Result<SendSet> ReprocessJobs::sendsSince(const StoredJob &job) const
+{
+    return sendsOfJobs(
+        [&job](const StoredJob &other) { return other.id != job.id && other.newestJob >= job.id; });
+}
+
+Result<SendSet> ReprocessJobs::unfinishedSends(const std::vector<ReprocessRequest> &requests)
+{
+    if (std::ranges::count(requests, ReprocessRequest::Recipients::Undelivered,
+                           &ReprocessRequest::recipients)
+        == std::ssize(requests))
+        return SendSet();
+    const std::lock_guard lock(m_jobsMutex);
+    return sendsOfJobs(
+        [](const StoredJob &job) { return job.state != JobState::Finished && !job.isRepair(); });
+}
+
+Result<void> ReprocessJobs::finishSuperseded(const SendSet &finished)
+{
+    if (!m_running.empty())
+        return {}; // What those are about to send may never be sent.
+    ASSIGN_OR_RETURN(std::vector<StoredJob> jobs, m_jobs.jobs());
+    for (StoredJob &job : jobs) {
+        // A job that has not begun is about to.
+        if (job.state == JobState::Finished || job.state == JobState::Running || job.run == 0)
+            continue;
+        Result<std::vector<ReprocessItem>> items = m_jobs.items(job);
+        if (!items)
+            continue;
+        const auto rest = std::span(*items).subspan(size_t(std::min(job.position, job.total)));
+        const auto isIn = [&job](const SendSet &sends) {
+            return [&job, &sends](ReprocessItem item) {
+                return sends.subtractFrom(job.channelOf(item.request), item)
+                    == SendSet::Overlap::All;
+            };
+        };
+        if (!rest.empty() && std::ranges::none_of(rest, isIn(finished)))
+            continue;
+        ASSIGN_OR_RETURN(SendSet sends, sendsSince(job));
+        sends.add(finished);
+        if (!std::ranges::all_of(rest, isIn(sends)))
+            continue;
+        job.state = JobState::Finished;
+        job.reason.clear();
+        job.position = job.total;
+        RETURN_IF_ERROR(m_jobs.save(job, ReprocessJobStore::Activity::Idle));
+    }
+    return {};
+}
+
+Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(
+    const std::vector<ReprocessRequest> &requests, const JobControl &control)
+{
+    const std::unique_ptr<MessageReader> reader = m_messages.openReader();
+    ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
+    std::vector<ReprocessPlan> plans;
+    for (const ReprocessRequest &request : requests) {
+        ASSIGN_OR_RETURN(ReprocessPlanner planner,
+                         plannerFor(*reader, request, request.plannedVersion));
+        ASSIGN_OR_RETURN(
+            const ReprocessSelection selection,
+            selectForReprocessing(request, planner, *reader, m_previews, resent, control));
+        plans.push_back(selection.plan);
+    }
+    return plans;
+}
+
+Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &requests,
+                                        const JobControl &control)
+{
+    // The event names the messages that were reprocessed, instead of the selected ones.
+    JobControl selecting = control;
+    selecting.annotate = [&control](const QString &key, const QString &value) {
+        if (key != "messageIds"_L1)
+            control.annotate(key, value);
+    };
+    control.setCount(0);
+    std::unique_ptr<MessageReader> reader = m_messages.openReader();
+    ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
+    StoredJob job{.requests = requests};
+    std::vector<std::deque<ReprocessItem>> lists;
+    qint64 leftOut = 0;
+    for (const ReprocessRequest &request : requests) {
+        ASSIGN_OR_RETURN(ReprocessPlanner planner,
+                         plannerFor(*reader, request, ReprocessRequest::Version::Deployed));
+        ASSIGN_OR_RETURN(
+            ReprocessSelection selection,
+            selectForReprocessing(request, planner, *reader, m_previews, resent, selecting));
+        leftOut += selection.leftOut;
+        for (const auto &[destination, count] : selection.plan.sends)
+            job.destinationNames += planner.channel().connector(destination)->name;
+        for (ReprocessItem &item : selection.items)
+            item.request = lists.size();
+        lists.emplace_back(selection.items.begin(), selection.items.end());
+    }
+    reader.reset();
+    job.destinationNames.removeDuplicates();
+
+    Result<JobOutcome> outcome = JobOutcome();
+    if (const std::vector<ReprocessItem> items = mergeByReceipt(std::move(lists)); !items.empty()) {
+        std::unique_lock lock(m_jobsMutex);
+        RETURN_IF_ERROR(m_jobs.add(job, items));
+        lock.unlock();
+        outcome = run(job.id, control);
+    }
+    if (outcome)
+        outcome->skipped += leftOut;
+    return outcome;
+}
+
+Result<JobOutcome> ReprocessJobs::run(qint64 id, const JobControl &control)
+{
+    return Run(*this, control).execute(id);
+}
+
+Result<std::vector<ReprocessJob>> ReprocessJobs::list(const std::vector<ChannelId> &channels,
+                                                      int maxFinished, const std::stop_token &stop)
+{
+    std::unique_lock lock(m_jobsMutex);
+    ASSIGN_OR_RETURN(std::vector<StoredJob> stored, m_jobs.jobs());
+    for (StoredJob &job : stored) {
+        if (job.state == JobState::Running && !m_running.contains(job.id))
+            job.state = JobState::Interrupted;
+    }
+    lock.unlock();
+
+    const auto isWanted = [&channels](const ReprocessRequest &request) {
+        return channels.empty()
+            || std::ranges::count(channels, request.messages.query.channelId) > 0;
+    };
+    const std::unique_ptr<MessageReader> reader = m_messages.openReader();
+    std::vector<ReprocessJob> jobs;
+    for (const StoredJob &job : stored) {
+        if (std::ranges::none_of(job.requests, isWanted)
+            || (job.state == JobState::Finished && maxFinished-- <= 0))
+            continue;
+        ASSIGN_OR_RETURN(const ItemResults results, m_jobs.results(job));
+        ASSIGN_OR_RETURN(jobs.emplace_back(), describeJob(job, results, *reader, stop));
+    }
+    return jobs;
+}
+
+void ReprocessJobs::reportInterrupted(EventBus &events)
+{
+    const auto report = [this, &events](StoredJob &job) -> Result<void> {
+        ASSIGN_OR_RETURN(const std::vector<ReprocessItem> items, m_jobs.items(job));
+        ASSIGN_OR_RETURN(const ItemResults results, m_jobs.results(job));
+        std::vector<ReprocessItem> done;
+        for (const auto &[index, result] : results) {
+            if (result.run == job.run && index < job.total)
+                done.push_back(items[size_t(index)]);
+        }
+        job.position = ReprocessJobStore::position(job, results);
+        job.state = JobState::Interrupted;
+        const QString text = u"Job %1 was interrupted after %2 of %3 messages, and can be resumed"_s
+                                 .arg(job.id)
+                                 .arg(job.position)
+                                 .arg(job.total);
+        QMap<QString, QString> attributes = runAttributes(job, done, m_channels);
+        attributes.insert(u"startedBy"_s, job.user);
+        events.publish(auditEvent(eventName(), Error{ErrorCode::Stopped, text}, attributes));
+        Log::warning("engine", text);
+        return m_jobs.save(job, ReprocessJobStore::Activity::Active);
+    };
+    const auto warnIfFailed = [](const auto &result) {
+        if (!result)
+            Log::warning("engine", u"An interrupted job could not be checked"_s,
+                         {Log::reason(result.error())});
+    };
+    Result<std::vector<StoredJob>> jobs = m_jobs.jobs();
+    warnIfFailed(jobs);
+    for (size_t at = 0; jobs && at < jobs->size(); ++at) {
+        if ((*jobs)[at].state == JobState::Running)
+            warnIfFailed(report((*jobs)[at]));
+    }
+}
+
+} // namespace millrace

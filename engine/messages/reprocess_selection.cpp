@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/messages/reprocess_selection.h"
+
+#include "engine/messages/reprocess_planner.h"
+#include "engine/runtime/preview_runner.h"
+#include "engine/testing/history_check.h"
+#include "engine/testing/output_comparison.h"
+
+namespace millrace {
+
+namespace {
+
+using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
+
+void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
+{
+    using Skip = ReprocessDecision::Skip;
+    const ReprocessDecision &decision = step.decision;
+    switch (decision.skip) {
+    case Skip::No: ++plan.messages; break;
+    case Skip::Delivered: ++plan.delivered; break;
+    case Skip::Resolved: ++plan.resolved; break;
+    case Skip::InProgress: ++plan.inProgress; break;
+    case Skip::NotChosen: ++plan.notChosen; break;
+    case Skip::Routed: ++plan.routed; break;
+    }
+    for (const MetaDataId destination : decision.destinations)
+        ++plan.sends[destination];
+    for (const MetaDataId destination : decision.repeats)
+        ++plan.repeats[destination];
+    for (const SendResult result : decision.groups)
+        plan.groups[result].add(step.messageId);
+    if (decision.isOutdated)
+        plan.outdated.add(step.messageId);
+    plan.lackingMaps += step.lacksMaps ? 1 : 0;
+    plan.droppingDestinations += decision.dropsDestination ? 1 : 0;
+}
+
+// Returns the destinations whose output has changed, and counts the other verdicts in `plan`.
+std::vector<MetaDataId> judgeOutputs(MessageId id, const std::map<MetaDataId, MessageId> &outputs,
+                                     const OutputComparison &comparison, ReprocessPlan &plan)
+{
+    using Kind = OutputComparison::Verdict::Kind;
+    constexpr size_t maxFields = 100; // The names of JSON members can be data.
+    std::vector<MetaDataId> changed;
+    std::set<Kind> kinds;
+    std::set<QString> fields;
+    for (const auto &[destination, message] : outputs) {
+        const OutputComparison::Verdict verdict = comparison.verdict(message, destination);
+        kinds.insert(verdict.kind);
+        fields.insert(verdict.fields.begin(), verdict.fields.end());
+        if (verdict.kind == Kind::Changed)
+            changed.push_back(destination);
+    }
+    for (const QString &field : fields) {
+        if (plan.differences.size() < maxFields || plan.differences.contains(field))
+            ++plan.differences[field];
+    }
+    if (kinds.contains(Kind::Dropped))
+        plan.dropped.add(id);
+    if (kinds.contains(Kind::Unknown))
+        plan.uncompared.add(id);
+    plan.unchanged += kinds == std::set{Kind::Same} ? 1 : 0;
+    plan.resolved += kinds.empty() ? 1 : 0;
+    return changed;
+}
+
+// Returns those of `ids` that have an output that would now differ, and counts the rest in `plan`.
+Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &ids,
+                                                 const QStringList &ignored,
+                                                 const ReprocessPlanner &planner,
+                                                 MessageReader &reader,
+                                                 const PreviewRunner &previews,
+                                                 const JobControl &control, ReprocessPlan &plan)
+{
+    std::map<MessageId, std::map<MetaDataId, MessageId>> outputs;
+    std::set<MessageId> toReplay;
+    for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
+        const auto found = planner.lastOutputs(*id);
+        if (!found) {
+            plan.uncompared.add(*id);
+            continue;
+        }
+        outputs[*id] = *found;
+        for (const auto &[destination, message] : *found)
+            toReplay.insert(message);
+    }
+    OutputComparison comparison(planner.channel(), ignored);
+    ASSIGN_OR_RETURN(const TestObstacle obstacle,
+                     replayMessages({planner.channel()}, {toReplay.begin(), toReplay.end()}, reader,
+                                    std::bind_front(&PreviewRunner::open, &previews), comparison,
+                                    control.stop, [&control](qint64) { control.report(0, 0); }));
+    if (!obstacle.text.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"The output of channel \"%1\" cannot be compared: %2"_s.arg(
+                         planner.channel().name, obstacle.text)};
+    plan.isDeployScriptBlocked = bool(obstacle.blocked);
+
+    DestinationsByMessage changed;
+    for (const auto &[id, ofMessage] : outputs) {
+        if (auto destinations = judgeOutputs(id, ofMessage, comparison, plan);
+            !destinations.empty())
+            changed[id] = std::move(destinations);
+    }
+    return changed;
+}
+
+void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
+                const ReprocessRequest &request, const ReprocessPlanner &planner,
+                const SendSet &resent, ReprocessSelection &selection)
+{
+    ReprocessPlan &plan = selection.plan;
+    Result<ReprocessStep> step = planner.plan(id, destinations);
+    if (step && request.recipients != ReprocessRequest::Recipients::Undelivered) {
+        ReprocessItem rest{id, step->original, destinations};
+        const SendSet::Overlap overlap = resent.subtractFrom(plan.channelId, rest);
+        if (overlap != SendSet::Overlap::None)
+            plan.alreadyResent.add(id);
+        const bool leavesOut = request.alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut;
+        if (leavesOut && overlap == SendSet::Overlap::All)
+            return;
+        if (leavesOut && overlap == SendSet::Overlap::Some)
+            step = planner.plan(id, rest.destinations);
+    }
+    if (!step) {
+        ++plan.unreadable;
+        selection.items.push_back({id, id, destinations});
+        return;
+    }
+    addToPlan(plan, *step);
+    if (step->decision.skip == ReprocessDecision::Skip::No) {
+        selection.items.push_back(
+            {id, step->original, step->decision.destinations, 0, step->originalReceived});
+    }
+}
+
+} // namespace
+
+void SendSet::add(const ChannelId &channel, const ReprocessItem &item)
+{
+    if (item.destinations.empty())
+        m_sends.emplace(item.original, sourceMetaDataId, channel);
+    for (const MetaDataId destination : item.destinations)
+        m_sends.emplace(item.original, destination, channel);
+}
+
+SendSet::Overlap SendSet::subtractFrom(const ChannelId &channel, ReprocessItem &item) const
+{
+    const auto contains = [&](MetaDataId id) {
+        return m_sends.contains({item.original, id, channel});
+    };
+    if (item.destinations.empty())
+        return contains(sourceMetaDataId) ? Overlap::All : Overlap::None;
+    if (std::erase_if(item.destinations, contains) == 0)
+        return Overlap::None;
+    return item.destinations.empty() ? Overlap::All : Overlap::Some;
+}
+
+Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
+                                                 ReprocessPlanner &planner, MessageReader &reader,
+                                                 const PreviewRunner &previews,
+                                                 const SendSet &resent, const JobControl &control)
+{
+    ReprocessSelection selection;
+    ReprocessPlan &plan = selection.plan;
+    plan.channelId = planner.channel().id;
+    const Result<std::vector<MessageId>> selected = selectMessages(reader, request.messages,
+                                                                   control);
+    if (!selected && selected.error().code == ErrorCode::NotFound)
+        return selection; // The channel has never been deployed.
+    RETURN_IF_ERROR(selected);
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(*selected, control.stop));
+    plan.copies = std::ssize(*selected) - std::ssize(ids);
+    if (!ids.empty()) {
+        ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids.front(), control.stop));
+    }
+    const bool compares = request.recipients == ReprocessRequest::Recipients::Changed;
+    DestinationsByMessage changed;
+    if (compares && !ids.empty()) {
+        ASSIGN_OR_RETURN(
+            changed,
+            findChangedOutputs(ids, request.ignored, planner, reader, previews, control, plan));
+    }
+    const std::vector<MetaDataId> requested = planner.requestedDestinations();
+    for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
+        if (!compares || changed.contains(*id))
+            addMessage(*id, compares ? changed[*id] : requested, request, planner, resent,
+                       selection);
+    }
+    if (control.isStopped())
+        return Error{ErrorCode::Stopped, JobControl::reason()};
+    selection.leftOut = std::ssize(*selected) - std::ssize(selection.items);
+    return selection;
+}
+
+} // namespace millrace

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Turns a ReprocessRequest into the list of a job. A plan is made in the same way, so that a job
+/// sends what its plan has shown.
+
+#include "engine/messages/message_jobs.h"
+#include "engine/messages/reprocess_job_store.h"
+
+namespace millrace {
+
+class PreviewRunner;
+class ReprocessPlanner;
+
+/// A set of sends, each of one original to one destination. Not thread-safe.
+class SendSet
+{
+public:
+    void add(const ChannelId &channel, const ReprocessItem &item);
+    void add(const SendSet &other) { m_sends.insert(other.m_sends.begin(), other.m_sends.end()); }
+
+    /// How many of an item's sends are in the set.
+    enum class Overlap { None, Some, All };
+    /// Removes the destinations that are in the set from `item`.
+    Overlap subtractFrom(const ChannelId &channel, ReprocessItem &item) const;
+
+private:
+    /// An item without destinations is represented by its source.
+    std::set<std::tuple<MessageId, MetaDataId, ChannelId>> m_sends;
+};
+
+/// What a request selects in its channel.
+struct ReprocessSelection
+{
+    ReprocessPlan plan;
+    /// In the order of the originals. Includes unreadable messages, so that the job reports them.
+    std::vector<ReprocessItem> items = {};
+    qint64 leftOut = 0;
+};
+
+/// Plans all messages of `request`, for which `planner` must have been made. `resent` has the sends
+/// of unfinished jobs.
+///
+/// Blocks, and changes nothing. Fails with Stopped, with the errors of `reader` and `planner`, and
+/// with Invalid if the outputs must be compared but the channel does not run in a preview.
+Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
+                                                 ReprocessPlanner &planner, MessageReader &reader,
+                                                 const PreviewRunner &previews,
+                                                 const SendSet &resent, const JobControl &control);
+
+} // namespace millrace

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/search/searchable_content.h"
+
+#include "engine/base/literals.h"
+#include "engine/datatype/dicom/dicom_charset.h"
+#include "engine/datatype/dicom/dicom_file.h"
+#include "engine/datatype/dicom/dicom_pixel_data.h"
+#include "engine/datatype/dicom/dicom_values.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+bool isBase64Character(char c)
+{
+    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '/' && c <= '9') || c == '+'
+        || c == '=' || c == '\r' || c == '\n';
+}
+
+// A channel that only passes images on often has the data type Raw.
+bool mayBeDicom(const QByteArray &content, const QString &dataType)
+{
+    constexpr qsizetype preambleBytes = 128;
+    const QByteArrayView start = QByteArrayView(content).first(
+        std::min(content.size(), 2 * preambleBytes));
+    return std::ranges::all_of(start, isBase64Character)
+        && (dataType == "DICOM"_L1
+            || QByteArray::fromBase64(start.toByteArray()).mid(preambleBytes, 4) == "DICM");
+}
+
+void appendDicomText(const std::vector<DicomElement> &elements, DicomCharset &outer,
+                     QByteArray &text)
+{
+    std::optional<DicomCharset> own;
+    if (const DicomElement *declared = findDicomElement(elements, DicomTag::characterSet))
+        own.emplace(declared->value);
+    DicomCharset &charset = own ? *own : outer;
+    for (const DicomElement &element : elements) {
+        if (traitsOf(element.vr).isText())
+            text.append(dicomValueText(element.value, element.vr, charset)).append('\n');
+        for (const DicomItem &item : element.items)
+            appendDicomText(item.elements, charset, text);
+    }
+}
+
+} // namespace
+
+QByteArray searchableContent(const QByteArray &content, const QString &dataType)
+{
+    if (!mayBeDicom(content, dataType))
+        return content;
+    const Result<QByteArray> bytes = dicomFromBase64(content);
+    const Result<DicomFile> file = bytes ? readDicom(*bytes) : bytes.error();
+    if (!file)
+        return content;
+    QByteArray text;
+    DicomCharset undeclared;
+    appendDicomText(file->data, undeclared, text);
+    return text;
+}
+
+Base64Part base64PartOf(QByteArrayView content)
+{
+    // Shorter runs are usually words, keys or checksums.
+    constexpr qsizetype minWhole = 24;
+    constexpr qsizetype minEmbedded = 200;
+    for (auto start = content.begin(); start != content.end();) {
+        const auto end = std::find_if_not(start, content.end(), isBase64Character);
+        const bool isWhole = end - start == content.size();
+        const auto has = [&](char first, char last) {
+            return std::any_of(start, end, [=](char c) { return c >= first && c <= last; });
+        };
+        if (end - start >= (isWhole ? minWhole : minEmbedded) && has('a', 'z') && has('A', 'Z'))
+            return isWhole ? Base64Part::Whole : Base64Part::Embedded;
+        start = std::find_if(end, content.end(), isBase64Character);
+    }
+    return Base64Part::None;
+}
+
+} // namespace millrace

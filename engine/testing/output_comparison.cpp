@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/testing/output_comparison.h"
+
+#include "engine/testing/message_results.h"
+
+namespace millrace {
+
+namespace {
+
+// Returns null unless the destination has sent the message, has tried to, or is going to.
+const ConnectorMessage *sendAt(const Message &message, MetaDataId destination)
+{
+    const auto row = std::ranges::find(message.connectorMessages, destination,
+                                       &ConnectorMessage::metaDataId);
+    if (row == message.connectorMessages.end() || row->status == MessageStatus::Filtered)
+        return nullptr;
+    return row->status != MessageStatus::Error || row->sent || row->sendAttempts > 0 ? &*row
+                                                                                     : nullptr;
+}
+
+TestResults outputOf(const ConnectorMessage &send, const ChannelConfig &channel)
+{
+    Message message;
+    message.connectorMessages = {send};
+    TestResults parts = resultsOf(message, channel, {});
+    const QString prefix = connectorPart(send.metaDataId) + u'/';
+    const QString sent = prefix + "sent"_L1;
+    const QString payload = parts.contains(sent) ? sent : QString(prefix + "encoded"_L1);
+    const QString settings = prefix + "settings/"_L1;
+    for (const QString &name : parts.keys()) {
+        if (name != payload && !name.startsWith(settings))
+            parts.remove(name);
+    }
+    return parts;
+}
+
+} // namespace
+
+void OutputComparison::compare(Message stored, Message rerun, const TimeSpan &span)
+{
+    for (const ConnectorConfig &destination : m_channel.destinations) {
+        const Verdict found = verdictOn(stored, rerun, destination.metaDataId, span);
+        if (found.kind != Verdict::Kind::Same || !found.fields.isEmpty())
+            m_verdicts[{stored.messageId, destination.metaDataId}] = found;
+    }
+}
+
+OutputComparison::Verdict OutputComparison::verdictOn(const Message &stored, const Message &rerun,
+                                                      MetaDataId destination,
+                                                      const TimeSpan &span) const
+{
+    const ConnectorMessage *was = sendAt(stored, destination);
+    const ConnectorMessage *is = sendAt(rerun, destination);
+    if (!is)
+        return {was ? Verdict::Kind::Dropped : Verdict::Kind::Same};
+    if (was && !was->sent)
+        return {Verdict::Kind::Unknown};
+
+    std::vector<TestDifference> differences;
+    if (!was) {
+        differences.push_back({connectorPart(destination) + "/status"_L1, {}, {}, {}});
+    } else if (!is->sent || !is->encoded || !was->encoded || was->sent->data != is->sent->data
+               || was->encoded->data != is->encoded->data) { // Taking them apart is slow.
+        differences = compareResults(outputOf(*was, m_channel), outputOf(*is, m_channel), m_channel,
+                                     m_rules);
+    }
+    Verdict result;
+    const TimeSpan storedSpan = processingSpan(stored);
+    for (const TestDifference &difference : differences) {
+        if (difference.expected && difference.actual
+            && differsByRun(*difference.expected, storedSpan, *difference.actual, span))
+            continue;
+        result.fields += groupName(difference);
+        if (!m_rules.matches(difference))
+            result.kind = Verdict::Kind::Changed;
+    }
+    result.fields.removeDuplicates();
+    return result;
+}
+
+OutputComparison::Verdict OutputComparison::verdict(MessageId messageId,
+                                                    MetaDataId destination) const
+{
+    if (m_unknown.contains(messageId))
+        return {Verdict::Kind::Unknown};
+    const auto found = m_verdicts.find({messageId, destination});
+    return found == m_verdicts.end() ? Verdict() : found->second;
+}
+
+} // namespace millrace

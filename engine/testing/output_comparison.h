@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/testing/history_tally.h"
+
+#include <set>
+
+namespace millrace {
+
+/// Finds out which destinations would now send something else than they have stored.
+///
+/// The output of a destination is its payload and the settings that have variables, such as a file
+/// name. For a script, it is the Encoded content. Maps, responses and fixed settings do not count,
+/// and neither do the current time and new UUIDs. No operation can fail. Not thread-safe.
+class OutputComparison final : public ReplayObserver
+{
+public:
+    /// The result for one message at one destination.
+    struct Verdict
+    {
+        enum class Kind {
+            Same,
+            Changed, ///< Includes a message that it had not got, and would get now.
+            Dropped, ///< It had got the message, which would now be filtered or fail.
+            Unknown,
+        };
+        Kind kind = Kind::Same;
+        QStringList fields = {}; ///< The groupName() of each difference, even if it is ignored.
+    };
+
+    /// `channel` must outlive this object. `ignored` has rules for IgnoreRules.
+    OutputComparison(const ChannelConfig &channel, const QStringList &ignored)
+        : m_channel(channel), m_rules(ignored)
+    {}
+
+    void compare(Message stored, Message rerun, const TimeSpan &span) override;
+    void addRefused(MessageId messageId, const QString &) override { m_unknown.insert(messageId); }
+    void addUnchecked(MessageId messageId, UncheckedMessages::Reason) override
+    {
+        m_unknown.insert(messageId);
+    }
+
+    /// Requires that the message has been passed to this object.
+    Verdict verdict(MessageId messageId, MetaDataId destination) const;
+
+private:
+    Verdict verdictOn(const Message &stored, const Message &rerun, MetaDataId destination,
+                      const TimeSpan &span) const;
+
+    const ChannelConfig &m_channel;
+    const IgnoreRules m_rules;
+    std::set<MessageId> m_unknown;
+    std::map<std::pair<MessageId, MetaDataId>, Verdict> m_verdicts; ///< Lacks the equal outputs.
+};
+
+} // namespace millrace

@@ -1,0 +1,59 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that a search says which content it could not look into, and only when that matters."""
+
+import base64
+import pathlib
+import sqlite3
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from harness import check, expect, main
+
+
+def gaps(box, query):
+    said = box.run("messages", "--all-channels", "--query", query).stderr.decode().splitlines()
+    return sorted(line.split("not searched in ")[1] for line in said if "not searched" in line)
+
+
+@check
+def each_kind_of_gap_is_named(box):
+    box.serve(
+        box.channel("plain"),
+        box.channel("binary"),
+        box.channel("damaged"),
+        box.channel("attached", step="addAttachment('Sampleson', 'text/plain');"),
+        box.channel("bare", settings={"messageStorageMode": "METADATA"}),
+        box.channel("raw", settings={"messageStorageMode": "RAW"}),
+    )
+    for name in "plain", "binary", "damaged", "attached", "bare", "raw":
+        box.send(name, b"Other")
+    box.send("binary", b"OBX|1|ED|" + base64.b64encode(b"Sampleson " * 30))
+    box.engine.stop()
+    with sqlite3.connect(box.data / "millrace.db") as database:
+        query = "SELECT local_channel_id FROM d_channels WHERE channel_id = 'damaged'"
+        [[local]] = database.execute(query)
+        database.execute(f"UPDATE d_mc{local} SET content = x'00112233' WHERE content_type = 1")
+    database.close()
+
+    attached = '"attached": attachments, as in message 1'
+    bare = '"bare": content that is not stored, as in message 1'
+    damaged = '"damaged": damaged content, as in message 1'
+    binary = '"binary": Base64 content, as in message 2'
+    expect(gaps(box, "sampleson"), [attached, bare, binary, damaged])
+    expect(gaps(box, "PID-5=sampleson"), [attached, bare, damaged])
+    expect(gaps(box, "sampleson id:2"), [binary])
+    expect(gaps(box, "sent:sampleson channel:raw"), ['"raw": content that is not stored'])
+    for query in (
+        "sampleson channel:plain",
+        "sampleson before:2020-01-01",
+        "note:a",
+        "outcome:failed",
+    ):
+        expect(gaps(box, query), [])
+    done = box.run("delete-messages", "--channel", "attached", "--text", "sampleson")
+    assert attached in done.stderr.decode()
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
