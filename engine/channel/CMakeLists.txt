@@ -57,6 +57,7 @@ millrace_add_module(millrace_channel UNITY_BATCH_SIZE 14
         script_splitter.cpp
         setting_variables.cpp
         source_switch.cpp
+        split_segments.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
         spi/encoded_text.cpp

@@ -4,6 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/channel/message_warnings.h"
+#include "engine/channel/split_segments.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
 #include "engine/xml/original_value.h"
@@ -87,6 +88,17 @@ void warnOfChangedValues(ConnectorMessage &message, const FilterTransformerInput
     }
 }
 
+void warnOfSplitSegment(ConnectorMessage &message, const SplitSegmentCheck *check,
+                        const QByteArray &input, const QByteArray &encoded)
+{
+    if (const QByteArray name = check ? check->splitSegment(input, encoded) : QByteArray();
+        !name.isEmpty()) {
+        message.addWarning(scriptWarning(
+            u"An Iterator added %1 segments at the end of the message, apart from the others."_s
+                .arg(QString::fromUtf8(name))));
+    }
+}
+
 } // namespace
 
 Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::create(
@@ -122,6 +134,7 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     }
     ASSIGN_OR_RETURN(const auto script, scripts.compileFilterTransformer(source));
     self->m_script = script;
+    self->m_splitCheck = SplitSegmentCheck::create(transformer);
     for (size_t i = 0; i < filter.rules.size(); ++i) {
         if (filter.rules[i].enabled)
             self->m_rules.push_back(
@@ -242,6 +255,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
         return Verdict::Failed;
     }
     warnOfChangedValues(message, input, outcome.value->message, lazy.get(), *encoded, *m_outbound);
+    warnOfSplitSegment(message, m_splitCheck.get(), content, *encoded);
     message.encoded = Content{std::move(*encoded), m_outbound->name()};
     return Verdict::Accepted;
 }
@@ -300,6 +314,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     if (!encoded)
         return fail(serializerError(*m_outbound, encoded.error()));
     warnOfChangedValues(message, input, outcome.value->message, nullptr, *encoded, *m_outbound);
+    warnOfSplitSegment(message, m_splitCheck.get(), response.message, *encoded);
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {
         response.status = MessageStatus::Error;

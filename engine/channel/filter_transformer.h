@@ -12,6 +12,8 @@
 
 namespace millrace {
 
+class SplitSegmentCheck;
+
 /// A connector's compiled filter and transformer, or a response transformer, with its inbound and
 /// outbound data types. Produces the Transformed and Encoded content.
 ///
@@ -74,6 +76,7 @@ private:
     std::unique_ptr<DataType> m_outbound;
     std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
     std::shared_ptr<const XmlView> m_templateView; ///< May be null.
+    std::shared_ptr<const SplitSegmentCheck> m_splitCheck; ///< May be null.
 };
 
 } // namespace millrace

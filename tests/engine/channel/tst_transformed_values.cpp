@@ -24,8 +24,13 @@ class tst_TransformedValues : public QObject
         transformer.outbound.name = outbound.isEmpty() ? inbound : outbound;
         transformer.outboundTemplate = outboundTemplate;
         transformer.steps.push_back(ScriptFixture::step(step));
+        return transformed(transformer, content);
+    }
+
+    QByteArray transformed(const TransformerConfig &transformer, const QByteArray &content)
+    {
         ScriptFixture f;
-        f.message.raw = Content{content, inbound};
+        f.message.raw = Content{content, transformer.inbound.name};
         const auto made = FilterTransformer::create(
             {u"Source"_s, CodeContext::SourceFilterTransformer}, {}, transformer, *f.pool,
             m_registry);
@@ -84,6 +89,35 @@ private Q_SLOTS:
         const QByteArray header = "MSH|^~\\&|A|||||||1\r";
         QCOMPARE(transformed(u"HL7V2"_s, header + "PID|1||7||Last\r", "var p = msg.PID;" + step),
                  header + expected);
+    }
+
+    void anIteratorThatSplitsSegmentsGetsAWarning()
+    {
+        PropertyTree builder{
+            "com.mirth.connect.plugins.messagebuilder.MessageBuilderStep", {}, {}, {}};
+        builder.set("messageSegment", "tmp['AL1'][i]['AL1.3']['AL1.3.1']");
+        builder.set("mapping", "msg['AL1'][i]['AL1.3']['AL1.3.1'].toString()");
+        ScriptElement iterator;
+        iterator.className = "com.mirth.connect.model.IteratorStep";
+        iterator.properties.set("properties/target", "msg['AL1']");
+        iterator.properties.set("properties/indexVariable", "i");
+        iterator.properties.set("properties/children", {});
+        iterator.properties.find("properties/children")->children = {builder};
+        const QByteArray header = "MSH|^~\\&|A\r";
+        TransformerConfig config{
+            {iterator}, {u"HL7V2"_s, {}}, {u"HL7V2"_s, {}}, {}, header + "AL1|||\rGT1|1\r"};
+        QCOMPARE(
+            transformed(config, header + "AL1|||a\rAL1|||b\r"),
+            header
+                + "AL1|||a\rGT1|1\rAL1|||b\r<Script: An Iterator added AL1 segments at the end of "
+                  "the message, apart from the others.>");
+        QCOMPARE(transformed(config, header + "AL1|||a\r"), header + "AL1|||a\rGT1|1\r");
+        config.outboundTemplate = header + "AL1|||\rNTE|1\r";
+        QCOMPARE(transformed(config, header + "AL1|||a\rAL1|||b\r"),
+                 header + "AL1|||a\rNTE|1\rAL1|||b\r");
+        config.outboundTemplate = header + "AL1|||\rGT1|1\rAL1|||\r";
+        QCOMPARE(transformed(config, header + "AL1|||a\rAL1|||b\r"),
+                 header + "AL1|||a\rGT1|1\rAL1|||b\r");
     }
 
     void x12PartsArePlacedByNumber()
