@@ -239,6 +239,41 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
     }
 }
 
+// Returns the data type that a media type announces, or an empty string for one such as text/plain.
+QString dataTypeOfMediaType(const QString &contentType)
+{
+    const QString type = contentType.section(u';', 0, 0).trimmed().toLower();
+    return type.endsWith(u"json")                           ? u"JSON"_s
+        : type.endsWith(u"xml")                             ? u"XML"_s
+        : type.endsWith(u"er7") || type.endsWith(u"hl7-v2") ? u"HL7V2"_s
+        : type == u"text/csv"                               ? u"DELIMITED"_s
+                                                            : QString();
+}
+
+// Without steps or a template, the content passes through whatever its data type says.
+void checkContentTypes(const ChannelConfig &config, ProblemReport &report)
+{
+    for (const ConnectorConfig *connector : runningConnectors(config)) {
+        const TransformerConfig &transformer = connector->transformer;
+        const QString contentType = connector->properties.trimmed("contentType");
+        const QString announced = dataTypeOfMediaType(contentType);
+        const QString written = transformer.outbound.name == u"HL7V3" ? u"XML"_s
+                                                                      : transformer.outbound.name;
+        const auto writes = [](const TransformerConfig &one) {
+            return one.hasEnabledStep() || !one.outboundTemplate.trimmed().isEmpty();
+        };
+        if (connector->properties.trimmed("content") != u"${message.encodedData}"
+            || announced.isEmpty() || announced == written || written == u"RAW"
+            || !(writes(transformer) || writes(config.source.transformer)))
+            continue;
+        report.warning(ProblemKind::Property,
+                       {connector->metaDataId, ProblemPart::Properties, u"contentType"_s},
+                       describeConnector(*connector),
+                       u"the content type is %1, but the outbound data type is %2. Change one of "
+                       "them."_s.arg(contentType, transformer.outbound.name));
+    }
+}
+
 } // namespace
 
 ProblemLocation ConnectorResource::location() const
@@ -325,6 +360,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     ProblemReport outside;
     checkExternalResources(config, services.connectors, validation, outside);
     checkDataTypePairs(config, outside);
+    checkContentTypes(config, outside);
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation)})
