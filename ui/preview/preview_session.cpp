@@ -87,6 +87,8 @@ void PreviewSession::watch(ChannelDocument &document)
 void PreviewSession::addView()
 {
     ++m_views;
+    if (m_hasDefaultSample && !m_isLoadingSample && m_state != State::Debugging)
+        loadLatestMessage();
     schedule(0);
 }
 
@@ -164,6 +166,7 @@ void PreviewSession::schedule(int delay)
 void PreviewSession::setSample(PreviewSample sample)
 {
     ++m_sampleRound;
+    m_hasDefaultSample = false;
     m_isLoadingSample = false;
     m_sample = std::move(sample);
     m_storedErrors = errorFramesOf(m_sample.message);
@@ -175,6 +178,7 @@ void PreviewSession::setSample(PreviewSample sample)
 
 void PreviewSession::loadSample(MessageId id)
 {
+    m_hasDefaultSample = false;
     m_isLoadingSample = true;
     invalidate(0);
     whenReady(this, m_previews.services().messages.loadMessage(m_channelId, id),
@@ -195,6 +199,36 @@ void PreviewSession::loadSample(MessageId id)
                                                      : tr("Its Raw content is not stored.");
                   fail(tr("Message %1 can't be used as the sample. %2").arg(grouped(id), reason));
               });
+}
+
+// The user has not asked for it, so the template stays the sample if anything goes wrong.
+void PreviewSession::loadLatestMessage()
+{
+    MessageQuery query;
+    query.channelId = m_channelId;
+    query.limit = 1;
+    m_isLoadingSample = true;
+    const int round = ++m_sampleRound;
+    const auto use = [this, round](const Result<Message> &message) {
+        if (round != m_sampleRound)
+            return;
+        m_isLoadingSample = false;
+        const ConnectorMessage *source = message ? findConnector(*message, sourceMetaDataId)
+                                                 : nullptr;
+        if (source && source->raw && source->damage.isEmpty() && m_state != State::Debugging)
+            return setSampleWithAttachments(
+                {.kind = PreviewSample::Kind::Stored, .message = *message});
+        schedule(0);
+        Q_EMIT stateChanged();
+    };
+    MessageService *messages = &m_previews.services().messages;
+    whenReady(this, messages->findMessages(query), [=, this](const Result<MessagePage> &page) {
+        if (page && !page->messages.empty())
+            whenReady(this, messages->loadMessage(m_channelId, page->messages.front().messageId),
+                      use);
+        else
+            use(Message());
+    });
 }
 
 // If they cannot be put back, the rest of the message is still a useful sample.

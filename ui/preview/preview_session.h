@@ -59,6 +59,7 @@ public:
     /// Reports a keystroke that may not have reached the document yet.
     void noteTyping();
 
+    /// Until one is set, this is the latest stored message from the time when a view was added.
     const PreviewSample &sample() const { return m_sample; }
     void setSample(PreviewSample sample);
     /// Loads a message of the channel as the sample, or sets failure().
@@ -111,6 +112,7 @@ Q_SIGNALS:
     void resultChanged();
 
 private:
+    void loadLatestMessage();
     void setSampleWithAttachments(PreviewSample sample);
     void codeChanged();
     void compareChannel();
@@ -126,6 +128,7 @@ private:
     Debugger m_debugger;
     MetaDataId m_connector = sourceMetaDataId;
     PreviewSample m_sample;
+    bool m_hasDefaultSample = true;
     bool m_isLoadingSample = false;
     int m_sampleRound = 0; ///< Identifies a stored message that is no longer wanted.
     std::vector<PreviewScriptError> m_storedErrors;
