@@ -24,7 +24,7 @@ take as4_transfer as4-transfer stories_tests tst_watch_messaging readsTheReceipt
 take broker_queue broker-queue stories_tests tst_watch_messaging readsAndPurgesAQueue
 take broker broker-deliveries stories_tests tst_watch_messaging readsAndPurgesAQueue
 take live_preview preview-values stories_tests tst_live_preview showsValuesChangesMapsAndLog
-take mapping fhir-3-mapped stories_tests tst_map_to_fhir fromBlankToTwoDestinations
+take mapping table-3-csv stories_tests tst_map_in_a_table csvToOru
 take message_browser browser-1440 ui_tests tst_message_workflows showsRowsAndStages:1440
 take preview_error preview-1-error stories_tests tst_fix_in_preview fixesFailedMessage
 take test_failure tests-4-failed stories_tests tst_test_a_channel savesAMessageAsATestAndRunsIt

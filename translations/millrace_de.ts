@@ -8222,6 +8222,57 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::CodeTableEditor</name>
+    <message>
+        <source>Table of codes</source>
+        <translation>Codetabelle</translation>
+    </message>
+    <message>
+        <source>Inbound</source>
+        <translation>Eingehend</translation>
+    </message>
+    <message>
+        <source>Outbound</source>
+        <translation>Ausgehend</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>Bedeutung</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>Import CSV…</source>
+        <translation>CSV importieren…</translation>
+    </message>
+    <message>
+        <source>Delete rows</source>
+        <translation>Zeilen löschen</translation>
+    </message>
+    <message>
+        <source>The code &quot;%1&quot; is in the table twice.</source>
+        <translation>Der Code „%1“ steht zweimal in der Tabelle.</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be read: %2</source>
+        <translation>%1 lässt sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not in UTF-8.</source>
+        <translation>%1 ist nicht in UTF-8.</translation>
+    </message>
+    <message>
+        <source>Import codes</source>
+        <translation>Codes importieren</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv *.tsv *.txt);;All files (*)</source>
+        <translation>CSV-Dateien (*.csv *.tsv *.txt);;Alle Dateien (*)</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::CodeTemplateForm</name>
     <message>
         <source>Functions that scripts call.</source>
@@ -9022,6 +9073,37 @@
     <message>
         <source>Value</source>
         <translation>Wert</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ConversionTexts</name>
+    <message>
+        <source>Remove the conversion</source>
+        <translation>Umwandlung entfernen</translation>
+    </message>
+    <message>
+        <source>Inbound format</source>
+        <translation>Eingangsformat</translation>
+    </message>
+    <message>
+        <source>Outbound format</source>
+        <translation>Ausgangsformat</translation>
+    </message>
+    <message>
+        <source>A format is HL7, ISO, ISO date, or a pattern of yyyy, MM, M, dd, d, HH, H, mm and ss.</source>
+        <translation>Ein Format ist HL7, ISO, ISO date oder ein Muster aus yyyy, MM, M, dd, d, HH, H, mm und ss.</translation>
+    </message>
+    <message>
+        <source>Value if empty</source>
+        <translation>Wert, falls leer</translation>
+    </message>
+    <message>
+        <source>Replace other codes with</source>
+        <translation>Andere Codes ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Whole field, with its parts</source>
+        <translation>Ganzes Feld mit seinen Teilen</translation>
     </message>
 </context>
 <context>
@@ -9967,6 +10049,41 @@
     <message>
         <source>The document type was not removed.</source>
         <translation>Der Dokumenttyp wurde nicht entfernt.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::DropQuestion</name>
+    <message>
+        <source>for each %1</source>
+        <translation>je %1</translation>
+    </message>
+    <message>
+        <source>one %1 for each %2</source>
+        <translation>ein %1 je %2</translation>
+    </message>
+    <message>
+        <source>%1, whole</source>
+        <translation>%1, ganz</translation>
+    </message>
+    <message>
+        <source>For each %1: %2</source>
+        <translation>Je %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 (overwrites a mapping)</source>
+        <translation>%1 (überschreibt eine Zuordnung)</translation>
+    </message>
+    <message>
+        <source>%1 (mixes repetitions)</source>
+        <translation>%1 (vermischt Wiederholungen)</translation>
+    </message>
+    <message>
+        <source>Other repetitions</source>
+        <translation>Andere Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -11274,6 +11391,21 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
     <message>
         <source>Revision %1 is no longer kept.</source>
         <translation>Revision %1 wird nicht mehr aufbewahrt.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::Hl7Problems</name>
+    <message>
+        <source>%1-%2 %3 is required and empty</source>
+        <translation>%1-%2 %3 ist erforderlich und leer</translation>
+    </message>
+    <message>
+        <source>%1 is out of order for %2</source>
+        <translation>%1 steht für %2 an der falschen Stelle</translation>
+    </message>
+    <message>
+        <source>%1 is required and missing</source>
+        <translation>%1 ist erforderlich und fehlt</translation>
     </message>
 </context>
 <context>
@@ -12678,111 +12810,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
-    <name>millrace::ui::MappingDialog</name>
-    <message>
-        <source>Map %1 to %2</source>
-        <translation>%1 zu %2 zuordnen</translation>
-    </message>
-    <message>
-        <source>Map each %1, not only the first</source>
-        <translation>Jedes %1 zuordnen, nicht nur das erste</translation>
-    </message>
-    <message>
-        <source>Table of codes</source>
-        <translation>Codetabelle</translation>
-    </message>
-    <message>
-        <source>Inbound</source>
-        <translation>Eingehend</translation>
-    </message>
-    <message>
-        <source>Meaning</source>
-        <translation>Bedeutung</translation>
-    </message>
-    <message>
-        <source>Outbound</source>
-        <translation>Ausgehend</translation>
-    </message>
-    <message>
-        <source>Values without an outbound code pass unchanged.</source>
-        <translation>Werte ohne ausgehenden Code bleiben unverändert.</translation>
-    </message>
-    <message>
-        <source>Conversion</source>
-        <translation>Umwandlung</translation>
-    </message>
-    <message>
-        <source>None, or a table of codes</source>
-        <translation>Keine oder eine Codetabelle</translation>
-    </message>
-    <message>
-        <source>HL7 time stamp to ISO date</source>
-        <translation>HL7-Zeitstempel in ISO-Datum</translation>
-    </message>
-    <message>
-        <source>HL7 time stamp to ISO date and time</source>
-        <translation>HL7-Zeitstempel in ISO-Datum mit Uhrzeit</translation>
-    </message>
-    <message>
-        <source>ISO date or time to HL7 time stamp</source>
-        <translation>ISO-Datum oder -Zeit in HL7-Zeitstempel</translation>
-    </message>
-    <message>
-        <source>Text to number</source>
-        <translation>Text in Zahl</translation>
-    </message>
-    <message>
-        <source>Y and N to true and false</source>
-        <translation>Y und N in true und false</translation>
-    </message>
-    <message>
-        <source>Each %1 is mapped.</source>
-        <translation>Jedes %1 wird zugeordnet.</translation>
-    </message>
-    <message>
-        <source>Only the first %1 is mapped.</source>
-        <translation>Nur das erste %1 wird zugeordnet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n codes are translated.</source>
-        <translation>
-            <numerusform>%n Code wird übersetzt.</numerusform>
-            <numerusform>%n Codes werden übersetzt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The value is copied.</source>
-        <translation>Der Wert wird kopiert.</translation>
-    </message>
-    <message>
-        <source>Further repetitions of the field are left out.</source>
-        <translation>Weitere Wiederholungen des Felds entfallen.</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::MappingText</name>
-    <message>
-        <source>Repeat %1</source>
-        <translation>%1 wiederholen</translation>
-    </message>
-    <message>
-        <source>For each %1</source>
-        <translation>Für jedes %1</translation>
-    </message>
-    <message>
-        <source>Remove empty values</source>
-        <translation>Leere Werte entfernen</translation>
-    </message>
-    <message>
-        <source>Expect one %1</source>
-        <translation>Ein %1 erwarten</translation>
-    </message>
-    <message>
-        <source>%1 has an item for each %2. Add other items in a JavaScript step after the Iterator, or delete its step for this field.</source>
-        <translation>%1 hat ein Element je %2. Fügen Sie weitere Elemente in einem JavaScript-Schritt nach dem Iterator hinzu, oder löschen Sie dessen Schritt für dieses Feld.</translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::MapsPage</name>
     <message>
         <source>Name or value</source>
@@ -13774,37 +13801,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Only %1</source>
         <translation>Nur %1</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::MessageTrees</name>
-    <message>
-        <source>Map the selected fields</source>
-        <translation>Ausgewählte Felder zuordnen</translation>
-    </message>
-    <message>
-        <source>Map the selected fields with options…</source>
-        <translation>Ausgewählte Felder mit Optionen zuordnen…</translation>
-    </message>
-    <message>
-        <source>Not mapped.</source>
-        <translation>Nicht zugeordnet.</translation>
-    </message>
-    <message>
-        <source>The outbound field has parts. Choose one of them.</source>
-        <translation>Das ausgehende Feld hat Teile. Einen davon wählen.</translation>
-    </message>
-    <message>
-        <source>The inbound field has parts. Choose one of them.</source>
-        <translation>Das eingehende Feld hat Teile. Einen davon wählen.</translation>
-    </message>
-    <message>
-        <source>Map a field</source>
-        <translation>Feld zuordnen</translation>
-    </message>
-    <message>
-        <source>Options…</source>
-        <translation>Optionen…</translation>
     </message>
 </context>
 <context>
@@ -15820,6 +15816,121 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::RowResults</name>
+    <message numerus="yes">
+        <source>%n segments</source>
+        <translation>
+            <numerusform>%n Segment</numerusform>
+            <numerusform>%n Segmente</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n Eintrag</numerusform>
+            <numerusform>%n Einträge</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Kopiert</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RowText</name>
+    <message>
+        <source>first row: %1</source>
+        <translation>erste Zeile: %1</translation>
+    </message>
+    <message>
+        <source>row %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>Count from 1</source>
+        <translation>Zähler ab 1</translation>
+    </message>
+    <message>
+        <source>Current time</source>
+        <translation>Aktuelle Zeit</translation>
+    </message>
+    <message>
+        <source>Message ID</source>
+        <translation>Nachrichten-ID</translation>
+    </message>
+    <message numerus="yes">
+        <source>Table, %n codes</source>
+        <translation>
+            <numerusform>Tabelle, %n Code</numerusform>
+            <numerusform>Tabelle, %n Codes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a field of this data type.</source>
+        <translation>„%1“ ist kein Feld dieses Datentyps.</translation>
+    </message>
+    <message>
+        <source>A field, a &quot;text&quot;, a ${variable}, # for a counter, several of these joined by +, or = and a JavaScript expression</source>
+        <translation>Ein Feld, ein &quot;Text&quot;, eine ${variable}, # für einen Zähler, mehrere davon mit + verbunden, oder = und ein JavaScript-Ausdruck</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Datum</translation>
+    </message>
+    <message>
+        <source>Upper case</source>
+        <translation>Großbuchstaben</translation>
+    </message>
+    <message>
+        <source>Lower case</source>
+        <translation>Kleinbuchstaben</translation>
+    </message>
+    <message>
+        <source>Trim</source>
+        <translation>Leerraum entfernen</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Table of codes</source>
+        <translation>Codetabelle</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Nummer</translation>
+    </message>
+    <message>
+        <source>Boolean</source>
+        <translation>Ja oder nein</translation>
+    </message>
+    <message>
+        <source>Loop</source>
+        <translation>Schleife</translation>
+    </message>
+    <message>
+        <source>One %1</source>
+        <translation>Ein %1</translation>
+    </message>
+    <message>
+        <source>Whole field</source>
+        <translation>Ganzes Feld</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not an inbound field. Put text in quotation marks.</source>
+        <translation>„%1“ ist kein Eingangsfeld. Setzen Sie Text in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>A condition is a field, then = or !=, and then one or more values with commas between them.</source>
+        <translation>Eine Bedingung besteht aus einem Feld, = oder != und einem oder mehreren durch Kommas getrennten Werten.</translation>
+    </message>
+    <message>
+        <source>for each</source>
+        <translation>je</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RowsField</name>
     <message>
         <source>Remove</source>
@@ -15906,6 +16017,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Content (%1). It is not saved.</source>
         <translation>Inhalt (%1). Er wird nicht gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleDelegate</name>
+    <message>
+        <source>Source or value</source>
+        <translation>Quelle oder Wert</translation>
     </message>
 </context>
 <context>
@@ -16137,10 +16255,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Vorlage als Text bearbeiten</translation>
     </message>
     <message>
-        <source>FHIR R4 resource</source>
-        <translation>FHIR-R4-Ressource</translation>
-    </message>
-    <message>
         <source>The resource that this transformer writes:</source>
         <translation>Die Ressource, die dieser Transformer schreibt:</translation>
     </message>
@@ -16163,10 +16277,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The sample has not reached this connector, and there is no inbound template.</source>
         <translation>Das Beispiel hat diesen Konnektor nicht erreicht, und es gibt keine eingehende Vorlage.</translation>
-    </message>
-    <message>
-        <source>No template yet, so msg is the output. With a template, you can drag inbound fields onto its fields.</source>
-        <translation>Noch keine Vorlage, daher ist msg die Ausgabe. Mit einer Vorlage lassen sich eingehende Felder auf ihre Felder ziehen.</translation>
     </message>
     <message>
         <source>The message is malformed.</source>
@@ -16216,12 +16326,64 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Template</source>
         <translation>Vorlage</translation>
     </message>
+    <message>
+        <source>Without a template, the inbound message is changed in place. With one, its fields are filled.</source>
+        <translation>Ohne Vorlage wird die Eingangsnachricht direkt geändert. Mit einer Vorlage werden deren Felder gefüllt.</translation>
+    </message>
+    <message>
+        <source>CSV with header</source>
+        <translation>CSV mit Kopfzeile</translation>
+    </message>
+    <message>
+        <source>An HL7 v2 message type…</source>
+        <translation>Ein HL7-v2-Nachrichtentyp…</translation>
+    </message>
+    <message>
+        <source>Add a resource to the Bundle…</source>
+        <translation>Ressource zum Bundle hinzufügen…</translation>
+    </message>
+    <message>
+        <source>A resource in the entries of the Bundle:</source>
+        <translation>Eine Ressource in den Einträgen des Bundles:</translation>
+    </message>
+    <message>
+        <source>Add %1 to the Bundle</source>
+        <translation>%1 zum Bundle hinzufügen</translation>
+    </message>
+    <message>
+        <source>Set to a value or field…</source>
+        <translation>Auf einen Wert oder ein Feld setzen…</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>Leeren</translation>
+    </message>
+    <message>
+        <source>Next row</source>
+        <translation>Nächste Zeile</translation>
+    </message>
+    <message>
+        <source>Previous row</source>
+        <translation>Vorige Zeile</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleTreeModel</name>
     <message>
         <source>Mapped</source>
         <translation>Zugeordnet</translation>
+    </message>
+    <message>
+        <source>Variables</source>
+        <translation>Variablen</translation>
+    </message>
+    <message>
+        <source>‹ %1 of %2 ›</source>
+        <translation>‹ %1 von %2 ›</translation>
+    </message>
+    <message>
+        <source>Required and empty</source>
+        <translation>Erforderlich und leer</translation>
     </message>
 </context>
 <context>
@@ -17831,6 +17993,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Invalid</source>
         <translation>Ungültig</translation>
     </message>
+    <message>
+        <source>Only if…</source>
+        <translation>Nur wenn…</translation>
+    </message>
+    <message>
+        <source>Convert…</source>
+        <translation>Umwandeln…</translation>
+    </message>
+    <message>
+        <source>field = value, value</source>
+        <translation>Feld = Wert, Wert</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepForm</name>
@@ -17876,6 +18050,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>disabled</source>
         <translation>deaktiviert</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Source or value</source>
+        <translation>Quelle oder Wert</translation>
+    </message>
+    <message>
+        <source>Conversion</source>
+        <translation>Umwandlung</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
     </message>
 </context>
 <context>
@@ -18060,6 +18250,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Click Add, or drag a field here.</source>
         <translation>Klicken Sie auf „Hinzufügen“, oder ziehen Sie ein Feld hierher.</translation>
+    </message>
+    <message>
+        <source>Target of a new row</source>
+        <translation>Ziel einer neuen Zeile</translation>
+    </message>
+    <message>
+        <source>Type a field to set, copy or clear it</source>
+        <translation>Feld eingeben, um es zu setzen, zu kopieren oder zu leeren</translation>
+    </message>
+    <message>
+        <source>Drag a field onto the outbound tree, or type a target here</source>
+        <translation>Feld auf den Ausgangsbaum ziehen oder hier ein Ziel eingeben</translation>
+    </message>
+    <message>
+        <source>Edit as a script</source>
+        <translation>Als Skript bearbeiten</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Loop</source>
+        <translation>Schleife</translation>
     </message>
 </context>
 <context>
@@ -18816,6 +19030,56 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::TableEditor</name>
+    <message>
+        <source>Map the selected fields</source>
+        <translation>Ausgewählte Felder zuordnen</translation>
+    </message>
+    <message>
+        <source>The outbound field has parts. Choose one of them.</source>
+        <translation>Das ausgehende Feld hat Teile. Einen davon wählen.</translation>
+    </message>
+    <message>
+        <source>The inbound field has parts. Choose one of them.</source>
+        <translation>Das eingehende Feld hat Teile. Einen davon wählen.</translation>
+    </message>
+    <message>
+        <source>Replace with %1</source>
+        <translation>Durch %1 ersetzen</translation>
+    </message>
+    <message>
+        <source>Join: %1</source>
+        <translation>Verbinden: %1</translation>
+    </message>
+    <message>
+        <source>Map a field</source>
+        <translation>Feld zuordnen</translation>
+    </message>
+    <message>
+        <source>Edit a mapping</source>
+        <translation>Zuordnung bearbeiten</translation>
+    </message>
+    <message>
+        <source>Edit a loop</source>
+        <translation>Schleife bearbeiten</translation>
+    </message>
+    <message>
+        <source>Change a conversion</source>
+        <translation>Umwandlung ändern</translation>
+    </message>
+    <message>
+        <source>The row was changed elsewhere.</source>
+        <translation>Die Zeile wurde an anderer Stelle geändert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TableEdits</name>
+    <message>
+        <source>The row reads the item of a loop. Put it into that loop, and then drag it out.</source>
+        <translation>Die Zeile liest den Eintrag einer Schleife. Fügen Sie sie in diese Schleife ein, und ziehen Sie sie dann heraus.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::TagsDialog</name>
     <message>
         <source>Tags</source>
@@ -18914,6 +19178,25 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Clear this panel; the log file is not changed</source>
         <translation>Diesen Bereich leeren; die Log-Datei behält ihre Zeilen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TemplateChoices</name>
+    <message>
+        <source>HL7 v2 message</source>
+        <translation>HL7-v2-Nachricht</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <translation>Nachrichtentyp</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>FHIR R4 resource</source>
+        <translation>FHIR-R4-Ressource</translation>
     </message>
 </context>
 <context>

@@ -159,16 +159,6 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::MappingDialog</name>
-    <message numerus="yes">
-        <source>%n codes are translated.</source>
-        <translation>
-            <numerusform>%n code is translated.</numerusform>
-            <numerusform>%n codes are translated.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::PreviewPane</name>
     <message numerus="yes">
         <source>%1 (%n more in the log)</source>
@@ -209,6 +199,33 @@
         <translation>
             <numerusform>%n warning</numerusform>
             <numerusform>%n warnings</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RowResults</name>
+    <message numerus="yes">
+        <source>%n segments</source>
+        <translation>
+            <numerusform>%n segment</numerusform>
+            <numerusform>%n segments</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n item</numerusform>
+            <numerusform>%n items</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RowText</name>
+    <message numerus="yes">
+        <source>Table, %n codes</source>
+        <translation>
+            <numerusform>Table, %n code</numerusform>
+            <numerusform>Table, %n codes</numerusform>
         </translation>
     </message>
 </context>

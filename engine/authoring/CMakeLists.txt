@@ -29,10 +29,10 @@ millrace_add_module(millrace_authoring COLD UNITY_PER_FOLDER
         http_head.cpp
         import_conflicts.cpp
         indentation.cpp
-        json_paths.cpp
         line_diff.cpp
         mapping/edits.cpp
         mapping/functions_step.cpp
+        mapping/hl7_messages.cpp
         mapping/inputs.cpp
         mapping/row_reader.cpp
         mapping/row_writer.cpp

@@ -2,6 +2,10 @@
 #include "engine/authoring/fhir_output.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/authoring/indentation.h"
+#include "engine/text/json_tree.h"
+
+#include <algorithm>
 
 namespace millrace::authoring {
 
@@ -38,6 +42,23 @@ void useFhirContentType(PropertyTree &connector)
     if (connector.trimmed("transportName") == u"HTTP Sender"
         && connector.trimmed("properties/contentType") == u"text/plain")
         connector.set("properties/contentType", "application/fhir+json");
+}
+
+QByteArray withBundleEntry(const QByteArray &bundle, const QString &resource)
+{
+    Result<JsonNode> root = parseJson(bundle);
+    const Result<JsonNode> added = parseJson(R"({"entry":[{"resource":{"resourceType":")"
+                                             + resource.toUtf8() + "\"}}]}");
+    if (!root || !added || fhir::resourceTypeOf(bundle) != u"Bundle")
+        return bundle;
+    const JsonNode &entries = added->children.front();
+    const auto found = std::ranges::find(root->children, entries.name, &JsonNode::name);
+    if (found == root->children.end())
+        root->children.push_back(entries);
+    else if (found->kind == JsonNode::Kind::Array)
+        found->children.push_back(entries.children.front());
+    const Result<QByteArray> written = writeJson(*root, JsonLayout::Compact);
+    return written ? indentJson(*written) : bundle;
 }
 
 } // namespace millrace::authoring

@@ -19,4 +19,8 @@ std::optional<std::vector<fhir::Problem>> checkFhirOutput(const ConnectorConfig 
 /// Leaves other connectors as they are.
 void useFhirContentType(PropertyTree &connector);
 
+/// Returns the template of a Bundle with a further entry for an empty `resource`, indented anew.
+/// Returns any other text as it is. Thread-safe.
+QByteArray withBundleEntry(const QByteArray &bundle, const QString &resource);
+
 } // namespace millrace::authoring

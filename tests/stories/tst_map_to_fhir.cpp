@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Builds a channel from a blank one with the mouse and keyboard: MLLP, a filter, three FHIR fields,
 // HTTP and a database. Counts each click, drag, shortcut and typed text as one action.
-#include "tests/stories/simulated_user.h"
+#include "tests/stories/mapping_user.h"
 #include "tests/support/http_peer.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/viewer/message_panes.h"
-#include "ui/steps/sample_tree.h"
 
 #include <QDialog>
 #include <QLabel>
@@ -43,55 +42,22 @@ class TestMapToFhir : public QObject
 {
     Q_OBJECT
 
-    bool counted(int actions, bool isDone)
-    {
-        m_actions += actions;
-        return isDone && waitForIdle();
-    }
+    bool counted(int actions, bool isDone) { return m_user->counted(actions, isDone); }
     bool open(const QStringList &section) { return counted(1, m_user->openSection(section)); }
     bool write(const char *field, const QString &text)
     {
         return counted(2, m_user->write(field, text));
-    }
-    bool type(const QString &text)
-    {
-        m_user->type(text);
-        return counted(1, true);
-    }
-    // Returns the row whose path ends with `path`. Expanding a row to reach it is an action.
-    QModelIndex field(QTreeView *tree, const QString &path)
-    {
-        const QModelIndex row = tree->model()
-                                    ->match(tree->model()->index(0, 0), SampleTreeModel::PathRole,
-                                            path, 1, Qt::MatchEndsWith | Qt::MatchRecursive)
-                                    .value(0);
-        for (QModelIndex parent = row.parent(); parent.isValid(); parent = parent.parent()) {
-            if (!tree->isExpanded(parent))
-                ++m_actions;
-        }
-        tree->scrollTo(row);
-        return row;
     }
     bool dragToSteps(const QString &source)
     {
         auto *inbound = m_user->see<QTreeView>("sampleTree");
         return inbound
             && counted(1,
-                       m_user->drag(inbound, field(inbound, source),
+                       m_user->drag(inbound, m_user->field(inbound, source),
                                     m_user->see<QTreeView>("stepTree")->viewport(), {40, 60}));
     }
-    bool map(const QString &source, const QString &target)
-    {
-        auto *inbound = m_user->see<QTreeView>("sampleTree");
-        auto *outbound = m_user->see<QTreeView>("outboundTree");
-        return inbound && outbound
-            && counted(1,
-                       m_user->drag(inbound, field(inbound, source), outbound->viewport(),
-                                    outbound->visualRect(field(outbound, target)).center()));
-    }
 
-    std::unique_ptr<SimulatedUser> m_user;
-    int m_actions = 0;
+    std::unique_ptr<MappingUser> m_user;
 
 private Q_SLOTS:
     void fromBlankToTwoDestinations()
@@ -100,9 +66,8 @@ private Q_SLOTS:
         Workspace workspace;
         const QString registry = workspace.file(u"registry.db"_s, {});
         query(registry, u"CREATE TABLE patients (id TEXT)"_s);
-        m_user = std::make_unique<SimulatedUser>(workspace.engine());
+        m_user = std::make_unique<MappingUser>(workspace.engine());
         const auto closeWindow = qScopeGuard([this] { m_user.reset(); });
-        m_user->window()->resize(askedSize({1280, 720}));
         QVERIFY(m_user->click("template3") && m_user->write("templateName", u"To FHIR\n"_s));
         QVERIFY(m_user->see("channelPage"));
 
@@ -117,14 +82,14 @@ private Q_SLOTS:
         QVERIFY(counted(2, m_user->choose("step.condition", u"Equals"_s)));
         auto *values = m_user->see<QTableWidget>("step.values");
         QVERIFY(counted(1, m_user->clickItem(values, values->model()->index(0, 0)))
-                && type(u"'A01'"_s));
+                && m_user->enter(u"'A01'"_s));
 
         QVERIFY(open({u"Source"_s, u"Transformer"_s}) && write("sampleFilter", u"PID"_s));
         QVERIFY(dragToSteps(u"['PID.3.1']"_s));
 
         QVERIFY(open({u"Destinations"_s}));
         QVERIFY(counted(2, m_user->chooseFromMenu("addDestination", {u"HTTP Sender"_s})));
-        QVERIFY(type(QString::fromLatin1(server.url("/Patient"))));
+        QVERIFY(m_user->enter(QString::fromLatin1(server.url("/Patient"))));
         QVERIFY(counted(2, m_user->chooseFromMenu("addDestination", {u"Database Writer"_s})));
         QVERIFY(write("field.properties/url", u"jdbc:sqlite:"_s + registry));
         QVERIFY(write("field.properties/query", u"INSERT INTO patients VALUES (${idNumber})"_s));
@@ -132,17 +97,18 @@ private Q_SLOTS:
 
         QVERIFY(open({u"Destinations"_s, u"D1"_s, u"Transformer"_s}));
         QVERIFY(counted(2, m_user->chooseFromMenu("outboundTake", {u"A FHIR R4 resource…"_s})));
-        QTest::keyClick(m_user->see<QDialog>("fhirResourceDialog"), Qt::Key_Return); // Patient.
-        QVERIFY(counted(1, true));
+        QVERIFY(m_user->confirm("fhirResourceDialog")); // Patient.
         m_user->keepScreen("fhir-2-resource");
-        QVERIFY(map(u"['PID.3.1']"_s, u"['identifier'][0]['value']"_s));
-        QVERIFY(map(u"['PID.7.1']"_s, u"['birthDate']"_s)
-                && map(u"['PID.8.1']"_s, u"['gender']"_s));
+        QVERIFY(m_user->map(u"['PID.3.1']"_s, u"['identifier'][0]['value']"_s));
+        QVERIFY(m_user->answer(u"One identifier for each PID-3"_s));
+        QVERIFY(m_user->map(u"['PID.7.1']"_s, u"['birthDate']"_s)
+                && m_user->map(u"['PID.8.1']"_s, u"['gender']"_s));
         m_user->keepScreen("fhir-3-mapped");
         for (const char *name : {"sampleTree", "outboundTree", "stepTree"})
             QVERIFY2(!m_user->see<QTreeView>(name)->viewport()->visibleRegion().isEmpty(), name);
         QVERIFY(counted(1, m_user->click("saveAndDeploy")));
-        QVERIFY2(m_actions <= 35, QByteArray::number(m_actions));
+        qInfo("%d actions", m_user->actions());
+        QCOMPARE_LE(m_user->actions(), 35);
 
         MllpClient sender(port);
         for (const QByteArray event : {"A08", "A01"})

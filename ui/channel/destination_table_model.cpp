@@ -6,6 +6,7 @@
 #include "ui/channel/connector_text.h"
 #include "ui/core/channel_list.h"
 #include "ui/document/channel_edits.h"
+#include "ui/document/step_text.h"
 
 #include <algorithm>
 
@@ -112,7 +113,7 @@ QString DestinationTableModel::text(const ConnectorConfig &destination, int colu
     case Endpoint: return endpointText(authoring::connectorTypes(), destination, m_channels);
     case Queue: return queueText(destination);
     case Filter: return filterText(destination, m_document.channel());
-    case Transformer: return stepCountText(int(destination.transformer.steps.size()));
+    case Transformer: return stepCountText(int(listedStepCount(destination.transformer)));
     default: return {};
     }
 }

@@ -7,6 +7,7 @@
 #include "ui/channel/connector_text.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/core/message_text.h"
+#include "ui/document/step_text.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
@@ -34,10 +35,11 @@ void addStepRows(std::vector<OutlineRow> &rows, const ChannelId &channel,
         rows.push_back({text, {PageId::Steps, channel, place}, depth, countDetail(count)});
     };
     add(OutlineTr::tr("Filter"), StepPart::Filter, connector.filter.rules.size());
-    add(OutlineTr::tr("Transformer"), StepPart::Transformer, connector.transformer.steps.size());
+    add(OutlineTr::tr("Transformer"), StepPart::Transformer,
+        listedStepCount(connector.transformer));
     if (!connector.isSource())
         add(OutlineTr::tr("Response"), StepPart::ResponseTransformer,
-            connector.responseTransformer ? connector.responseTransformer->steps.size() : 0);
+            connector.responseTransformer ? listedStepCount(*connector.responseTransformer) : 0);
 }
 
 // Both targets are on the same page.

@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_document AUTOMOC
         step_edits.cpp
         step_kinds.cpp
         step_text.cpp
+        table_edits.cpp
         tree_change.cpp
         type_memory.cpp
 )

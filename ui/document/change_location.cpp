@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_element.h"
 #include "engine/authoring/connector_types.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/java_settings.h"
 #include "engine/model/script_elements.h"
@@ -104,28 +105,47 @@ FoundChange changeOfDestinations(const std::vector<ConnectorConfig> &before,
     return ChangeLocation{{id, ProblemPart::Properties}};
 }
 
+// Returns the steps in execution order. The functions of a mapping table only follow the others.
+std::vector<PropertyTree> editedSteps(const PropertyTree &list)
+{
+    std::vector<PropertyTree> steps;
+    for (const size_t at : scriptElementOrder(list)) {
+        if (!authoring::mapping::isFunctionsStep(list.children[at]))
+            steps.push_back(list.children[at]);
+    }
+    return steps;
+}
+
+PropertyTree unnumbered(PropertyTree element)
+{
+    std::erase_if(element.children,
+                  [](const PropertyTree &child) { return child.name == "sequenceNumber"; });
+    for (PropertyTree &child : element.children)
+        child = unnumbered(std::move(child));
+    return element;
+}
+
 // `list` has the connector and the part.
 FoundChange changeOfSteps(const Versions &steps, ProblemLocation list)
 {
-    const std::vector<size_t> oldOrder = scriptElementOrder(steps.before);
-    const std::vector<size_t> order = scriptElementOrder(steps.after);
+    const std::vector<PropertyTree> oldOrder = editedSteps(steps.before);
+    const std::vector<PropertyTree> order = editedSteps(steps.after);
     for (size_t row = 0; row < order.size(); ++row) {
-        const PropertyTree &now = steps.after.children[order[row]];
+        const PropertyTree &now = order[row];
         list.item = now.trimmed("sequenceNumber");
         if (row >= oldOrder.size())
             return ChangeLocation{list};
-        const Versions step{steps.before.children[oldOrder[row]], now};
-        if (!step.differ())
+        const Versions step{oldOrder[row], now};
+        if (unnumbered(step.before) == unnumbered(now))
             continue;
         // Steps were added, removed or moved if a later one differs too.
-        const auto restOf = [row](const PropertyTree &all, const std::vector<size_t> &rows) {
+        const auto restOf = [row](const std::vector<PropertyTree> &all) {
             std::vector<PropertyTree> rest;
-            for (size_t at = row + 1; at < rows.size(); ++at)
-                rest.push_back(all.children[rows[at]]);
+            for (size_t at = row + 1; at < all.size(); ++at)
+                rest.push_back(unnumbered(all[at]));
             return rest;
         };
-        if (step.before.name != now.name
-            || restOf(steps.before, oldOrder) != restOf(steps.after, order))
+        if (step.before.name != now.name || restOf(oldOrder) != restOf(order))
             return ChangeLocation{list};
         if (const FoundChange inner = stepChildren(now)
                 ? changeOfSteps(step.at("properties/children"), list)

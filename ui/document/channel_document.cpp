@@ -4,6 +4,7 @@
 #include "engine/authoring/document_changes.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
+#include "ui/document/table_edits.h"
 #include "ui/document/tree_change.h"
 
 #include <QUndoCommand>
@@ -83,6 +84,7 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
     m_typeMemory.attachTo(edited);
     change(edited);
     TypeMemory memory = TypeMemory::takeFrom(edited);
+    followFormatChanges(m_channel.document, edited);
     std::optional<TreeChange> made = difference(m_channel.document, edited);
     if (!made)
         return {};

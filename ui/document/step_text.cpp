@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/step_text.h"
 
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace millrace::ui {
 
@@ -193,6 +196,13 @@ QString stepTitle(const PropertyTree &step, const ChannelConfig &channel)
         return name;
     const QString line = step.trimmed("script").section(u'\n', 0, 0).left(200).simplified();
     return kind == StepKind::JavaScript && !line.isEmpty() ? line : stepSummary(step, channel);
+}
+
+size_t listedStepCount(const TransformerConfig &transformer)
+{
+    return transformer.steps.size()
+        - size_t(std::ranges::count_if(transformer.steps, authoring::mapping::isFunctionsStep,
+                                       &ScriptElement::properties));
 }
 
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)

@@ -20,6 +20,8 @@ millrace_add_module(millrace_ui_preview AUTOMOC
         content_changes.cpp
         debugger.cpp
         debugger_view.cpp
+        field_ranges.cpp
+        hl7_problems.cpp
         preview_bar.cpp
         preview_commands.cpp
         preview_footer.cpp

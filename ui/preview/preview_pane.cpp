@@ -225,6 +225,12 @@ void PreviewPane::showTab(Tab tab)
     m_tabs->setCurrentIndex(tab);
 }
 
+void PreviewPane::markTarget(const authoring::mapping::Path &target,
+                             const authoring::mapping::Format &format)
+{
+    m_stage->markTarget(target, format);
+}
+
 void PreviewPane::applyOptions()
 {
     const bool isMaximized = m_maximize.isChecked();
@@ -399,6 +405,9 @@ std::pair<QString, Token> PreviewPane::status() const
             return {statuses.join(u" · "_s), Token::Warning};
         }
     }
+    if (const auto found = run->hl7Problems.find(connector());
+        !hasError && found != run->hl7Problems.end() && !found->second.isEmpty())
+        return {found->second.join(u" · "_s), Token::Warning};
     return {statuses.join(u" · "_s), hasError ? Token::Error : Token::Good};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/mapping/table.h"
 #include "ui/preview/script_marks.h"
 
 #include <QPointer>
@@ -44,6 +45,9 @@ public:
     void showTab(Tab tab);
     /// Sets the editor of the script, which may be null.
     void setEditor(ScriptEditor *editor);
+    /// See StageView::markTarget().
+    void markTarget(const authoring::mapping::Path &target,
+                    const authoring::mapping::Format &format);
     PreviewFooter *footer() const { return m_footer; }
 
 protected:

@@ -4,6 +4,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/model/event.h"
 #include "ui/messages/viewer/stack_frames.h"
+#include "ui/preview/hl7_problems.h"
 
 namespace millrace::ui {
 
@@ -30,6 +31,11 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
         if (const auto found = connector ? authoring::checkFhirOutput(*connector, message)
                                          : std::nullopt)
             std::ranges::copy(*found, std::back_inserter(run.fhirProblems[message.metaDataId]));
+        if (connector) {
+            QStringList &problems = run.hl7Problems[message.metaDataId];
+            problems += hl7OutputProblems(connector->transformer, message);
+            problems.removeDuplicates();
+        }
     }
     run.mask = std::make_shared<const PatientMask>(all);
     return run;

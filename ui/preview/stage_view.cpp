@@ -5,6 +5,7 @@
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/sent_properties.h"
 #include "ui/preview/content_changes.h"
+#include "ui/preview/field_ranges.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/elided_label.h"
@@ -99,6 +100,22 @@ void StageView::setNotice(const QString &text)
     m_notice->show();
 }
 
+void StageView::markTarget(const authoring::mapping::Path &target,
+                           const authoring::mapping::Format &format)
+{
+    if (target == m_target && format == m_targetFormat)
+        return;
+    m_target = target;
+    m_targetFormat = format;
+    showTarget();
+}
+
+void StageView::showTarget()
+{
+    m_text->setHits(m_isOutput ? rangesOfTarget(*m_text, m_target, m_targetFormat)
+                               : std::vector<TextRange>());
+}
+
 void StageView::setStage(const StageContent &stage, ContentType type,
                          const std::optional<Content> &input,
                          const std::shared_ptr<const PatientMask> &mask)
@@ -123,6 +140,8 @@ void StageView::setStage(const StageContent &stage, ContentType type,
             m_text->setDifferences(prepared.changes);
             m_text->horizontalScrollBar()->setValue(x);
             m_text->verticalScrollBar()->setValue(y);
+            m_isOutput = type == ContentType::Encoded || type == ContentType::ProcessedResponse;
+            showTarget();
         } else {
             setNotice(prepared.notice);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/mapping/table.h"
 #include "ui/messages/viewer/stage_content.h"
 
 #include <QWidget>
@@ -32,8 +33,17 @@ public:
                   const std::shared_ptr<const PatientMask> &mask);
     /// Shows `text` instead of content.
     void setNotice(const QString &text);
+    /// Outlines what a row of a mapping table writes, in this and later Encoded content. An empty
+    /// path marks nothing.
+    void markTarget(const authoring::mapping::Path &target,
+                    const authoring::mapping::Format &format);
 
 private:
+    void showTarget();
+
+    authoring::mapping::Path m_target;
+    authoring::mapping::Format m_targetFormat;
+    bool m_isOutput = false;
     int m_round = 0; ///< Identifies stale background results.
     QLabel *m_caption;
     ContentText *m_text;

@@ -16,11 +16,15 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         millrace_ui_messages_viewer
         millrace_ui_preview
     SOURCES
+        code_table_editor.cpp
+        conversions.cpp
+        drop_question.cpp
         fhir_tree.cpp
         field_drag.cpp
-        field_mapping.cpp
-        mapping_dialog.cpp
+        format_tree.cpp
         message_trees.cpp
+        row_results.cpp
+        row_text.cpp
         sample_pane.cpp
         sample_tree.cpp
         step_delegate.cpp
@@ -31,5 +35,8 @@ millrace_add_module(millrace_ui_steps AUTOMOC
         step_list_pane.cpp
         step_pane.cpp
         step_preview.cpp
+        step_view.cpp
         steps_page.cpp
+        table_editor.cpp
+        template_choices.cpp
 )

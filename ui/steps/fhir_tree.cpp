@@ -30,37 +30,47 @@ const fhir::Type *resourceAt(const SampleTree &tree, int node)
                   : nullptr;
 }
 
-void addMembers(SampleTree &tree, int node, const fhir::Type &type, int depth);
+// The number of items that rows fill, by the accessor of their array.
+using UsedItems = QHash<QString, int>;
+
+void addMembers(SampleTree &tree, int node, const fhir::Type &type, const UsedItems &used,
+                int depth);
 
 // `depth` is the number of levels since the last one that the template has.
-void describeValue(SampleTree &tree, int node, const fhir::Element &element, int depth)
+void describeValue(SampleTree &tree, int node, const fhir::Element &element, const UsedItems &used,
+                   int depth)
 {
     const fhir::Type *type = element.type == u"Resource" ? resourceAt(tree, node)
                                                          : fhir::findType(element.type);
     tree.facts[size_t(node)].type = element.type;
     if (type && type->kind != fhir::Type::Kind::Primitive)
-        return addMembers(tree, node, *type, depth);
+        return addMembers(tree, node, *type, used, depth);
     for (const fhir::Coding &coding : element.codes)
         tree.facts[size_t(node)].codes << coding.code;
 }
 
-void addItems(SampleTree &tree, int array, const fhir::Element &element, int depth)
+void addItems(SampleTree &tree, int array, const fhir::Element &element, const UsedItems &used,
+              int depth)
 {
     const QString path = tree.paths[size_t(array)];
     const int size = int(tree.nodes[size_t(array)].children.size());
-    // An Iterator leaves the template without items, and a second given name needs a place then.
+    // A second given name is common enough to get a place from the start.
     const bool isPrimitive = fhir::findType(element.type)->kind == fhir::Type::Kind::Primitive;
-    const int count = element.type == u"Resource" ? size : std::max(size + 1, isPrimitive ? 2 : 1);
+    const int count = element.type == u"Resource"
+        ? size
+        : std::max({size + 1, used.value(path) + 1, isPrimitive ? 2 : 1});
     for (int index = 0; index < count; ++index) {
         const QString name = u"[%1]"_s.arg(index);
         const int item = index < size ? tree.nodes[size_t(array)].children[size_t(index)]
                                       : tree.add(array, name, {}, path + name);
         tree.facts[size_t(item)].item = {path, index, size};
-        describeValue(tree, item, element, index < size ? 0 : std::max(depth, 1));
+        tree.facts[size_t(item)].isAbsent = index >= size;
+        describeValue(tree, item, element, used, index < size ? 0 : std::max(depth, 1));
     }
 }
 
-void addMembers(SampleTree &tree, int node, const fhir::Type &type, int depth)
+void addMembers(SampleTree &tree, int node, const fhir::Type &type, const UsedItems &used,
+                int depth)
 {
     for (const fhir::Element &element : type.elements) {
         int member = childNamed(tree, node, element.name);
@@ -76,25 +86,39 @@ void addMembers(SampleTree &tree, int node, const fhir::Type &type, int depth)
                 continue;
             member = tree.add(node, element.name, {},
                               tree.paths[size_t(node)] + u"['%1']"_s.arg(element.name));
+            tree.facts[size_t(member)].isAbsent = true;
         }
+        tree.facts[size_t(member)].isRequired = element.isRequired && element.choice.isEmpty();
         tree.nodes[size_t(member)].description = u"%1 · %2..%3"_s.arg(
             element.type, element.isRequired ? u"1"_s : u"0"_s, element.repeats ? u"*"_s : u"1"_s);
         if (element.repeats)
-            addItems(tree, member, element, memberDepth);
+            addItems(tree, member, element, used, memberDepth);
         else
-            describeValue(tree, member, element, memberDepth);
+            describeValue(tree, member, element, used, memberDepth);
     }
 }
 
 } // namespace
 
-void addFhirElements(SampleTree &tree, FhirElements wanted)
+void addFhirElements(SampleTree &tree, FhirElements wanted,
+                     const std::vector<mapping::Path> &targets)
 {
     const fhir::Type *resource = tree.isXml ? nullptr : resourceAt(tree, 0);
     if (!resource)
         return;
+    UsedItems used;
+    for (const mapping::Path &target : targets) {
+        QString path;
+        for (const mapping::PathPart &part : target) {
+            path += u"['%1']"_s.arg(part.name);
+            if (part.index >= 0) {
+                used[path] = std::max(used.value(path), part.index + 1);
+                path += u"[%1]"_s.arg(part.index);
+            }
+        }
+    }
     const size_t present = tree.nodes.size();
-    addMembers(tree, 0, *resource, 0);
+    addMembers(tree, 0, *resource, used, 0);
     if (wanted == FhirElements::All)
         return;
     tree.nodes.resize(present);

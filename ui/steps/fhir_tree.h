@@ -12,7 +12,8 @@ enum class FhirElements {
 };
 
 /// If `tree` is a FHIR R4 resource in JSON, gives its nodes their types and adds the `wanted` ones.
-/// Thread-safe; cannot fail.
-void addFhirElements(SampleTree &tree, FhirElements wanted);
+/// The items on the way to `targets` are not free. Thread-safe; cannot fail.
+void addFhirElements(SampleTree &tree, FhirElements wanted,
+                     const std::vector<mapping::Path> &targets = {});
 
 } // namespace millrace::ui

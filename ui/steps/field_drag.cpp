@@ -71,17 +71,24 @@ QString fieldMimeType()
 
 std::unique_ptr<QMimeData> fieldMimeData(const FieldDrag &field)
 {
-    const QJsonObject object{
-        {u"outbound"_s, field.side == TemplateSide::Outbound},
-        {u"path"_s, field.path},
-        {u"text"_s, field.isText},
-        {u"xml"_s, field.isXml},
-        {u"label"_s, field.label},
-        {u"type"_s, field.type},
-        {u"first"_s, field.isFirstSubcomponent},
-        {u"table"_s, field.table},
-        {u"codes"_s, QJsonArray::fromStringList(field.codes)},
-        {u"list"_s, QJsonArray{field.list.path, field.list.index, field.list.size}}};
+    QJsonArray parts;
+    for (const mapping::PathPart &part : field.field)
+        parts.append(QJsonArray{part.name, part.index});
+    const QJsonObject object{{u"outbound"_s, field.side == TemplateSide::Outbound},
+                             {u"path"_s, field.path},
+                             {u"text"_s, field.isText},
+                             {u"xml"_s, field.isXml},
+                             {u"label"_s, field.label},
+                             {u"type"_s, field.type},
+                             {u"first"_s, field.isFirstSubcomponent},
+                             {u"table"_s, field.table},
+                             {u"codes"_s, QJsonArray::fromStringList(field.codes)},
+                             {u"field"_s, parts},
+                             {u"variable"_s, field.variable},
+                             {u"parts"_s, field.hasParts},
+                             {u"list"_s, field.isList},
+                             {u"absent"_s, field.isAbsent},
+                             {u"repeated"_s, field.isRepeated}};
     auto data = std::make_unique<QMimeData>();
     data->setData(fieldMimeType(), QJsonDocument(object).toJson(QJsonDocument::Compact));
     data->setText(field.isText ? field.expression() : field.path);
@@ -93,7 +100,9 @@ std::optional<FieldDrag> draggedField(const QMimeData &data)
     if (!data.hasFormat(fieldMimeType()))
         return std::nullopt;
     const QJsonObject object = QJsonDocument::fromJson(data.data(fieldMimeType())).object();
-    const QJsonValue list = object.value(u"list"_s);
+    mapping::Path parts;
+    for (const QJsonValue part : object.value(u"field"_s).toArray())
+        parts.push_back({part[0].toString(), part[1].toInt()});
     return FieldDrag{object.value(u"outbound"_s).toBool() ? TemplateSide::Outbound
                                                           : TemplateSide::Inbound,
                      object.value(u"path"_s).toString(),
@@ -103,8 +112,13 @@ std::optional<FieldDrag> draggedField(const QMimeData &data)
                      object.value(u"type"_s).toString(),
                      object.value(u"table"_s).toInt(),
                      object.value(u"codes"_s).toVariant().toStringList(),
-                     {list[0].toString(), list[1].toInt(), list[2].toInt()},
-                     object.value(u"first"_s).toBool()};
+                     object.value(u"first"_s).toBool(),
+                     parts,
+                     object.value(u"variable"_s).toString(),
+                     object.value(u"parts"_s).toBool(),
+                     object.value(u"list"_s).toBool(),
+                     object.value(u"absent"_s).toBool(),
+                     object.value(u"repeated"_s).toBool()};
 }
 
 QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTree *> &iterators)

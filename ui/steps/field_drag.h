@@ -6,7 +6,7 @@
 /// and message fields as JavaScript expressions; both are also offered as plain text. UI thread
 /// only.
 
-#include "ui/document/step_edits.h"
+#include "ui/document/table_edits.h"
 
 #include <memory>
 
@@ -23,28 +23,25 @@ std::unique_ptr<QMimeData> stepsMimeData(const ChannelId &channel, const Propert
 std::vector<StepPath> draggedSteps(const QMimeData &data, const ChannelId &channel,
                                    const StepList &list);
 
-/// The outermost repeating element or array that contains a field.
-struct FieldList
-{
-    QString path; ///< For example "msg['PID']['PID.3']". Empty if nothing repeats.
-    int index = 0; ///< Of the item that contains the field.
-    int size = 0; ///< The number of items in the sample or template.
-};
-
 /// A field of a sample or message template.
 struct FieldDrag
 {
     TemplateSide side = TemplateSide::Inbound;
     QString path; ///< For example "msg['PID']['PID.5']['PID.5.1']".
-    bool isText = true; ///< Whether the field is a leaf.
+    bool isText = true; ///< Whether `path` leads to a leaf.
     bool isXml = true; ///< False for JSON.
     QString label; ///< For example "Family Name"; empty if unknown.
     QString type = {}; ///< The data type in HL7 v2 or FHIR, such as "TS" or "date"; may be empty.
     int table = 0; ///< The HL7 table of its values, or 0.
     QStringList codes = {}; ///< The only values that FHIR allows; empty if it allows any.
-    FieldList list = {};
     /// Whether it is an HL7 v2 component that may have subcomponents, or the first of those.
     bool isFirstSubcomponent = false;
+    mapping::Path field = {}; ///< For a row of the table.
+    QString variable = {}; ///< Set instead of `field` for an entry of a map.
+    bool hasParts = false; ///< Whether its row in the tree has children.
+    bool isList = false; ///< Whether it is a list, or could be an item of one.
+    bool isAbsent = false; ///< Whether only the format has it, and not the message.
+    bool isRepeated = false; ///< Whether the message has several of it, or of what contains it.
 
     /// Returns the expression that reads an inbound field or names an outbound one for assignment.
     /// In XML, it reads an empty string if a repetition in the path is missing.

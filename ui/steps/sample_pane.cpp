@@ -2,9 +2,10 @@
 #include "ui/steps/sample_pane.h"
 
 #include "engine/authoring/data_types.h"
+#include "engine/authoring/fhir_output.h"
+#include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/fhir/definitions.h"
 #include "ui/core/message_text.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/messages/viewer/code_spans.h"
@@ -13,8 +14,7 @@
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_menu.h"
 #include "ui/preview/script_marks.h"
-#include "ui/steps/fhir_tree.h"
-#include "ui/steps/field_mapping.h"
+#include "ui/steps/template_choices.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/drop_down_button.h"
@@ -31,10 +31,10 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QInputDialog>
 #include <QLabel>
 #include <QMenu>
 #include <QMimeData>
+#include <QMouseEvent>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -146,8 +146,8 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     m_addTemplate = new LinkButton(tr("+ Add a template"), this);
     m_addTemplate->setObjectName(nameOf("Take"));
     m_addTemplate->setToolTip(
-        tr("No template yet, so msg is the output. With a template, you can drag "
-           "inbound fields onto its fields."));
+        tr("Without a template, the inbound message is changed in place. With one, its fields "
+           "are filled."));
     m_addTemplate->setFixedSize(m_addTemplate->sizeHint().width() + scaled(12, this),
                                 scaled(25, this));
     m_addTemplate->setFocusPolicy(Qt::TabFocus);
@@ -233,13 +233,61 @@ void SamplePane::updateEmpty()
 void SamplePane::fillTypeMenu(QMenu *menu)
 {
     for (const DataTypeDescription &type : authoring::dataTypes()) {
-        menu->addAction(type.label, this, [this, &type] {
-            edit(tr("Change data type"),
-                 [&](PropertyTree &tree) { setTransformerDataType(tree, m_list, m_side, type); });
-        });
+        menu->addAction(type.label, this, [this, &type] { setDataType(type, CsvHeader::No); });
+        if (type.name == u"DELIMITED")
+            menu->addAction(tr("CSV with header"), this,
+                            [this, &type] { setDataType(type, CsvHeader::Yes); });
     }
     menu->addSeparator();
     menu->addAction(tr("Properties…"), this, &SamplePane::dataTypesRequested);
+}
+
+void SamplePane::setDataType(const DataTypeDescription &type, CsvHeader header)
+{
+    Result<void> done;
+    edit(tr("Change data type"), [&](PropertyTree &tree) {
+        const PropertyTree before = tree;
+        setTransformerDataType(tree, m_list, m_side, type);
+        followFormatChanges(before, tree);
+        done = setCsvHeader(tree, m_list, m_side, header == CsvHeader::Yes);
+    });
+    if (!done)
+        m_notice->show(MessageBar::Kind::Error, {}, done.error().message);
+    // The header of outbound CSV is the template.
+    if (header == CsvHeader::Yes && m_isEmpty)
+        m_showText->trigger();
+}
+
+QString SamplePane::typeLabel() const
+{
+    const QString &type = dataType().name;
+    if (treeOptions().format.hasHeader)
+        return tr("CSV with header");
+    QString label;
+    if (m_side == TemplateSide::Outbound && type == u"HL7V2")
+        label = mapping::hl7TypeOf(content());
+    else if (m_side == TemplateSide::Outbound && type == u"JSON")
+        label = fhir::resourceTypeOf(content());
+    return label.isEmpty() ? dataTypeLabel(type) : label;
+}
+
+TreeOptions SamplePane::treeOptions() const
+{
+    const mapping::Table formats = formatsOf(m_document.tree(), m_list);
+    if (m_side == TemplateSide::Inbound)
+        return {formats.inbound, TreeOptions::Absent::Fields, m_csvRow};
+    TreeOptions options{formats.outbound, TreeOptions::Absent::All, m_csvRow};
+    if (options.format.kind == mapping::Format::Kind::Hl7)
+        options.format.structure = mapping::hl7StructureOf(content());
+    // Only the items matter, so that most new rows leave the tree as it is.
+    for (mapping::Path path : m_rowFields) {
+        while (!path.empty() && path.back().index < 0)
+            path.pop_back();
+        if (options.format.kind == mapping::Format::Kind::Json && !path.empty()
+            && std::ranges::count(options.targets, path) == 0)
+            options.targets.push_back(path);
+    }
+    return options;
 }
 
 // A sample is not part of the channel file, unless the user makes it a template.
@@ -259,9 +307,20 @@ void SamplePane::fillTemplateMenu()
         m_menu->setTitle(tr("Template"));
         menu->addMenu(m_menu);
         menu = m_menu;
+        auto *message = new QAction(tr("An HL7 v2 message type…"), this);
         auto *resource = new QAction(tr("A FHIR R4 resource…"), this);
-        m_menu->insertAction(m_menu->actions().front(), resource);
+        auto *entry = new QAction(tr("Add a resource to the Bundle…"), this);
+        m_menu->insertActions(m_menu->actions().front(), {message, resource, entry});
+        connect(message, &QAction::triggered, this, [this] {
+            askForHl7Type(this, [this](const QString &version, const QString &type) {
+                edit(tr("Load %1 as the template").arg(type),
+                     [&](PropertyTree &tree) { setHl7Template(tree, m_list, version, type); });
+            });
+        });
         connect(resource, &QAction::triggered, this, &SamplePane::chooseFhirResource);
+        connect(entry, &QAction::triggered, this, &SamplePane::addBundleEntry);
+        connect(m_menu, &QMenu::aboutToShow, entry,
+                [this, entry] { entry->setVisible(fhir::resourceTypeOf(content()) == u"Bundle"); });
         connect(m_menu, &SampleMenu::messageChosen, this, &SamplePane::takeStored);
         connect(m_menu, &SampleMenu::contentChosen, this,
                 [this](const QString &name, const QByteArray &bytes) {
@@ -279,22 +338,21 @@ void SamplePane::fillTemplateMenu()
 
 void SamplePane::chooseFhirResource()
 {
-    auto *dialog = new QInputDialog(this);
-    dialog->setObjectName(u"fhirResourceDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("FHIR R4 resource"));
-    dialog->setLabelText(tr("The resource that this transformer writes:"));
-    dialog->setOption(QInputDialog::UseListViewForComboBoxItems);
-    QStringList names{u"Patient"_s, u"Encounter"_s, u"Observation"_s, u"DiagnosticReport"_s};
-    names += fhir::resourceNames(); // After the most common ones.
-    names.removeDuplicates();
-    dialog->setComboBoxItems(names);
-    dialog->setTextValue(names.front());
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &name) {
-        edit(tr("Load %1 as the template").arg(name),
-             [&](PropertyTree &tree) { setFhirResource(tree, m_list, name); });
-    });
-    dialog->open();
+    askForFhirResource(this, tr("The resource that this transformer writes:"),
+                       [this](const QString &name) {
+                           edit(tr("Load %1 as the template").arg(name),
+                                [&](PropertyTree &tree) { setFhirResource(tree, m_list, name); });
+                           if (name == u"Bundle") // Queued, so that the first dialog has closed.
+                               QTimer::singleShot(0, this, &SamplePane::addBundleEntry);
+                       });
+}
+
+void SamplePane::addBundleEntry()
+{
+    askForFhirResource(
+        this, tr("A resource in the entries of the Bundle:"), [this](const QString &name) {
+            take(authoring::withBundleEntry(content(), name), tr("Add %1 to the Bundle").arg(name));
+        });
 }
 
 QWidget *SamplePane::makeTree()
@@ -321,8 +379,12 @@ QWidget *SamplePane::makeTree()
     m_tree->setUniformRowHeights(true);
     m_tree->setIndentation(scaled(12, this));
     m_tree->setFrameShape(QFrame::NoFrame);
-    m_tree->setDragDropMode(m_side == TemplateSide::Inbound ? QAbstractItemView::DragOnly
-                                                            : QAbstractItemView::DragDrop);
+    m_tree->setDragDropMode(QAbstractItemView::DragDrop);
+    m_tree->setEditTriggers(m_side == TemplateSide::Inbound
+                                ? QAbstractItemView::EditTriggers(QAbstractItemView::EditKeyPressed)
+                                : QAbstractItemView::EditKeyPressed
+                                    | QAbstractItemView::AnyKeyPressed);
+    m_tree->viewport()->installEventFilter(this);
     m_tree->setDragDropOverwriteMode(true); // Fields are dropped on rows, not between them.
     m_tree->setAutoExpandDelay(600);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -353,11 +415,11 @@ QWidget *SamplePane::makeTree()
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_proxy->setFilterFixedString(asInTheTree(text));
         if (!text.isEmpty())
-            return m_tree->expandAll();
+            return expandMatches({});
         const QSet<QString> expanded = m_expanded;
         m_tree->collapseAll();
         m_expanded = expanded;
-        restoreRows({}, {});
+        restoreRows({}, std::nullopt);
         m_tree->scrollTo(m_tree->currentIndex());
     });
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -369,18 +431,17 @@ QWidget *SamplePane::makeTree()
             Q_EMIT insertRequested(m_model->field(row));
     });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &SamplePane::showTreeMenu);
-    connect(m_model, &SampleTreeModel::dropped, this,
-            [this](const FieldDrag &source, const FieldDrag &target) {
-                restoreRows(
-                    {}, target.path.mid(3)); // Selects it, for the commands that map with options.
-                Q_EMIT dropped(source, target);
-            });
+    // Queued, because the edit may rebuild the tree that is still handling the event.
+    connect(m_model, &SampleTreeModel::dropped, this, &SamplePane::dropped, Qt::QueuedConnection);
+    connect(m_model, &SampleTreeModel::valueTyped, this, &SamplePane::valueTyped,
+            Qt::QueuedConnection);
     connect(m_tree, &QTreeView::expanded, this, [this](const QModelIndex &index) {
         if (m_filter->text().isEmpty())
             m_expanded.insert(index.data(SampleTreeModel::PathRole).toString());
     });
     connect(m_tree, &QTreeView::collapsed, this, [this](const QModelIndex &index) {
-        m_expanded.remove(index.data(SampleTreeModel::PathRole).toString());
+        if (m_filter->text().isEmpty())
+            m_expanded.remove(index.data(SampleTreeModel::PathRole).toString());
     });
     return part;
 }
@@ -396,6 +457,7 @@ void SamplePane::setList(const StepList &list)
     flush();
     m_list = list;
     m_previewed.clear();
+    m_csvRow = 0;
     refresh();
 }
 
@@ -405,6 +467,18 @@ void SamplePane::setPreviewed(const QByteArray &content)
         return;
     refresh();
     showValues();
+}
+
+void SamplePane::setRowFields(const std::vector<mapping::Path> &paths)
+{
+    if (std::exchange(m_rowFields, paths) != paths)
+        refresh();
+}
+
+void SamplePane::setVariables(const QMap<QString, QString> &variables)
+{
+    if (std::exchange(m_variables, variables) != variables && m_parsed)
+        showTree();
 }
 
 const TransformerConfig *SamplePane::transformer() const
@@ -444,9 +518,11 @@ void SamplePane::refresh()
     const bool isInbound = m_side == TemplateSide::Inbound;
     if (m_menu)
         m_menu->setChannel(m_document.id(), type);
-    m_type->setChoice(dataTypeLabel(type));
+    m_type->setChoice(typeLabel());
     updateEmpty();
-    m_model->setMapped(mappedFields(m_document.tree(), m_list));
+    m_model->setMapped({m_rowFields, fieldsInScripts(m_document.tree(), m_list)});
+    m_model->setTargets(m_list.part != StepPart::Filter
+                        && (!isInbound || transformer()->outboundTemplate.trimmed().isEmpty()));
     m_textTitle->setText(isInbound ? tr("Inbound message template")
                                    : tr("Outbound message template"));
     m_text->setAccessibleName(m_textTitle->text());
@@ -456,17 +532,21 @@ void SamplePane::refresh()
         m_text->setPlainText(text);
     m_highlighter->setKind(authoring::textKindOf(content(), type), text.left(200));
     m_isReading = false;
-    const QString by = u"%1/%2/%3/%4/"_s.arg(type)
+    const TreeOptions options = treeOptions();
+    const QString by = u"%1/%2/%3/%4/%5/"_s.arg(type)
+                           .arg(options.format.hasHeader)
                            .arg(m_list.connector)
                            .arg(m_list.part == StepPart::ResponseTransformer)
                            .arg(isMaskOn())
         + QString::fromUtf8(writeProperties(dataType().properties));
-    if (treeContent() == m_shownContent && by == m_shownType)
+    if (treeContent() == m_shownContent && by == m_shownType && options == m_shownOptions)
         return;
+    m_shownOptions = options;
     const bool isAnother = by != m_shownType; // The old fields must not be dragged.
     m_shownContent = treeContent();
     m_shownType = by;
     if (isAnother) {
+        m_parsed.reset();
         m_model->setTree({}, m_side);
         showValues();
     }
@@ -523,6 +603,19 @@ void SamplePane::take(const QByteArray &content, const QString &undoText, const 
 
 bool SamplePane::eventFilter(QObject *watched, QEvent *event)
 {
+    const bool isPress = event->type() == QEvent::MouseButtonPress
+        || event->type() == QEvent::MouseButtonDblClick;
+    if (const auto *mouse = static_cast<QMouseEvent *>(event);
+        isPress && watched == m_tree->viewport() && mouse->button() == Qt::LeftButton) {
+        // Each half of the text "‹ 1 of 3 ›" is an arrow.
+        const QModelIndex row = m_tree->indexAt(mouse->pos());
+        const int width = QFontMetrics(secondaryFont(m_tree->font()))
+                              .horizontalAdvance(row.data(SampleTreeModel::NoteRole).toString());
+        const int fromRight = m_tree->visualRect(row).right() - mouse->pos().x();
+        if (fromRight < width + scaled(16, this)
+            && turnPage(row, fromRight < width / 2 + scaled(10, this) ? 1 : -1))
+            return true;
+    }
     if (watched == m_text && event->type() == QEvent::FocusOut) {
         flush();
         m_document.endMerging();
@@ -535,6 +628,17 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
         return true;
     }
     return QWidget::eventFilter(watched, event);
+}
+
+// Returns false if `row` is not one of several rows of CSV.
+bool SamplePane::turnPage(const QModelIndex &row, int direction)
+{
+    if (!row.isValid() || !m_model->facts(m_proxy->mapToSource(row)).isPaged)
+        return false;
+    const int count = m_model->facts(m_proxy->mapToSource(row)).item.size;
+    m_csvRow = (std::min(m_csvRow, count - 1) + direction + count) % count;
+    refresh();
+    return true;
 }
 
 void SamplePane::hideEvent(QHideEvent *event)
@@ -562,15 +666,13 @@ void SamplePane::parse()
         Result<QByteArray> serialized;
         SampleTree tree;
     };
-    auto work = [type = dataType(), bytes, side = m_side, isMasked = isMaskOn()] {
+    auto work = [type = dataType(), bytes, options = treeOptions(), isMasked = isMaskOn()] {
         Parsed parsed{authoring::serialize(type, bytes), {}};
         if (parsed.serialized)
             parsed.tree = sampleTree(*parsed.serialized);
-        const size_t present = parsed.tree.nodes.size();
-        addFhirElements(parsed.tree,
-                        side == TemplateSide::Inbound ? FhirElements::Present : FhirElements::All);
-        for (size_t at = 0; isMasked && at < present; ++at)
-            parsed.tree.nodes[at].value = masked(parsed.tree.nodes[at].value);
+        describeFormat(parsed.tree, bytes, options);
+        for (ContentNode &node : parsed.tree.nodes)
+            node.value = isMasked && !node.value.isEmpty() ? masked(node.value) : node.value;
         return parsed;
     };
     whenReady(this, QtConcurrent::run(&m_pool, std::move(work)),
@@ -584,17 +686,16 @@ void SamplePane::showValues()
 {
     if (m_side == TemplateSide::Inbound || !transformer())
         return;
-    auto work = [type = dataType(), bytes = isMaskOn() ? QByteArray() : m_previewed] {
-        QHash<QString, QString> values;
+    auto work = [type = dataType(), bytes = isMaskOn() ? QByteArray() : m_previewed,
+                 format = treeOptions().format, outboundTemplate = content()] {
         const Result<QByteArray> serialized = authoring::serialize(type, bytes);
-        const SampleTree tree = serialized ? sampleTree(*serialized) : SampleTree();
-        for (size_t at = 1; at < tree.nodes.size(); ++at)
-            values.insert(tree.paths[at], tree.nodes[at].value);
-        return values;
+        SampleTree tree = serialized ? sampleTree(*serialized) : SampleTree();
+        describeFormat(tree, bytes, {format});
+        return outputValues(tree, outboundTemplate);
     };
     // The pool has one thread, so the last request is answered last.
     whenReady(this, QtConcurrent::run(&m_pool, std::move(work)),
-              [this](const QHash<QString, QString> &values) {
+              [this](const OutputValues &values) {
                   m_model->setValues(values);
                   m_tree->viewport()->update(); // A filter may hide the rows that announce it.
               });
@@ -630,16 +731,32 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
     m_state->hide();
     m_tree->show();
     m_filter->setEnabled(true);
-    const bool isSmall = tree.nodes.size() <= 400 && tree.nodes.front().children.size() < 12;
-    const QString current = m_tree->currentIndex().data(SampleTreeModel::PathRole).toString();
-    const int scrolled = m_tree->verticalScrollBar()->value();
-    if (isSmall && m_model->rowCount() == 0 && m_expanded.isEmpty()) {
+    const auto present = std::ranges::count(tree.facts, false, &NodeFacts::isAbsent);
+    const bool isHl7Template = m_side == TemplateSide::Outbound
+        && tree.kind == mapping::Format::Kind::Hl7;
+    const bool isSmall = present <= 400 && tree.nodes.front().children.size() < 12
+        && !isHl7Template;
+    if ((isSmall && m_model->rowCount() == 0 && m_expanded.isEmpty())
+        || tree.kind == mapping::Format::Kind::Csv) {
         for (const int child : tree.nodes.front().children)
             m_expanded.insert(tree.paths[size_t(child)]);
     }
+    m_parsed = std::move(tree);
+    showTree();
+}
+
+void SamplePane::showTree()
+{
+    const QModelIndex row = m_tree->currentIndex();
+    const auto current = row.isValid()
+        ? std::optional(row.data(SampleTreeModel::PathRole).toString())
+        : std::nullopt;
+    const int scrolled = m_tree->verticalScrollBar()->value();
+    SampleTree tree = *m_parsed;
+    addVariables(tree, m_variables);
     m_model->setTree(std::move(tree), m_side);
     if (!m_filter->text().isEmpty())
-        m_tree->expandAll();
+        expandMatches({});
     restoreRows({}, current);
     m_tree->doItemsLayout();
     m_tree->verticalScrollBar()->setValue(scrolled);
@@ -666,8 +783,26 @@ void SamplePane::offerOtherDataType()
                         {{tr("Change the data type to %1").arg(dataTypeLabel(name)), change}});
 }
 
-// Each mapping may change the template, which must not close the rows that the user is working in.
-void SamplePane::restoreRows(const QModelIndex &parent, const QString &current)
+// The parts that only the format has stay folded if the filter has found their field itself.
+void SamplePane::expandMatches(const QModelIndex &parent)
+{
+    if (!parent.isValid())
+        m_tree->expandAll();
+    for (int row = 0; row < m_proxy->rowCount(parent); ++row) {
+        const QModelIndex index = m_proxy->index(row, 0, parent);
+        const NodeFacts &facts = m_model->facts(m_proxy->mapToSource(index));
+        const bool isFolded = (facts.isText || facts.isAbsent) && !facts.isSegment
+            && parent.isValid()
+            && index.data().toString().contains(m_proxy->filterRegularExpression());
+        if (isFolded)
+            m_tree->collapse(index);
+        else
+            expandMatches(index);
+    }
+}
+
+// A mapping may change the tree, which must not close the rows that the user is working in.
+void SamplePane::restoreRows(const QModelIndex &parent, const std::optional<QString> &current)
 {
     for (int row = 0; row < m_proxy->rowCount(parent); ++row) {
         const QModelIndex index = m_proxy->index(row, 0, parent);
@@ -683,6 +818,7 @@ void SamplePane::restoreRows(const QModelIndex &parent, const QString &current)
 
 void SamplePane::showState(const QString &sentence)
 {
+    m_parsed.reset();
     m_model->setTree({}, m_side);
     m_tree->hide();
     m_filter->setEnabled(false);
@@ -697,10 +833,35 @@ std::optional<FieldDrag> SamplePane::currentField() const
     return index.isValid() ? std::optional(m_model->field(index)) : std::nullopt;
 }
 
-std::optional<FieldDrag> SamplePane::currentTarget() const
+FieldDrag SamplePane::fieldAt(const mapping::Path &path) const
 {
-    const auto target = m_model->targetAt(m_proxy->mapToSource(m_tree->currentIndex()));
-    return target ? target : currentField();
+    return m_model->field(m_model->indexOf(path));
+}
+
+std::optional<FieldDrag> SamplePane::textIn(const FieldDrag &field) const
+{
+    return field.hasParts ? m_model->textAt(m_model->indexOf(field.field)) : field;
+}
+
+void SamplePane::selectFields(const std::vector<mapping::Path> &paths)
+{
+    QItemSelectionModel::SelectionFlags command = QItemSelectionModel::ClearAndSelect;
+    for (const mapping::Path &path : paths) {
+        const QModelIndex row = m_proxy->mapFromSource(m_model->indexOf(path));
+        if (!row.isValid())
+            continue;
+        m_tree->selectionModel()->setCurrentIndex(
+            row, std::exchange(command, QItemSelectionModel::Select) | QItemSelectionModel::Rows);
+        m_tree->scrollTo(row);
+    }
+}
+
+void SamplePane::editValue(const FieldDrag &field)
+{
+    selectFields({field.field});
+    m_tree->setFocus();
+    if (const QModelIndex row = m_tree->currentIndex(); row.flags() & Qt::ItemIsEditable)
+        m_tree->edit(row);
 }
 
 QString SamplePane::fieldText() const
@@ -717,18 +878,31 @@ void SamplePane::showTreeMenu(const QPoint &position)
 {
     if (!m_tree->currentIndex().isValid())
         return;
+    const QModelIndex row = m_tree->currentIndex();
+    if (!(row.flags() & Qt::ItemIsDragEnabled))
+        return;
     const FieldDrag field = *currentField();
     QMenu menu(this);
-    if (m_list.part != StepPart::Filter) {
-        menu.addActions(m_fieldCommands);
-        menu.addSeparator();
+    if (row.flags() & Qt::ItemIsEditable) {
+        menu.addAction(tr("Set to a value or field…") + u"\tF2"_s, this,
+                       [this, field] { editValue(field); });
+        menu.addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, {}); });
     }
+    if (m_model->facts(m_proxy->mapToSource(row)).isPaged) {
+        menu.addAction(tr("Next row"), this, [this] { turnPage(m_tree->currentIndex(), 1); });
+        menu.addAction(tr("Previous row"), this, [this] { turnPage(m_tree->currentIndex(), -1); });
+    }
+    if (m_list.part != StepPart::Filter)
+        menu.addActions(m_fieldCommands);
+    menu.addSeparator();
     menu.addAction(tr("Insert into the script or field"), this,
                    [this, field] { Q_EMIT insertRequested(field); });
+    // A Message Builder does not create what contains its target.
     menu.addAction(m_list.part == StepPart::Filter       ? tr("Add a rule for this field")
                        : m_side == TemplateSide::Inbound ? tr("Add a Mapper step")
                                                          : tr("Add a Message Builder step"),
-                   this, [this, field] { Q_EMIT stepRequested(field); });
+                   this, [this, field] { Q_EMIT stepRequested(field); })
+        ->setEnabled(m_side == TemplateSide::Inbound || !field.isAbsent);
     menu.addAction(tr("Copy as JavaScript"), this, [field] {
         QApplication::clipboard()->setText(field.isText ? field.expression() : field.path);
     });

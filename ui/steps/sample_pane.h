@@ -5,7 +5,7 @@
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
-#include "ui/steps/sample_tree.h"
+#include "ui/steps/format_tree.h"
 
 #include <QThreadPool>
 #include <QTimer>
@@ -32,7 +32,7 @@ class SampleMenu;
 /// Shows the inbound or the outbound message of a filter or transformer as a tree, from which
 /// fields can be dragged, and edits its data type and message template. A filter uses its
 /// transformer's inbound template. The inbound tree is that of the channel's sample, and the
-/// outbound one that of the template.
+/// outbound one that of the template. Both also have the fields that only their format knows.
 ///
 /// Content is parsed in the background, and a parse error replaces the tree. Errors in loading a
 /// file or stored message appear in a message bar. The constructor's references must outlive the
@@ -59,8 +59,20 @@ public:
     void setFieldCommands(const QList<QAction *> &commands);
     /// Returns the selected field, if there is one.
     std::optional<FieldDrag> currentField() const;
-    /// Like currentField(), but prefers SampleTreeModel::targetAt().
-    std::optional<FieldDrag> currentTarget() const;
+    /// Returns the field at or on the way to the path of a table's row, or else an empty one.
+    FieldDrag fieldAt(const mapping::Path &path) const;
+    /// Returns the SampleTreeModel::textAt() of one of the tree's fields.
+    std::optional<FieldDrag> textIn(const FieldDrag &field) const;
+    /// Returns the paths that rows of the table can use for the fields in the tree.
+    std::vector<mapping::Path> fields() const { return m_model->fields(); }
+    /// Sets the paths that the generated rows name on this side. Their fields get a dot.
+    void setRowFields(const std::vector<mapping::Path> &paths);
+    /// Selects the fields at these paths, and scrolls to the last.
+    void selectFields(const std::vector<mapping::Path> &paths);
+    /// Opens an editor for the value of one of the tree's fields.
+    void editValue(const FieldDrag &field);
+    /// Sets the map entries that the inbound tree lists.
+    void setVariables(const QMap<QString, QString> &variables);
     /// Writes pending typing to the document now instead of after the usual delay.
     void flush();
     QTreeView *tree() const { return m_tree; }
@@ -76,7 +88,9 @@ Q_SIGNALS:
     void insertRequested(const millrace::ui::FieldDrag &field);
     /// The user wants a new step for `field`.
     void stepRequested(const millrace::ui::FieldDrag &field);
-    /// The user has dropped an inbound field on an outbound one.
+    /// The user has typed the source of a target; see readSources().
+    void valueTyped(const millrace::ui::FieldDrag &target, const QString &text);
+    /// The user has dropped an inbound field on a target.
     void dropped(const millrace::ui::FieldDrag &source, const millrace::ui::FieldDrag &target);
     /// The user wants to see the properties of the data types.
     void dataTypesRequested();
@@ -93,11 +107,20 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
+    enum class CsvHeader { No, Yes };
+
     QWidget *makeHeader();
     QWidget *makeTree();
     void fillTemplateMenu();
     void fillTypeMenu(QMenu *menu);
     void chooseFhirResource();
+    void addBundleEntry();
+    void setDataType(const DataTypeDescription &type, CsvHeader header);
+    QString typeLabel() const;
+    TreeOptions treeOptions() const;
+    bool turnPage(const QModelIndex &row, int direction);
+    void showTree();
+    void expandMatches(const QModelIndex &parent);
     QString nameOf(const char *part) const;
     const TransformerConfig *transformer() const;
     const DataTypeConfig &dataType() const;
@@ -114,7 +137,7 @@ private:
     void offerOtherDataType();
     void showValues();
     void show(const Result<QByteArray> &serialized, SampleTree tree);
-    void restoreRows(const QModelIndex &parent, const QString &current);
+    void restoreRows(const QModelIndex &parent, const std::optional<QString> &current);
     void showState(const QString &sentence);
     void takeStored(MessageId messageId);
     void showTreeMenu(const QPoint &position);
@@ -127,6 +150,11 @@ private:
     QList<QAction *> m_fieldCommands;
     QSet<QString> m_expanded; ///< The paths of the rows that are expanded, also in the next tree.
     bool m_isEmpty = false;
+    std::vector<mapping::Path> m_rowFields;
+    QMap<QString, QString> m_variables;
+    int m_csvRow = 0;
+    std::optional<SampleTree> m_parsed; ///< Without the variables. Unset if no tree is shown.
+    TreeOptions m_shownOptions;
     DropDownButton *m_type = nullptr;
     QToolButton *m_collapse = nullptr;
     LinkButton *m_addTemplate = nullptr;

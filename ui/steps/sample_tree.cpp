@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/sample_tree.h"
 
+#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_codes.h"
 #include "ui/hl7/hl7_names.h"
-#include "ui/steps/field_mapping.h"
+#include "ui/steps/row_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
 #include <QApplication>
 #include <QHash>
+#include <QLineEdit>
 #include <QMimeData>
 #include <QPainter>
 #include <QRegularExpression>
@@ -84,11 +87,9 @@ struct ElementName
 // repeat fields that only later versions allow to.
 bool mayRepeatInHl7(const QString &elementName, const Hl7Names &names)
 {
-    static const QStringList single =
-        u"MSH MSA EVN PID PD1 PV1 PV2 SCH TXA QRD QRF QAK QPD"_s.split(u' ');
     const ElementName name(elementName);
     if (name.numbers[0] == 0)
-        return elementName.size() == 3 && !single.contains(elementName);
+        return elementName.size() == 3 && mapping::hl7SegmentMayRepeat(elementName);
     return name.numbers[1] == 0
         && (names.element(name.segment, name.numbers[0]).repeats
             || Hl7Names().element(name.segment, name.numbers[0]).repeats);
@@ -220,7 +221,45 @@ QString captionOf(const ContentNode &node, const FieldList &item)
         + u' ' + label;
 }
 
+void collectFields(const PropertyTree &element, QSet<QString> &keys)
+{
+    static const QRegularExpression field(
+        uR"(\b(?:msg|tmp)(?:\[(?:'[^']*'|"[^"]*"|[\w$]+)\]\)?|\.(?:@?\*::)?[A-Za-z_$][\w$]*+(?!\())+)"_s);
+    if (!element.flag("enabled", true) || mapping::isFunctionsStep(element))
+        return;
+    for (auto matches = field.globalMatch(QString::fromUtf8(element.text)); matches.hasNext();)
+        keys.insert(mappingKey(matches.next().captured()));
+    for (const PropertyTree &child : element.children)
+        collectFields(child, keys);
+}
+
 } // namespace
+
+QString outputKey(const mapping::Path &field)
+{
+    return pathText(withoutFirstIndexes(field));
+}
+
+QString mappingKey(const QString &path)
+{
+    static const QRegularExpression name(
+        uR"re(^(msg|tmp)|'([^']*)'|"([^"]*)"|\.(?:@?\*::)?([A-Za-z_$][\w$]*))re"_s);
+    QString key;
+    for (auto matches = name.globalMatch(path); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        key += match.captured(match.lastCapturedIndex()) + u'/';
+    }
+    return key;
+}
+
+QSet<QString> fieldsInScripts(const PropertyTree &document, const StepList &list)
+{
+    QSet<QString> keys;
+    const PropertyTree *holder = stepHolder(document, list);
+    if (const PropertyTree *elements = holder ? holder->child("elements") : nullptr)
+        collectFields(*elements, keys);
+    return keys;
+}
 
 int SampleTree::add(int parent, const QString &name, const QString &value, const QString &path)
 {
@@ -295,17 +334,18 @@ void SampleTreeModel::setTree(SampleTree tree, TemplateSide side)
     m_paths = std::move(tree.paths);
     m_facts = std::move(tree.facts);
     m_isXml = tree.isXml;
+    m_kind = tree.kind;
     m_side = side;
     setNodes(std::move(tree.nodes));
 }
 
-void SampleTreeModel::setMapped(const QSet<QString> &keys)
+void SampleTreeModel::setMapped(const MappedFields &fields)
 {
-    if (std::exchange(m_mapped, keys) != keys)
+    if (std::exchange(m_mapped, fields) != fields)
         announceChange();
 }
 
-void SampleTreeModel::setValues(const QHash<QString, QString> &values)
+void SampleTreeModel::setValues(const OutputValues &values)
 {
     if (std::exchange(m_values, values) != values)
         announceChange();
@@ -330,32 +370,54 @@ FieldDrag SampleTreeModel::fieldOfNode(size_t at) const
         return {m_side, root, false, m_isXml, {}};
     const ContentNode &own = nodes()[at];
     const NodeFacts &facts = m_facts[at];
-    FieldDrag drag{
-        m_side,     root + m_paths[at], own.children.empty(), m_isXml, labelWithoutIndex(own),
-        facts.type, facts.table,        facts.codes};
-    drag.isFirstSubcomponent = facts.isFirstSubcomponent;
+    FieldDrag drag{m_side,
+                   root + m_paths[at],
+                   own.children.empty() || facts.isText,
+                   m_isXml,
+                   labelWithoutIndex(own),
+                   facts.type,
+                   facts.table,
+                   facts.codes,
+                   facts.isFirstSubcomponent,
+                   facts.field,
+                   facts.variable,
+                   !own.children.empty()};
+    if (!facts.variable.isEmpty()) {
+        drag.path = m_paths[at];
+        drag.label = facts.variable;
+        drag.isXml = false;
+        return drag;
+    }
     // A whole element that is alone in the sample stands for all of them, as an Iterator needs.
     if (!drag.isText && m_isXml && facts.item.size == 1)
         drag.path = root + facts.item.path;
-    for (size_t outer = at; outer > 0; outer = size_t(nodes()[outer].parent)) {
-        if (const FieldList &item = m_facts[outer].item; item.size > 0 || !item.path.isEmpty())
-            drag.list = {root + item.path, item.index, item.size};
-    }
+    drag.isList = !facts.field.empty()
+        && (facts.field.back().index >= 0 || m_kind == mapping::Format::Kind::Xml
+            || (drag.hasParts && !m_isXml && m_facts[size_t(own.children.front())].item.isSet()));
+    drag.isAbsent = facts.isAbsent;
+    for (size_t outer = at; outer > 0; outer = size_t(nodes()[outer].parent))
+        drag.isRepeated |= m_facts[outer].item.size > 1;
     return drag;
 }
 
-std::optional<FieldDrag> SampleTreeModel::targetAt(const QModelIndex &index) const
+std::optional<FieldDrag> SampleTreeModel::textAt(const QModelIndex &index) const
 {
-    if (!index.isValid() || m_side != TemplateSide::Outbound)
-        return std::nullopt;
     auto at = size_t(index.internalId());
+    if (!index.isValid() || m_facts[at].isSegment)
+        return std::nullopt;
     while (!nodes()[at].children.empty()) {
         const std::vector<int> &children = nodes()[at].children;
+        const auto isAttribute = [this](int child) {
+            return m_isXml && nodes()[size_t(child)].name.startsWith(u'@');
+        };
+        if (std::ranges::all_of(children, isAttribute))
+            break;
         const bool hasValue = m_facts[at].type == u"Identifier"
             || m_facts[at].type == u"ContactPoint";
         const auto next = std::ranges::find_if(children, [&](int child) {
             const QString &name = nodes()[size_t(child)].name;
-            return name == u"[0]" || (hasValue && name == u"value");
+            return name == u"[0]" || name == nodes()[at].name + u".1"_s
+                || (hasValue && name == u"value");
         });
         if (next == children.end())
             return std::nullopt;
@@ -364,12 +426,63 @@ std::optional<FieldDrag> SampleTreeModel::targetAt(const QModelIndex &index) con
     return fieldOfNode(at);
 }
 
+QModelIndex SampleTreeModel::indexOf(const mapping::Path &field) const
+{
+    size_t found = 0;
+    for (size_t parent = 0;; parent = found) {
+        const std::vector<int> &children = nodes()[parent].children;
+        const auto child = std::ranges::find_if(children, [&](int at) {
+            mapping::Path path = m_facts[size_t(at)].field;
+            if (!m_isXml && !path.empty() && path.size() <= field.size() && path.back().index < 0)
+                path.back().index = field[path.size() - 1].index;
+            return touches(field, path, m_kind);
+        });
+        // An array in JSON has the path of its items, but for the index.
+        const mapping::Path &reached = m_facts[parent].field;
+        const bool isThere = parent > 0 && reached.back().name == field.back().name
+            && (m_kind == mapping::Format::Kind::Hl7 || reached.size() == field.size())
+            && (m_isXml || reached.back().index >= 0
+                || field.back().index == mapping::PathPart::single);
+        if (isThere || child == children.end())
+            break;
+        found = size_t(*child);
+    }
+    return found == 0 ? QModelIndex() : createIndex(nodes()[found].row, 0, quintptr(found));
+}
+
+std::vector<mapping::Path> SampleTreeModel::fields() const
+{
+    std::vector<mapping::Path> all;
+    for (const NodeFacts &facts : m_facts) {
+        if (!facts.field.empty())
+            all.push_back(facts.field);
+    }
+    return all;
+}
+
 bool SampleTreeModel::isMapped(size_t at) const
 {
     const QString key = mappingKey((m_side == TemplateSide::Inbound ? u"msg"_s : u"tmp"_s)
                                    + m_paths[at]);
-    return std::ranges::any_of(m_mapped,
-                               [&key](const QString &mapped) { return mapped.startsWith(key); });
+    const auto isInScript = [&key](const QString &mapped) { return mapped.startsWith(key); };
+    const auto isInRow = [&](const mapping::Path &path) {
+        return touches(path, m_facts[at].field, m_kind);
+    };
+    return std::ranges::any_of(m_mapped.rows, isInRow)
+        || (!m_paths[at].isEmpty() && std::ranges::any_of(m_mapped.scripts, isInScript));
+}
+
+// A required part is not missed while the output lacks what would contain it.
+bool SampleTreeModel::isMissing(size_t at) const
+{
+    const auto isFilled = [this](size_t node) {
+        return node == 0 ? !m_values.filled.isEmpty()
+                         : m_values.filled.contains(outputKey(m_facts[node].field));
+    };
+    if (!isFilled(at))
+        return m_facts[at].isRequired && isFilled(size_t(nodes()[at].parent));
+    return std::ranges::any_of(nodes()[at].children,
+                               [this](int child) { return isMissing(size_t(child)); });
 }
 
 QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
@@ -384,15 +497,29 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
     if (role == LabelRole)
         return isName ? at->label : hl7CodeMeaning(m_facts[id].table, index.data().toString());
     if (role == CaptionRole)
-        return captionOf(*at, m_facts[id].item);
+        return QString(
+            captionOf(*at, m_facts[id].item)
+            + (m_facts[id].isRequired && m_side == TemplateSide::Outbound ? u" *"_s : QString()));
+    if (role == AbsentRole)
+        return m_facts[id].isAbsent && !m_values.filled.contains(outputKey(m_facts[id].field));
+    if (role == MissingRole)
+        return isMissing(id);
+    if (const FieldList &item = m_facts[id].item; role == NoteRole && m_facts[id].isPaged)
+        return tr("‹ %1 of %2 ›").arg(item.index + 1).arg(item.size);
+    if (role == NoteRole && m_facts[id].isSegment)
+        return m_values.texts.value(outputKey(m_facts[id].field));
+    if (role == Qt::AccessibleDescriptionRole && isName && isMissing(id))
+        return tr("Required and empty");
     if (role == MappedRole)
         return isName && isMapped(id);
     if (role == PathRole)
         return m_paths[id];
     if (role == Qt::AccessibleDescriptionRole && isName && isMapped(id))
         return tr("Mapped");
-    if (role == Qt::DisplayRole && !isName && m_values.contains(m_paths[id]))
-        return m_values.value(m_paths[id]);
+    if (role == Qt::DisplayRole && !isName && !m_values.texts.isEmpty()) {
+        if (const QString key = outputKey(m_facts[id].field); m_values.texts.contains(key))
+            return m_values.texts.value(key);
+    }
     if (role == Qt::ToolTipRole && isName) {
         const QModelIndex value = index.siblingAtColumn(1);
         QStringList lines{at->description.isEmpty() ? at->label : at->description,
@@ -404,12 +531,24 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
     return ContentTreeModel::data(index, role);
 }
 
+bool SampleTreeModel::setData(const QModelIndex &index, const QVariant &value, int role)
+{
+    if (role != Qt::EditRole || value.toString().trimmed().isEmpty())
+        return false;
+    Q_EMIT valueTyped(field(index), value.toString());
+    return true;
+}
+
 Qt::ItemFlags SampleTreeModel::flags(const QModelIndex &index) const
 {
     if (!index.isValid())
         return Qt::NoItemFlags;
-    Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDragEnabled;
-    return flags.setFlag(Qt::ItemIsDropEnabled, m_side == TemplateSide::Outbound);
+    const NodeFacts &own = facts(index);
+    Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable;
+    const bool isTarget = m_areTargets && !own.field.empty();
+    flags.setFlag(Qt::ItemIsDragEnabled, !m_paths[index.internalId()].isEmpty());
+    flags.setFlag(Qt::ItemIsEditable, isTarget && textAt(index));
+    return flags.setFlag(Qt::ItemIsDropEnabled, isTarget);
 }
 
 // Rows without a target accept the drag too, so that the view expands them under the pointer.
@@ -417,7 +556,7 @@ bool SampleTreeModel::canDropMimeData(const QMimeData *data, Qt::DropAction, int
                                       const QModelIndex &) const
 {
     const std::optional<FieldDrag> source = draggedField(*data);
-    return m_side == TemplateSide::Outbound && source && source->side == TemplateSide::Inbound;
+    return m_areTargets && source && source->side == TemplateSide::Inbound;
 }
 
 bool SampleTreeModel::dropMimeData(const QMimeData *data, Qt::DropAction action, int row,
@@ -425,7 +564,9 @@ bool SampleTreeModel::dropMimeData(const QMimeData *data, Qt::DropAction action,
 {
     if (!canDropMimeData(data, action, row, column, parent) || !parent.isValid() || row >= 0)
         return false;
-    Q_EMIT dropped(*draggedField(*data), targetAt(parent).value_or(field(parent)));
+    // In place, a drag that ends where it began was probably a click.
+    if (const FieldDrag source = *draggedField(*data); source.path != field(parent).path)
+        Q_EMIT dropped(source, field(parent));
     return true;
 }
 
@@ -456,6 +597,11 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
         rect.setRight(rect.right() - scaled(10, row.font));
     }
     painter->setFont(secondaryFont(row.font));
+    if (index.data(SampleTreeModel::MissingRole).toBool()) {
+        painter->setPen(tokens[Token::Warning]);
+        painter->drawText(rect, Qt::AlignRight | Qt::AlignVCenter, u"!"_s);
+        rect.setRight(rect.right() - scaled(10, row.font));
+    }
     const QFontMetrics metrics = painter->fontMetrics();
     const QString caption = index.data(SampleTreeModel::CaptionRole).toString();
     const QModelIndex cell = index.siblingAtColumn(1);
@@ -464,6 +610,8 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     QString value = isBranch && (row.state & QStyle::State_Open)
         ? QString()
         : cell.data().toString().simplified();
+    if (const QString note = index.data(SampleTreeModel::NoteRole).toString(); !note.isEmpty())
+        value = note;
     const int gap = scaled(8, row.font);
     int room = rect.width() - metrics.horizontalAdvance(caption) - gap - 1;
     const QString meaning = cell.data(SampleTreeModel::LabelRole).toString();
@@ -479,10 +627,22 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     painter->drawText(rect, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, value);
     if (!value.isEmpty())
         rect.setRight(rect.right() - metrics.horizontalAdvance(value) - gap);
-    painter->setPen(tokens[Token::Text]);
+    const bool isAbsent = index.data(SampleTreeModel::AbsentRole).toBool();
+    painter->setPen(tokens[isAbsent ? Token::Text2 : Token::Text]);
     painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
                       metrics.elidedText(caption, Qt::ElideRight, rect.width()));
     painter->restore();
+}
+
+QWidget *SampleDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &,
+                                      const QModelIndex &) const
+{
+    auto *editor = new QLineEdit(parent);
+    editor->setObjectName(u"fieldValueEditor"_s);
+    editor->setAccessibleName(tr("Source or value"));
+    editor->setPlaceholderText(editor->accessibleName());
+    editor->setToolTip(sourceHelp());
+    return editor;
 }
 
 QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const

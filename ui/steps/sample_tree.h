@@ -11,14 +11,33 @@
 
 namespace millrace::ui {
 
+/// Says which item of a repeating element or an array a node is.
+struct FieldList
+{
+    QString path; ///< That of the list, such as "['PID']['PID.3']".
+    int index = 0;
+    int size = 0; ///< The number of items in the message.
+
+    bool isSet() const { return size > 0 || !path.isEmpty(); }
+};
+
 /// What a standard says about a node of a SampleTree, and whether it is one of several.
 struct NodeFacts
 {
     QString type = {}; ///< See FieldDrag for this member and the next two.
     int table = 0;
     QStringList codes = {};
-    FieldList item = {}; ///< Set if the node itself is an item. Its path lacks `msg` or `tmp`.
-    bool isFirstSubcomponent = false; ///< See FieldDrag.
+    FieldList item = {}; ///< Set if the node itself is an item.
+    bool isFirstSubcomponent = false; ///< See FieldDrag for this member and the next three.
+    mapping::Path field = {};
+    QString variable = {};
+    bool isAbsent = false;
+    bool isRequired = false;
+    bool isSegment = false; ///< In HL7 v2.
+    bool isPaged = false; ///< Whether the tree leaves out the other items.
+    /// Whether the node has children although its accessor leads to a text, as for an HL7 v2 field
+    /// that has only its first component in the message.
+    bool isText = false;
 };
 
 /// A message template as scripts see it, with the expression that accesses each node.
@@ -30,6 +49,7 @@ struct SampleTree
     std::vector<QString> paths = std::vector<QString>(1);
     std::vector<NodeFacts> facts = std::vector<NodeFacts>(1); ///< For each node.
     bool isXml = true; ///< False for JSON.
+    mapping::Format::Kind kind = mapping::Format::Kind::Other; ///< See describeFormat().
     bool isCut = false; ///< Whether nodes were omitted because of a limit.
     QString error; ///< The first syntax error with its position; empty if there is none.
 
@@ -48,8 +68,32 @@ SampleTree sampleTree(const QByteArray &serialized);
 /// Thread-safe.
 MessageFields messageFields(const SampleTree &tree, const QString &variable);
 
-/// A model of a SampleTree whose rows can be dragged as FieldDrag data. The outbound one also
-/// accepts inbound fields. UI thread only.
+/// What the output of a preview has, by outputKey().
+struct OutputValues
+{
+    QHash<QString, QString> texts;
+    QSet<QString> filled; ///< The fields that have a value or parts.
+
+    bool operator==(const OutputValues &) const = default;
+};
+/// Returns a key that is the same for a field in the template and in the output.
+QString outputKey(const mapping::Path &field);
+
+/// The fields that the rules or steps of a list name.
+struct MappedFields
+{
+    std::vector<mapping::Path> rows; ///< In generated rows.
+    QSet<QString> scripts; ///< The mappingKey() of those in any other step.
+
+    bool operator==(const MappedFields &) const = default;
+};
+/// Returns a path such as "msg['PID']['PID.3'][0]" in a form that ignores indexes and spelling.
+QString mappingKey(const QString &path);
+/// Returns the mappingKey() of each field that an enabled rule or step of `list` names.
+QSet<QString> fieldsInScripts(const PropertyTree &document, const StepList &list);
+
+/// A model of a SampleTree whose rows can be dragged as FieldDrag data. If they are the targets of
+/// a transformer, they also accept inbound fields and typed values. UI thread only.
 class SampleTreeModel : public ContentTreeModel
 {
     Q_OBJECT
@@ -57,22 +101,40 @@ class SampleTreeModel : public ContentTreeModel
 public:
     /// For the value column, LabelRole is the meaning of a code. CaptionRole is the name and label
     /// without what the parent row says, such as "1 Family Name" for PID.5.1.
-    enum Role { NameRole = Qt::UserRole + 300, LabelRole, CaptionRole, MappedRole, PathRole };
+    /// NoteRole is a text that an expanded row shows too, such as "× 3". MissingRole says that the
+    /// output lacks the required field or one of its parts.
+    enum Role {
+        NameRole = Qt::UserRole + 300,
+        LabelRole,
+        CaptionRole,
+        MappedRole,
+        PathRole,
+        NoteRole,
+        AbsentRole,
+        MissingRole
+    };
 
     using ContentTreeModel::ContentTreeModel;
 
     void setTree(SampleTree tree, TemplateSide side);
-    /// Marks the fields that have one of these mappingKey() values.
-    void setMapped(const QSet<QString> &keys);
-    /// Shows values, by their paths after `msg` or `tmp`, in place of the tree's own.
-    void setValues(const QHash<QString, QString> &values);
+    /// Sets whether steps write to these fields.
+    void setTargets(bool areTargets) { m_areTargets = areTargets; }
+    void setMapped(const MappedFields &fields);
+    /// Shows values in place of the tree's own.
+    void setValues(const OutputValues &values);
     /// Returns the field of a row, or the whole message for an invalid index.
     FieldDrag field(const QModelIndex &index) const;
-    /// Returns the field that a value dropped on `index` goes to: the row itself, the first item of
-    /// an array of values, or the `value` of a FHIR identifier. Returns nothing for other rows.
-    std::optional<FieldDrag> targetAt(const QModelIndex &index) const;
+    /// Returns the field that has the text of a row: the row itself, the first HL7 component, the
+    /// first item of an array of values, or the `value` of a FHIR identifier.
+    std::optional<FieldDrag> textAt(const QModelIndex &index) const;
+    /// Returns the innermost row on the way to the field of a table's row, or an invalid index.
+    QModelIndex indexOf(const mapping::Path &field) const;
+    /// Returns the FieldDrag::field of all rows.
+    std::vector<mapping::Path> fields() const;
+    const NodeFacts &facts(const QModelIndex &index) const { return m_facts[index.internalId()]; }
 
     QVariant data(const QModelIndex &index, int role) const override;
+    bool setData(const QModelIndex &index, const QVariant &value, int role) override;
     Qt::ItemFlags flags(const QModelIndex &index) const override;
     Qt::DropActions supportedDragActions() const override { return Qt::CopyAction; }
     QStringList mimeTypes() const override { return {fieldMimeType()}; }
@@ -84,18 +146,22 @@ public:
 
 Q_SIGNALS:
     void dropped(const millrace::ui::FieldDrag &source, const millrace::ui::FieldDrag &target);
+    void valueTyped(const millrace::ui::FieldDrag &target, const QString &text);
 
 private:
     FieldDrag fieldOfNode(size_t at) const;
     bool isMapped(size_t at) const;
+    bool isMissing(size_t at) const;
     void announceChange();
 
     std::vector<QString> m_paths;
     std::vector<NodeFacts> m_facts;
     bool m_isXml = true;
     TemplateSide m_side = TemplateSide::Inbound;
-    QSet<QString> m_mapped;
-    QHash<QString, QString> m_values;
+    mapping::Format::Kind m_kind = mapping::Format::Kind::Other;
+    bool m_areTargets = false;
+    MappedFields m_mapped;
+    OutputValues m_values;
 };
 
 /// Paints both columns of a row in the first one: the caption at the left, and the value at the
@@ -109,6 +175,10 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
+    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const override;
+    /// Leaves the editor empty, and keeps what is typed when the values change.
+    void setEditorData(QWidget *, const QModelIndex &) const override {}
 };
 
 } // namespace millrace::ui

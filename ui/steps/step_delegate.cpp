@@ -12,6 +12,7 @@
 #include <QLineEdit>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QTreeView>
 
 namespace millrace::ui {
 
@@ -35,7 +36,10 @@ QRect iconRect(const QStyleOptionViewItem &option)
 QRect textRect(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     QRect rect = option.rect.adjusted(0, 0, -scaled(10, option.font), 0);
+    if (index.column() > 0)
+        return option.rect.adjusted(scaled(8, option.font), 0, -scaled(4, option.font), 0);
     const QRect before = index.data(JoinRole).isValid() ? StepDelegate::joinRect(option)
+        : index.data(TargetRole).isValid()              ? StepDelegate::tickRect(option)
                                                         : iconRect(option);
     rect.setLeft(before.right() + scaled(8, option.font));
     return rect;
@@ -54,6 +58,58 @@ void paintJoin(QPainter *painter, const QStyleOptionViewItem &option, RuleJoin j
     painter->setPen(tokens[Token::Text]);
     painter->drawText(box, Qt::AlignCenter, joinText(join));
     painter->restore();
+}
+
+bool isEnabledRow(const QModelIndex &index)
+{
+    return index.siblingAtColumn(0).data(Qt::CheckStateRole).toInt() == Qt::Checked;
+}
+
+std::pair<QString, Token> resultOf(const QModelIndex &index)
+{
+    if (!isEnabledRow(index))
+        return {StepDelegate::tr("Disabled"), Token::Text2};
+    if (index.data(ProblemRole).isValid())
+        return {StepDelegate::tr("Invalid"), Token::Error};
+    const auto ink = Token(index.data(OutcomeColorRole).toInt());
+    return {index.data(OutcomeRole).toString(), ink == Token::Good ? Token::Accent : ink};
+}
+
+// Paints the text of one column of an assignment or loop.
+void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index,
+               const Tokens &tokens)
+{
+    const bool isLoop = index.data(LoopRole).toBool();
+    QString text =
+        index.data(index.column() == TargetColumn ? int(TargetRole) : int(Qt::DisplayRole))
+            .toString();
+    Token ink = isEnabledRow(index) ? Token::Text : Token::Text2;
+    if (index.column() == ResultColumn)
+        std::tie(text, ink) = resultOf(index);
+    if (index.column() == ConversionColumn && text.isEmpty()
+        && (isLoop || option.state & QStyle::State_Selected))
+        std::tie(text, ink) = std::pair(
+            isLoop ? StepDelegate::tr("Only if…") : StepDelegate::tr("Convert…"), Token::Text2);
+    QFont font = option.font;
+    font.setBold(isLoop && index.column() < ConversionColumn);
+    QRect free = textRect(option, index);
+    const auto draw = [&](const QString &part, Token color, Qt::TextElideMode mode) {
+        const QString shown = painter->fontMetrics().elidedText(part, mode, free.width());
+        painter->setPen(tokens[color]);
+        painter->drawText(free, Qt::AlignVCenter | Qt::TextSingleLine, shown);
+        free.setLeft(free.left() + painter->fontMetrics().horizontalAdvance(shown)
+                     + scaled(8, font));
+    };
+    painter->setFont(font);
+    // The end of a path says more than its start.
+    draw(text, ink, index.column() == TargetColumn ? Qt::ElideLeft : Qt::ElideRight);
+    painter->setFont(option.font);
+    if (index.column() == TargetColumn && free.width() > scaled(24, font))
+        draw(index.data(TargetLabelRole).toString(), Token::Text2, Qt::ElideRight);
+    if (option.state & QStyle::State_HasFocus) {
+        painter->setPen(tokens[Token::Accent]);
+        painter->drawRect(option.rect.adjusted(0, 0, -1, -1));
+    }
 }
 
 } // namespace
@@ -85,27 +141,34 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     background.text.clear();
     background.features &= ~(QStyleOptionViewItem::HasCheckIndicator
                              | QStyleOptionViewItem::HasDisplay);
+    const Tokens &tokens = Tokens::of(row.palette);
+    const bool hasCells = index.data(TargetRole).isValid();
+    if (hasCells)
+        background.state.setFlag(QStyle::State_HasFocus, false);
+    if (index.data(LoopRole).toBool() && !(row.state & QStyle::State_Selected))
+        painter->fillRect(row.rect, tokens[Token::Header]);
     styleOf(row)->drawControl(QStyle::CE_ItemViewItem, &background, painter, row.widget);
 
-    const Tokens &tokens = Tokens::of(row.palette);
     const bool isEnabled = row.checkState == Qt::Checked;
     painter->save();
     QStyleOptionViewItem tick = row;
     tick.rect = tickRect(row);
     tick.state.setFlag(QStyle::State_On, isEnabled);
     tick.state.setFlag(QStyle::State_HasFocus, false);
-    styleOf(row)->drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &tick, painter, row.widget);
+    if (index.column() == 0)
+        styleOf(row)->drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &tick, painter,
+                                    row.widget);
+    if (hasCells) {
+        paintCell(painter, row, index, tokens);
+        painter->restore();
+        return;
+    }
 
     paintIcon(painter, iconRect(row), index.data(IconRole).toString(), tokens[Token::Text2]);
     if (const QVariant join = index.data(JoinRole); join.isValid())
         paintJoin(painter, row, RuleJoin(join.toInt()), tokens);
 
-    QString result = index.data(OutcomeRole).toString();
-    auto resultInk = Token(index.data(OutcomeColorRole).toInt());
-    if (!isEnabled)
-        std::tie(result, resultInk) = std::pair(tr("Disabled"), Token::Text2);
-    else if (index.data(ProblemRole).isValid())
-        std::tie(result, resultInk) = std::pair(tr("Invalid"), Token::Error);
+    const auto [result, resultInk] = resultOf(index);
     QRect free = textRect(row, index);
     const QFontMetrics metrics(row.font);
     const int gap = scaled(12, row.font);
@@ -121,9 +184,19 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const QString summary = index.data(SummaryRole).toString();
     const QString logic = summary == row.text ? QString() : summary;
     const int wanted = metrics.horizontalAdvance(row.text + logic) + 3 * gap;
-    draw(result, resultInk == Token::Good ? Token::Accent : resultInk, Qt::AlignRight,
-         std::max(free.width() / 3, free.width() - wanted));
+    // In a table, the texts keep to the columns if they fit there.
+    const auto *view = qobject_cast<const QTreeView *>(row.widget);
+    const auto startOf = [&](int column) {
+        return view && index.model()->columnCount() > 1
+            ? view->columnViewportPosition(column) + scaled(8, row.font)
+            : -1;
+    };
+    const int resultWidth = std::max(free.width() / 3, free.width() - wanted);
+    if (const int start = startOf(ResultColumn); start > 0)
+        free.setRight(std::min(free.right(), start + metrics.horizontalAdvance(result)));
+    draw(result, resultInk, Qt::AlignRight, resultWidth);
     draw(row.text, isEnabled ? Token::Text : Token::Text2, Qt::AlignLeft, free.width());
+    free.setLeft(std::max(free.left(), startOf(SourceColumn)));
     if (free.width() > 4 * gap)
         draw(logic, Token::Text2, Qt::AlignLeft, free.width());
     painter->restore();
@@ -142,7 +215,7 @@ bool StepDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
     if (!isPress && event->type() != QEvent::MouseButtonRelease)
         return false;
     const auto *mouse = static_cast<QMouseEvent *>(event);
-    if (mouse->button() != Qt::LeftButton)
+    if (mouse->button() != Qt::LeftButton || index.column() > 0)
         return false;
     const QVariant join = index.data(JoinRole);
     const bool onTick = tickRect(option)
@@ -164,19 +237,39 @@ bool StepDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
         JoinRole);
 }
 
+// The text is set only here, so that a new result does not replace what is being typed.
 QWidget *StepDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &,
-                                    const QModelIndex &) const
+                                    const QModelIndex &index) const
 {
-    auto *editor = new QLineEdit(parent);
-    editor->setObjectName(u"stepNameEditor"_s);
-    editor->setAccessibleName(tr("Name"));
+    const bool isName = m_editedRole == Qt::EditRole;
+    if (!index.data(m_editedRole).isValid() || (isName && index.column() > 0))
+        return nullptr;
+    auto *editor = new QLineEdit(index.data(m_editedRole).toString(), parent);
+    editor->setObjectName(isName ? u"stepNameEditor"_s : u"stepCellEditor"_s);
+    editor->setAccessibleName(
+        isName ? tr("Name") : index.model()->headerData(index.column(), Qt::Horizontal).toString());
+    if (index.column() == ConversionColumn)
+        editor->setPlaceholderText(tr("field = value, value"));
+    else if (index.column() == SourceColumn && !index.data(LoopRole).toBool())
+        editor->setToolTip(sourceHelp());
     return editor;
+}
+
+void StepDelegate::setModelData(QWidget *editor, QAbstractItemModel *model,
+                                const QModelIndex &index) const
+{
+    model->setData(index, static_cast<QLineEdit *>(editor)->text(),
+                   editor->objectName() == u"stepNameEditor" ? int(Qt::EditRole)
+                                                             : int(CellTextRole));
 }
 
 void StepDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
                                         const QModelIndex &index) const
 {
-    editor->setGeometry(textRect(option, index).adjusted(-scaled(4, option.font), 0, 0, 0));
+    QRect rect = textRect(option, index).adjusted(-scaled(4, option.font), 0, 0, 0);
+    rect.setRight(std::min(std::max(rect.right(), rect.left() + scaled(260, option.font)),
+                           editor->parentWidget()->width() - 1));
+    editor->setGeometry(rect);
 }
 
 } // namespace millrace::ui

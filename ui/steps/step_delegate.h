@@ -6,7 +6,8 @@
 namespace millrace::ui {
 
 /// Paints a StepListModel row in one line: check box, icon, a rule's clickable AND/OR operator, the
-/// title, the summary if that differs, and the result at the right. Edits are passed to the model's
+/// title, the summary if that differs, and the result at the right. An assignment or loop has its
+/// texts in columns instead. Edits are passed to the model's
 /// setData(); the delegate itself cannot fail. UI thread only.
 class StepDelegate : public QStyledItemDelegate
 {
@@ -22,6 +23,11 @@ public:
                      const QModelIndex &index) override;
     QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const override;
+    void setEditorData(QWidget *, const QModelIndex &) const override {}
+    void setModelData(QWidget *editor, QAbstractItemModel *model,
+                      const QModelIndex &index) const override;
+    /// Sets what the next editors change: Qt::EditRole or CellTextRole.
+    void setEditedRole(int role) { m_editedRole = role; }
     void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
                               const QModelIndex &index) const override;
 
@@ -29,6 +35,9 @@ public:
     static QRect tickRect(const QStyleOptionViewItem &option);
     /// Returns the clickable area of the AND/OR operator.
     static QRect joinRect(const QStyleOptionViewItem &option);
+
+private:
+    int m_editedRole = Qt::EditRole;
 };
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_list_model.h"
 
+#include "engine/authoring/mapping/edits.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
 #include "ui/document/step_text.h"
@@ -61,9 +62,39 @@ std::vector<StepListModel::Row> StepListModel::rowsOf(const ChannelConfig &chann
     return rows;
 }
 
+void StepListModel::addCells(std::vector<Row> &rows) const
+{
+    // The cells say where a value is in the output.
+    const mapping::Table shown = withNumbering(m_table, mapping::Numbering::Steps);
+    for (Row &row : rows) {
+        const mapping::Row *known = mapping::rowAt(shown, rowOfStep(m_table, row.path));
+        row.isHelper = !known && !placeOfStep(m_table, row.path).empty();
+        if (!known)
+            continue;
+        row.isGenerated = known->isGenerated;
+        row.cells = rowCells(*known, m_table, CellUse::Display);
+        row.editedCells = rowCells(*known, m_table, CellUse::Edit);
+        if (row.cells && row.isGenerated) {
+            row.name = known->name;
+            row.title = row.name.isEmpty() ? row.cells->target : row.name;
+            row.summary = row.cells->target + (row.kind == StepKind::Iterator ? u" "_s : u" ← "_s)
+                + row.cells->source;
+        }
+        if (row.cells && row.title == row.name.simplified() && row.title != row.summary)
+            row.cells->label = row.title;
+    }
+}
+
 void StepListModel::show(const ChannelConfig &channel, const StepList &list)
 {
     std::vector<Row> rows = rowsOf(channel, list);
+    const PropertyTree *holder = stepHolder(channel.document, list);
+    if (!holder || *holder != m_holder || list != m_list || list.part == StepPart::Filter) {
+        m_holder = holder ? *holder : PropertyTree();
+        m_table = tableOf(channel.document, list);
+    }
+    if (list.part != StepPart::Filter)
+        addCells(rows);
     const bool isSameShape = m_channel == &channel && m_list == list && rows.size() == m_rows.size()
         && std::equal(rows.begin(), rows.end(), m_rows.begin(),
                       [](const Row &a, const Row &b) { return a.path == b.path; });
@@ -73,7 +104,7 @@ void StepListModel::show(const ChannelConfig &channel, const StepList &list)
                 continue;
             m_rows[at] = std::move(rows[at]);
             const QModelIndex changed = indexOf(m_rows[at].path);
-            Q_EMIT dataChanged(changed, changed);
+            Q_EMIT dataChanged(changed, changed.siblingAtColumn(columnCount({}) - 1));
         }
         return;
     }
@@ -93,7 +124,8 @@ void StepListModel::setProblems(std::map<StepPath, StepProblem> problems)
     m_problems = std::move(problems);
     for (size_t at = 1; at < m_rows.size(); ++at) {
         const QModelIndex index = indexOf(m_rows[at].path);
-        Q_EMIT dataChanged(index, index, {ProblemRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
+        Q_EMIT dataChanged(index, index.siblingAtColumn(columnCount({}) - 1),
+                           {ProblemRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
     }
 }
 
@@ -103,18 +135,19 @@ const StepProblem *StepListModel::problemOf(const Row &row) const
     return found == m_problems.end() ? nullptr : &found->second;
 }
 
-void StepListModel::setOutcomes(std::map<int, OutcomeText> outcomes)
+void StepListModel::setOutcomes(std::map<StepPath, OutcomeText> outcomes)
 {
     if (outcomes == m_outcomes)
         return;
     m_outcomes = std::move(outcomes);
     if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, 0), {OutcomeRole, OutcomeColorRole});
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount({}) - 1),
+                           {OutcomeRole, OutcomeColorRole});
 }
 
 void StepListModel::dimOutcomes()
 {
-    std::map<int, OutcomeText> dimmed = m_outcomes;
+    std::map<StepPath, OutcomeText> dimmed = m_outcomes;
     for (auto &[row, outcome] : dimmed)
         outcome.color = Token::Disabled;
     setOutcomes(std::move(dimmed));
@@ -122,7 +155,7 @@ void StepListModel::dimOutcomes()
 
 const OutcomeText *StepListModel::outcomeOf(const Row &row) const
 {
-    const auto found = row.path.size() == 1 ? m_outcomes.find(row.path.front()) : m_outcomes.end();
+    const auto found = m_outcomes.find(row.path);
     return found == m_outcomes.end() ? nullptr : &found->second;
 }
 
@@ -141,10 +174,9 @@ QModelIndex StepListModel::indexOf(const StepPath &path) const
 
 QModelIndex StepListModel::index(int row, int column, const QModelIndex &parent) const
 {
-    const auto &children = rowAt(parent).children;
-    if (row < 0 || row >= int(children.size()) || column != 0)
+    if (!hasIndex(row, column, parent))
         return {};
-    return createIndex(row, 0, quintptr(children[size_t(row)]));
+    return createIndex(row, column, quintptr(rowAt(parent).children[size_t(row)]));
 }
 
 QModelIndex StepListModel::parent(const QModelIndex &index) const
@@ -156,7 +188,24 @@ QModelIndex StepListModel::parent(const QModelIndex &index) const
 
 int StepListModel::rowCount(const QModelIndex &parent) const
 {
-    return int(rowAt(parent).children.size());
+    return parent.column() > 0 ? 0 : int(rowAt(parent).children.size());
+}
+
+QVariant StepListModel::headerData(int section, Qt::Orientation, int role) const
+{
+    const QStringList titles{tr("Target"), tr("Source or value"), tr("Conversion"), tr("Result")};
+    return role == Qt::DisplayRole ? titles.value(section) : QVariant();
+}
+
+QVariant StepListModel::cellText(const Row &row, int column) const
+{
+    if (!row.editedCells || column == ResultColumn
+        || (column == ConversionColumn && row.kind != StepKind::Iterator))
+        return {};
+    const RowCells &cells = *row.editedCells;
+    return column == TargetColumn ? cells.target
+        : column == SourceColumn  ? cells.source
+                                  : cells.conversion;
 }
 
 QString StepListModel::accessibleText(const Row &row) const
@@ -182,10 +231,27 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
     const StepProblem *problem = problemOf(row);
     const OutcomeText *outcome = outcomeOf(row);
     switch (role) {
-    case Qt::DisplayRole: return row.title;
+    case Qt::DisplayRole:
+        if (index.column() == TargetColumn)
+            return row.title;
+        if (index.column() == ResultColumn)
+            return data(index, OutcomeRole);
+        if (!row.cells)
+            return {};
+        return index.column() == SourceColumn ? row.cells->source : row.cells->conversion;
+    case TargetRole: return row.cells ? row.cells->target : QVariant();
+    case TargetLabelRole: return row.cells ? row.cells->label : QVariant();
+    case CellTextRole: return cellText(row, index.column());
+    case LoopRole: return row.cells && row.kind == StepKind::Iterator;
+    case GeneratedRole: return row.isGenerated;
+    case HelperRole: return row.isHelper;
     case Qt::EditRole: return row.name;
-    case Qt::CheckStateRole: return int(row.isEnabled ? Qt::Checked : Qt::Unchecked);
+    case Qt::CheckStateRole:
+        return index.column() > 0 ? QVariant() : int(row.isEnabled ? Qt::Checked : Qt::Unchecked);
     case Qt::ToolTipRole: {
+        if (const QString text = index.data().toString();
+            index.column() > 0 && !text.isEmpty() && !problem)
+            return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text.toHtmlEscaped());
         QStringList lines{numberText(row.path) + u' ' + stepKindName(row.kind), row.title,
                           row.summary,
                           problem       ? problem->text
@@ -195,7 +261,7 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
         return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(
             lines.join(u'\n').trimmed().toHtmlEscaped());
     }
-    case Qt::AccessibleTextRole: return accessibleText(row);
+    case Qt::AccessibleTextRole: return index.column() > 0 ? index.data() : accessibleText(row);
     case SummaryRole: return row.summary;
     case IconRole: return stepKindIcon(row.kind);
     case JoinRole: return row.join ? QVariant(int(*row.join)) : QVariant();
@@ -219,6 +285,10 @@ bool StepListModel::setData(const QModelIndex &index, const QVariant &value, int
     const StepPath path = pathOf(index);
     switch (role) {
     case Qt::EditRole: Q_EMIT renamed(path, value.toString()); return true;
+    case CellTextRole:
+        if (value != data(index, role))
+            Q_EMIT cellEdited(path, index.column(), value.toString());
+        return true;
     case Qt::CheckStateRole: Q_EMIT enabledChanged(path, value.toInt() == Qt::Checked); return true;
     case JoinRole: Q_EMIT joinChanged(path, RuleJoin(value.toInt())); return true;
     default: return false;
@@ -229,9 +299,14 @@ Qt::ItemFlags StepListModel::flags(const QModelIndex &index) const
 {
     if (!index.isValid())
         return Qt::ItemIsDropEnabled;
-    const Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsEditable
-        | Qt::ItemIsUserCheckable | Qt::ItemIsDragEnabled;
-    return rowAt(index).kind == StepKind::Iterator ? flags | Qt::ItemIsDropEnabled : flags;
+    const Row &row = rowAt(index);
+    Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDragEnabled;
+    flags.setFlag(Qt::ItemIsUserCheckable, index.column() == 0);
+    flags.setFlag(Qt::ItemIsEditable,
+                  index.column() == 0 || cellText(row, index.column()).isValid());
+    return flags.setFlag(Qt::ItemIsDropEnabled,
+                         row.kind == StepKind::Iterator
+                             || (row.cells && index.column() == SourceColumn));
 }
 
 QStringList StepListModel::mimeTypes() const
@@ -242,8 +317,10 @@ QStringList StepListModel::mimeTypes() const
 QMimeData *StepListModel::mimeData(const QModelIndexList &indexes) const
 {
     std::vector<StepPath> paths;
-    for (const QModelIndex &index : indexes)
-        paths.push_back(pathOf(index));
+    for (const QModelIndex &index : indexes) {
+        if (index.column() == 0)
+            paths.push_back(pathOf(index));
+    }
     return stepsMimeData(m_channel->id, m_channel->document, m_list, paths).release();
 }
 
@@ -260,7 +337,13 @@ bool StepListModel::dropMimeData(const QMimeData *data, Qt::DropAction action, i
     if (!m_channel || !canDropMimeData(data, action, row, column, parent))
         return false;
     StepPath to = pathOf(parent);
-    to.push_back(row < 0 ? rowCount(parent) : row);
+    if (!parent.isValid() || rowAt(parent).kind == StepKind::Iterator) {
+        to.push_back(row < 0 ? rowCount(parent.siblingAtColumn(0)) : row);
+    } else if (const auto field = draggedField(*data);
+               field && field->side == TemplateSide::Inbound) {
+        Q_EMIT sourceDropped(to, *field);
+        return true;
+    }
     const auto own = draggedSteps(*data, m_channel->id, m_list);
     if (action == Qt::MoveAction && !own.empty())
         Q_EMIT moveRequested(own, to);

@@ -4,10 +4,10 @@
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/export_file.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
-#include "ui/steps/step_delegate.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
@@ -18,10 +18,13 @@
 #include <QAction>
 #include <QApplication>
 #include <QClipboard>
+#include <QDropEvent>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QHeaderView>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QMimeData>
 #include <QTreeView>
@@ -32,16 +35,6 @@
 namespace millrace::ui {
 
 namespace {
-
-// A tree view whose Iterators are always expanded.
-class StepView : public QTreeView
-{
-public:
-    using QTreeView::QTreeView;
-
-protected:
-    void drawBranches(QPainter *, const QRect &, const QModelIndex &) const override {}
-};
 
 // Returns `path`, or the nearest path that still exists.
 StepPath nearest(const PropertyTree &document, const StepList &list, StepPath path)
@@ -94,11 +87,12 @@ QString emptyListText(const ChannelConfig &channel, const StepList &list)
 
 StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StepListModel(this)),
-      m_view(new StepView(this)), m_header(new PaneHeader(tr("Steps"), this)),
-      m_emptyText(new QLabel(m_view->viewport())), m_notice(new MessageBar(this)),
-      m_addMenu(new QMenu(this))
+      m_view(new StepView(this)), m_target(new QLineEdit(this)), m_targetSpace(new QWidget(this)),
+      m_header(new PaneHeader(tr("Steps"), this)), m_emptyText(new QLabel(m_view->viewport())),
+      m_notice(new MessageBar(this)), m_addMenu(new QMenu(this))
 {
     makeView();
+    makeTargetEdit();
     makeCommands();
     makeHeader();
     auto *layout = new QVBoxLayout(this);
@@ -106,6 +100,7 @@ StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     layout->setSpacing(0);
     layout->addWidget(m_header);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_targetSpace);
     m_notice->setObjectName(u"stepsNotice"_s);
     connect(&m_document, &ChannelDocument::changed, this, &StepListPane::refresh);
     setList(m_list);
@@ -115,18 +110,6 @@ void StepListPane::makeView()
 {
     m_view->setObjectName(u"stepTree"_s);
     m_view->setModel(m_model);
-    m_view->setItemDelegate(new StepDelegate(m_view));
-    m_view->setHeaderHidden(true);
-    m_view->setRootIsDecorated(false);
-    m_view->setItemsExpandable(false);
-    m_view->setIndentation(scaled(20, this));
-    m_view->setUniformRowHeights(true);
-    m_view->setFrameShape(QFrame::NoFrame);
-    m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_view->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_view->setDragDropMode(QAbstractItemView::DragDrop);
-    m_view->setDefaultDropAction(Qt::MoveAction);
-    m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->setMinimumHeight(scaled(24, this));
     m_emptyText->setObjectName(u"stepsEmpty"_s);
@@ -137,15 +120,26 @@ void StepListPane::makeView()
     (new QVBoxLayout(m_view->viewport()))->addWidget(m_emptyText);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &StepListPane::updateCommands);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] {
+        if (!m_isRefreshing && !m_revealed.empty() && m_revealed != current()) {
+            m_revealed.clear();
+            arrangeTable();
+        }
         updateCommands();
         if (!m_isRefreshing)
             Q_EMIT currentChanged();
     });
-    connect(m_view, &QTreeView::activated, this, &StepListPane::editRequested);
+    connect(m_view, &QTreeView::activated, this, &StepListPane::activate);
+    // Queued, because the edit may rebuild the rows that are still handling the event.
+    connect(m_model, &StepListModel::cellEdited, this, &StepListPane::cellEdited,
+            Qt::QueuedConnection);
+    connect(m_model, &StepListModel::sourceDropped, this, &StepListPane::sourceDropped,
+            Qt::QueuedConnection);
     connect(m_view, &QWidget::customContextMenuRequested, this, &StepListPane::showMenu);
     connect(m_model, &StepListModel::renamed, this,
             [this](const StepPath &path, const QString &name) {
+                if (name == m_model->indexOf(path).data(Qt::EditRole))
+                    return; // A generated name is not shown, and must stay.
                 edit(tr("Rename step"),
                      [&](PropertyTree &tree) { renameStep(tree, m_list, path, name); });
             });
@@ -161,6 +155,98 @@ void StepListPane::makeView()
             });
     connect(m_model, &StepListModel::moveRequested, this, &StepListPane::move);
     connect(m_model, &StepListModel::dropped, this, &StepListPane::takeDrop);
+}
+
+void StepListPane::makeTargetEdit()
+{
+    setAcceptDrops(true);
+    m_targetSpace->setFixedHeight(scaled(26, this));
+    m_targetSpace->setBackgroundRole(QPalette::Base);
+    m_targetSpace->setAutoFillBackground(true);
+    m_target->setObjectName(u"stepTarget"_s);
+    m_target->setAccessibleName(tr("Target of a new row"));
+    m_target->setFrame(false);
+    m_target->setTextMargins(scaled(6, this), 0, 0, 0);
+    m_target->setAcceptDrops(false);
+    m_target->raise();
+    for (QWidget *watched : std::initializer_list<QWidget *>{m_target, m_view})
+        watched->installEventFilter(this);
+    connect(m_target, &QLineEdit::returnPressed, this, [this] {
+        if (!m_target->text().trimmed().isEmpty())
+            Q_EMIT targetTyped(m_target->text());
+    });
+}
+
+// A list that has only steps with forms leaves the room of the titles and the new row to those.
+void StepListPane::arrangeTable()
+{
+    const int before = contentHeight();
+    m_view->arrangeRows(m_model->indexOf(m_revealed));
+    const bool isEmpty = m_view->rowsHeight() == 0;
+    const bool isTable = m_list.part != StepPart::Filter
+        && (isEmpty || !table().isInPlace || mapping::hasGeneratedRows(table().rows));
+    const bool hasTarget = isTable || m_target->hasFocus();
+    m_view->setHeaderHidden(!isTable);
+    m_target->setVisible(hasTarget);
+    m_targetSpace->setVisible(hasTarget);
+    m_target->setPlaceholderText(
+        table().isInPlace ? tr("Type a field to set, copy or clear it")
+                          : tr("Drag a field onto the outbound tree, or type a target here"));
+    const int top = m_view->y() + (isTable ? m_view->header()->height() : 0);
+    m_target->setGeometry(0,
+                          std::min(top + m_view->rowsHeight() + 1, m_view->y() + m_view->height()),
+                          m_view->viewport()->width(), m_targetSpace->maximumHeight());
+    m_emptyText->setContentsMargins(0, hasTarget ? m_target->height() : 0, 0, 0);
+    m_emptyText->setVisible(isEmpty);
+    if (contentHeight() != before)
+        Q_EMIT contentHeightChanged();
+}
+
+bool StepListPane::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
+        QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
+    return QWidget::eventFilter(watched, event);
+}
+
+// The view handles its own drops. These are for the line below it.
+void StepListPane::dragEnterEvent(QDragEnterEvent *event)
+{
+    event->setAccepted(event->mimeData()->hasFormat(fieldMimeType()));
+}
+
+void StepListPane::dropEvent(QDropEvent *event)
+{
+    takeDrop(event->mimeData(), {m_model->rowCount()});
+    event->accept();
+}
+
+void StepListPane::startTarget(const QString &text)
+{
+    m_target->show();
+    m_target->setText(text);
+    m_target->setFocus();
+    arrangeTable();
+}
+
+void StepListPane::activate(const QModelIndex &index)
+{
+    if (!index.data(TargetRole).isValid() || (index.column() == TargetColumn && hasForm()))
+        Q_EMIT editRequested();
+    else
+        editCell(index.column() == ResultColumn ? SourceColumn : StepColumn(index.column()));
+}
+
+void StepListPane::editCell(StepColumn column)
+{
+    const QModelIndex cell = m_view->currentIndex().siblingAtColumn(column);
+    if (!cell.data(TargetRole).isValid())
+        return;
+    m_view->setFocus();
+    m_view->setCurrentIndex(cell);
+    if (!m_view->editRole(cell, CellTextRole) && column == ConversionColumn)
+        Q_EMIT conversionRequested(
+            m_view->viewport()->mapToGlobal(m_view->visualRect(cell).bottomLeft()));
 }
 
 QAction *StepListPane::addCommand(const QString &id, const QString &text, const QString &iconName,
@@ -190,8 +276,13 @@ void StepListPane::makeCommands()
                           [this] { moveByOne(-1); });
     m_moveDown = addCommand(u"moveDown"_s, tr("Move down"), u"chevron-down"_s,
                             Qt::ALT | Qt::Key_Down, [this] { moveByOne(1); });
-    needsOne(addCommand(u"rename"_s, tr("Rename"), {}, Qt::Key_F2,
-                        [this] { m_view->edit(m_view->currentIndex()); }));
+    needsOne(addCommand(u"rename"_s, tr("Rename"), {}, Qt::Key_F2, [this] {
+        m_view->editRole(m_view->currentIndex().siblingAtColumn(0), Qt::EditRole);
+    }));
+    m_editScript = addCommand(u"editScript"_s, tr("Edit as a script"), {}, {}, [this] {
+        reveal(current());
+        Q_EMIT editRequested();
+    });
     needsOne(addCommand(u"toggle"_s, tr("Enable or disable"), {}, Qt::Key_Space,
                         [this] { toggleEnabled(); }));
     m_join = addCommand(u"join"_s, tr("Swap \"and\" and \"or\""), {}, {}, [this] { toggleJoin(); });
@@ -224,9 +315,9 @@ void StepListPane::makeHeader()
 
 int StepListPane::contentHeight() const
 {
-    int rows = 0;
-    for (QModelIndex row = m_model->index(0, 0); row.isValid(); row = m_view->indexBelow(row))
-        rows += m_view->sizeHintForIndex(row).height();
+    const int rows = m_view->rowsHeight()
+        + (m_view->isHeaderHidden() ? 0 : m_view->header()->height())
+        + (m_targetSpace->isHidden() ? 0 : m_targetSpace->maximumHeight());
     // A drop in the gap below the rows goes after a final Iterator, and not into it.
     return m_header->minimumHeight() + rows + scaled(6, this);
 }
@@ -234,6 +325,11 @@ int StepListPane::contentHeight() const
 void StepListPane::fillAddMenu()
 {
     m_addMenu->clear();
+    if (m_list.part != StepPart::Filter) {
+        m_addMenu->addAction(tr("Field"), this, [this] { startTarget({}); });
+        m_addMenu->addAction(tr("Loop"), this, [this] { startTarget(loopWords() + u' '); });
+        m_addMenu->addSeparator();
+    }
     for (const StepKind kind : stepKinds(m_list.part, m_list.connector)) {
         QAction *action = m_addMenu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this,
                                                [this, kind] { add(kind); });
@@ -248,8 +344,11 @@ void StepListPane::setList(const StepList &list)
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
     m_header->title()->setText(m_view->accessibleName());
     m_join->setVisible(isFilter);
+    m_editScript->setVisible(!isFilter);
     m_notice->dismiss();
     fillAddMenu();
+    m_target->clear();
+    m_revealed.clear();
     m_next = {0};
     refresh();
     Q_EMIT currentChanged();
@@ -262,35 +361,101 @@ StepPath StepListPane::current() const
 
 void StepListPane::setCurrent(const StepPath &path)
 {
-    const QModelIndex index = m_model->indexOf(nearest(m_document.tree(), m_list, path));
-    m_view->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect);
+    QModelIndex index = m_model->indexOf(nearest(m_document.tree(), m_list, path));
+    if (index.isValid() && m_view->isRowHidden(index.row(), index.parent())) {
+        const QModelIndex next = index.siblingAtRow(index.row() + 1);
+        index = next.isValid() ? next : index.parent();
+    }
+    if (index.data(TargetRole).isValid())
+        index = index.siblingAtColumn(std::max(0, m_view->currentIndex().column()));
+    m_view->selectionModel()->setCurrentIndex(
+        index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     m_view->scrollTo(index);
+}
+
+void StepListPane::reveal(const StepPath &path)
+{
+    m_revealed = path;
+    arrangeTable();
+    setCurrent(path);
+    updateCommands();
+    Q_EMIT currentChanged();
+}
+
+bool StepListPane::hasForm() const
+{
+    return !current().empty()
+        && (current() == m_revealed || !m_view->currentIndex().data(GeneratedRole).toBool());
+}
+
+bool StepListPane::setTable(const QString &text, const mapping::Table &table,
+                            const mapping::RowPath &row)
+{
+    m_notice->dismiss();
+    m_document.endMerging();
+    Result<void> written;
+    const auto write = [&](PropertyTree &tree) {
+        written = ui::setTable(tree, m_list, table);
+        const mapping::Table after = tableOf(tree, m_list);
+        if (const mapping::Row *selected = written ? rowAt(after, row) : nullptr)
+            m_next = selected->position;
+    };
+    const Result<void> done = m_document.edit(text, write);
+    if (!m_next.empty()) // Nothing has changed.
+        setCurrent(std::exchange(m_next, {}));
+    m_nextCount = 1;
+    if (!written || !done)
+        showFailure(written ? done.error() : written.error());
+    else
+        m_target->clear();
+    return written && done;
+}
+
+void StepListPane::showFailure(const Error &error)
+{
+    m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), error.message);
+}
+
+QString StepListPane::expressionAt(const FieldDrag &field, const StepPath &path) const
+{
+    mapping::RowPath loop = placeOfStep(table(), path);
+    if (loop.size() > 1 && field.side == TemplateSide::Inbound && field.isText
+        && !field.field.empty()) {
+        loop.pop_back();
+        if (const Result<QString> inLoop = fieldExpression(table(), loop, field.field);
+            inLoop && rowAt(table(), loop)->isGenerated)
+            return *inLoop;
+    }
+    return expressionIn(field, enclosingIterators(m_document.tree(), m_list, path));
 }
 
 void StepListPane::refresh()
 {
     const StepPath before = current();
+    const bool hadForm = hasForm();
     const StepPath next = m_next.empty() ? before : std::exchange(m_next, {});
     const int count = std::exchange(m_nextCount, 1);
     m_isRefreshing = true;
     m_model->show(m_document.channel(), m_list);
-    m_view->expandAll();
-    if (const StepPath at = current(); at != next || at.empty()) {
+    if (next != m_revealed)
+        m_revealed.clear();
+    arrangeTable();
+    if (const StepPath at = current(); at != next || at.empty() || isHelper(at)) {
         setCurrent(next.empty() ? StepPath{0} : next);
         QModelIndex also = m_view->currentIndex();
         for (int more = 1; more < count && also.isValid(); ++more) {
             also = also.siblingAtRow(also.row() + 1);
-            m_view->selectionModel()->select(also, QItemSelectionModel::Select);
+            m_view->selectionModel()->select(
+                also, QItemSelectionModel::Select | QItemSelectionModel::Rows);
         }
     }
     m_isRefreshing = false;
-    const bool isEmpty = m_model->rowCount() == 0;
-    if (isEmpty)
+    if (m_view->rowsHeight() == 0)
         m_emptyText->setText(emptyListText(m_document.channel(), m_list) + u'\n'
                              + tr("Click Add, or drag a field here."));
-    m_emptyText->setVisible(isEmpty);
     updateCommands();
-    if (current() != before)
+    Q_EMIT tableChanged();
+    if (current() != before || hasForm() != hadForm)
         Q_EMIT currentChanged();
 }
 
@@ -299,8 +464,9 @@ void StepListPane::updateCommands()
     const StepPath at = current();
     for (QAction *action : m_ofSelection)
         action->setEnabled(!at.empty());
-    m_moveUp->setEnabled(!adjacentStepPath(m_document.tree(), m_list, at, -1).empty());
-    m_moveDown->setEnabled(!adjacentStepPath(m_document.tree(), m_list, at, 1).empty());
+    m_moveUp->setEnabled(!adjacentPlace(at, -1).empty());
+    m_moveDown->setEnabled(!adjacentPlace(at, 1).empty());
+    m_editScript->setEnabled(!at.empty() && !hasForm());
     m_join->setEnabled(m_view->currentIndex().data(JoinRole).isValid());
 }
 
@@ -312,6 +478,8 @@ std::vector<StepPath> StepListPane::selected() const
     if (paths.empty() && !current().empty())
         paths.push_back(current());
     std::sort(paths.begin(), paths.end());
+    paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
+    std::erase_if(paths, [this](const StepPath &path) { return isHelper(path); });
     return paths;
 }
 
@@ -328,8 +496,11 @@ void StepListPane::edit(const QString &text, const ChannelDocument::Change &chan
 {
     m_notice->dismiss();
     m_document.endMerging();
-    if (const Result<void> done = m_document.edit(text, change); !done)
-        m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), done.error().message);
+    Result<void> applied;
+    const Result<void> done = m_document.edit(
+        text, [&](PropertyTree &tree) { applied = editSteps(tree, m_list, change, m_next); });
+    if (!applied || !done)
+        showFailure(applied ? done.error() : applied.error());
     m_next.clear();
     m_nextCount = 1;
 }
@@ -348,13 +519,64 @@ void StepListPane::add(StepKind kind)
     Q_EMIT editRequested();
 }
 
+void StepListPane::addStep(const PropertyTree &step)
+{
+    insert({step}, insertionPath(), tr("Add %1").arg(stepKindName(stepKind(step.name))));
+}
+
 void StepListPane::addForField(const FieldDrag &field)
 {
     addForField(field, insertionPath());
 }
 
+// Only the table can adapt a row to a generated loop, or a generated row to any loop.
+bool StepListPane::involvesGeneratedRows(const std::vector<StepPath> &paths,
+                                         const StepPath &to) const
+{
+    const auto isInGeneratedLoop = [this](StepPath path) {
+        for (path.pop_back(); !path.empty(); path.pop_back()) {
+            if (m_model->indexOf(path).data(GeneratedRole).toBool())
+                return true;
+        }
+        return false;
+    };
+    if (m_list.part == StepPart::Filter || placeOfStep(table(), to).empty())
+        return false;
+    bool isInvolved = isInGeneratedLoop(to);
+    for (const StepPath &path : paths) {
+        const mapping::Row *row = rowAt(table(), rowOfStep(table(), path));
+        if (!row)
+            return false;
+        isInvolved |= mapping::hasGeneratedRows({*row}) || isInGeneratedLoop(path);
+    }
+    return isInvolved;
+}
+
+StepPath StepListPane::adjacentPlace(const StepPath &path, int direction) const
+{
+    StepPath to = adjacentStepPath(m_document.tree(), m_list, path, direction);
+    if (!to.empty() && isHelper(to) && direction < 0)
+        return adjacentStepPath(m_document.tree(), m_list, to, direction);
+    if (!to.empty() && isHelper(to))
+        ++to.back();
+    return to;
+}
+
 void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
 {
+    m_document.flush();
+    if (involvesGeneratedRows(paths, to)) {
+        mapping::Table moved = table();
+        std::vector<mapping::RowPath> rows;
+        for (const StepPath &path : paths)
+            rows.push_back(rowOfStep(moved, path));
+        const Result<mapping::RowPath> first = moveRows(moved, rows, placeOfStep(moved, to));
+        if (!first)
+            return showFailure(first.error());
+        m_nextCount = int(paths.size());
+        setTable(tr("Move %n steps", nullptr, int(paths.size())), moved, *first);
+        return;
+    }
     edit(tr("Move %n steps", nullptr, int(paths.size())), [&](PropertyTree &tree) {
         m_next = moveSteps(tree, m_list, paths, to);
         m_nextCount = int(paths.size());
@@ -366,8 +588,7 @@ void StepListPane::moveByOne(int direction)
     std::vector<StepPath> paths = selected();
     const StepPath to = paths.empty()
         ? StepPath()
-        : adjacentStepPath(m_document.tree(), m_list, direction < 0 ? paths.front() : paths.back(),
-                           direction);
+        : adjacentPlace(direction < 0 ? paths.front() : paths.back(), direction);
     if (!to.empty())
         move(paths, to);
 }
@@ -391,7 +612,8 @@ void StepListPane::remove()
 
 void StepListPane::toggleEnabled()
 {
-    const bool enabled = m_view->currentIndex().data(Qt::CheckStateRole).toInt() != Qt::Checked;
+    const bool enabled = m_view->currentIndex().siblingAtColumn(0).data(Qt::CheckStateRole).toInt()
+        != Qt::Checked;
     edit(enabled ? tr("Enable step") : tr("Disable step"), [&](PropertyTree &tree) {
         for (const StepPath &path : selected())
             setStepEnabled(tree, m_list, path, enabled);
@@ -448,8 +670,14 @@ void StepListPane::takeDrop(const QMimeData *data, const StepPath &to)
 
 void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
 {
-    const PropertyTree step = stepForField(field, m_list.part,
-                                           enclosingIterators(m_document.tree(), m_list, to));
+    if (field.side == TemplateSide::Outbound && field.isAbsent) {
+        Q_EMIT valueRequested(field);
+        return;
+    }
+    PropertyTree step = stepForField(field, m_list.part,
+                                     enclosingIterators(m_document.tree(), m_list, to));
+    if (stepKind(step.name) == StepKind::Mapper)
+        step.set("mapping", expressionAt(field, to).toUtf8());
     insert({step}, to, tr("Add %1").arg(stepKindName(stepKind(step.name))));
 }
 

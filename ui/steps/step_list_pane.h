@@ -4,13 +4,14 @@
 #include "ui/document/channel_document.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/step_list_model.h"
+#include "ui/steps/step_view.h"
 
 #include <QWidget>
 
 class QAction;
 class QLabel;
+class QLineEdit;
 class QMenu;
-class QTreeView;
 
 namespace millrace::ui {
 
@@ -18,7 +19,8 @@ class MessageBar;
 class PaneHeader;
 
 /// Lists a filter's rules or a transformer's steps, with commands to add, reorder, disable, rename,
-/// copy, paste, import and export them.
+/// copy, paste, import and export them. A transformer is shown as a mapping table, whose cells a
+/// TableEditor changes.
 ///
 /// Each change is one undo step in the document, which must outlive the pane. A failed edit, paste,
 /// import or export changes nothing and is reported in notice(). UI thread only.
@@ -35,11 +37,34 @@ public:
     StepPath current() const;
     /// Selects the step at `path`, or the nearest one that exists.
     void setCurrent(const StepPath &path);
+    /// Selects the step at `path` and gives it a form, even if it is generated or a helper.
+    void reveal(const StepPath &path);
+    /// Returns whether the current step is edited in a form or script, and not only in its row.
+    bool hasForm() const;
+    /// Returns whether the step at `path` only serves the generated ones.
+    bool isHelper(const StepPath &path) const
+    {
+        return m_model->indexOf(path).data(HelperRole).toBool();
+    }
+
+    const mapping::Table &table() const { return m_model->table(); }
+    /// Returns the row of the current step, or an empty path if it has none.
+    mapping::RowPath currentRow() const { return rowOfStep(table(), current()); }
+    /// Replaces the steps as the undo step `text`, and selects `row`.
+    /// Returns false, and shows why, if that fails.
+    bool setTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row);
+    /// Opens the editor of a cell in the current row.
+    void editCell(StepColumn column);
+    /// Says that nothing was changed, and why.
+    void showFailure(const Error &error);
+    /// Returns the JavaScript that reads or names `field` in the step at `path`.
+    QString expressionAt(const FieldDrag &field, const StepPath &path) const;
+
     void setProblems(std::map<StepPath, StepProblem> problems)
     {
         m_model->setProblems(std::move(problems));
     }
-    void setOutcomes(std::map<int, OutcomeText> outcomes)
+    void setOutcomes(std::map<StepPath, OutcomeText> outcomes)
     {
         m_model->setOutcomes(std::move(outcomes));
     }
@@ -52,6 +77,8 @@ public:
     void add(StepKind kind);
     /// Adds the step that stepForField() creates.
     void addForField(const FieldDrag &field);
+    /// Adds `step` after the current one.
+    void addStep(const PropertyTree &step);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
     /// Returns the height that shows all rows.
@@ -66,10 +93,31 @@ Q_SIGNALS:
     void currentChanged();
     /// The form should take the focus, because a step was added or the user pressed Enter.
     void editRequested();
+    /// Emitted after table() may have changed.
+    void tableChanged();
+    void contentHeightChanged();
+    /// These ask for an edit of the table. The paths are from the time when they are emitted.
+    void cellEdited(const millrace::ui::StepPath &path, int column, const QString &text);
+    void sourceDropped(const millrace::ui::StepPath &path, const millrace::ui::FieldDrag &field);
+    void conversionRequested(const QPoint &globalPosition);
+    void targetTyped(const QString &text);
+    /// An outbound field that the template lacks was dropped on the list.
+    void valueRequested(const millrace::ui::FieldDrag &target);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void dragEnterEvent(QDragEnterEvent *event) override;
+    void dropEvent(QDropEvent *event) override;
 
 private:
     void makeHeader();
     void makeView();
+    void makeTargetEdit();
+    void arrangeTable();
+    void startTarget(const QString &text);
+    void activate(const QModelIndex &index);
+    bool involvesGeneratedRows(const std::vector<StepPath> &paths, const StepPath &to) const;
+    StepPath adjacentPlace(const StepPath &path, int direction) const;
     void makeCommands();
     QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
                         const QKeySequence &key, std::function<void()> run);
@@ -101,7 +149,9 @@ private:
     ChannelDocument &m_document;
     StepList m_list;
     StepListModel *m_model;
-    QTreeView *m_view;
+    StepView *m_view;
+    QLineEdit *m_target; ///< Floats below the last row.
+    QWidget *m_targetSpace; ///< Keeps room for m_target.
     PaneHeader *m_header;
     QLabel *m_emptyText;
     MessageBar *m_notice;
@@ -112,6 +162,8 @@ private:
     QAction *m_moveDown = nullptr;
     QAction *m_join = nullptr;
     QAction *m_paste = nullptr;
+    QAction *m_editScript = nullptr;
+    StepPath m_revealed;
     std::vector<QAction *> m_ofSelection; ///< Actions that need a selection.
     StepPath m_next; ///< The step to select after the next document change.
     int m_nextCount = 1; ///< The number of steps to select from m_next.

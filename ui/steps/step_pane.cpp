@@ -74,6 +74,7 @@ StepPane::StepPane(ChannelDocument &document, QWidget *parent)
     connect(close, &LinkButton::clicked, this, &StepPane::focusForm);
     connect(m_changeKind, &QAction::triggered, this, &StepPane::chooseKind);
     connect(m_showGenerated, &QAction::toggled, this, [this] {
+        refresh();
         showView();
         Q_EMIT editorChanged();
     });
@@ -84,8 +85,9 @@ const PropertyTree *StepPane::step() const
     return stepElement(m_document.tree(), m_list, m_path);
 }
 
-void StepPane::show(const StepList &list, const StepPath &path)
+void StepPane::show(const StepList &list, const StepPath &path, Form form)
 {
+    m_wantedForm = form;
     if (m_list != list || m_path.empty())
         m_generatedScript->setText({});
     m_list = list;
@@ -97,7 +99,7 @@ void StepPane::show(const StepList &list, const StepPath &path)
 
 void StepPane::refresh()
 {
-    setVisible(step());
+    setVisible(step() && (m_wantedForm == Form::Shown || m_showGenerated->isChecked()));
     for (QAction *command : commands())
         command->setEnabled(step());
     if (m_stack->currentWidget() == m_generated)
@@ -177,7 +179,7 @@ void StepPane::generate()
 
 ScriptEditor *StepPane::editor() const
 {
-    if (!step())
+    if (!step() || isHidden())
         return nullptr;
     if (m_stack->currentWidget() == m_generated)
         return m_generatedScript;
@@ -199,7 +201,8 @@ void StepPane::flush()
 void StepPane::focusForm()
 {
     m_showGenerated->setChecked(false);
-    m_form->focusFirst();
+    if (!isHidden())
+        m_form->focusFirst();
 }
 
 } // namespace millrace::ui

@@ -27,8 +27,10 @@ class StepPane : public QWidget
 public:
     explicit StepPane(ChannelDocument &document, QWidget *parent = nullptr);
 
-    /// Shows the step at `path`, or hides the pane if there is none.
-    void show(const StepList &list, const StepPath &path);
+    enum class Form { Shown, Hidden };
+    /// Shows the step at `path`. The pane is hidden if there is none, or if it would show only a
+    /// form that is not wanted.
+    void show(const StepList &list, const StepPath &path, Form form);
     /// Writes pending edits to the document.
     void flush();
     void focusForm();
@@ -55,6 +57,7 @@ private:
     ChannelDocument &m_document;
     StepList m_list;
     StepPath m_path;
+    Form m_wantedForm = Form::Shown;
     QAction *m_changeKind;
     QAction *m_showGenerated;
     QStackedWidget *m_stack;

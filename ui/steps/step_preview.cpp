@@ -6,10 +6,12 @@
 #include "engine/model/script_elements.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/messages/viewer/stage_content.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/script_workbench.h"
 #include "ui/steps/message_trees.h"
+#include "ui/steps/row_results.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_list_pane.h"
@@ -57,6 +59,27 @@ std::optional<std::pair<StepPath, int>> stepAtLine(const PropertyTree &document,
     return std::nullopt;
 }
 
+// Returns the variables of the first message at a connector, except for the engine's own.
+QMap<QString, QString> variablesIn(const PreviewRun &run, MetaDataId id, const PreviewMask &mask)
+{
+    QMap<QString, QString> variables;
+    const ConnectorMessage *connector = run.messages().empty()
+        ? nullptr
+        : findConnector(run.messages().front(), id);
+    if (!connector)
+        return variables;
+    // A later map hides an earlier one, as in $().
+    for (const ValueMap *map :
+         {&connector->sourceMap, &connector->channelMap, &connector->connectorMap}) {
+        for (const auto &[name, value] : map->asKeyValueRange()) {
+            if (name != MapKey::destinationSet && !name.startsWith(u"mirth_")
+                && mask.name(name) == name)
+                variables.insert(name, mask.value(value.toText().left(200)));
+        }
+    }
+    return variables;
+}
+
 } // namespace
 
 StepPreview::StepPreview(Previews &previews, ChannelDocument &document, StepListPane &steps,
@@ -101,15 +124,19 @@ void StepPreview::update()
     }
 }
 
-void StepPreview::goToLine(int line)
+void StepPreview::goToLine(StepPath path, int line)
 {
-    const StepPath path = m_steps.current();
     if (path.size() == 1) {
-        if (const auto inner = stepAtLine(m_document.tree(), m_steps.list(), path, line)) {
-            m_steps.setCurrent(inner->first);
-            line = inner->second;
-        }
+        if (const auto inner = stepAtLine(m_document.tree(), m_steps.list(), path, line))
+            std::tie(path, line) = *inner;
     }
+    m_steps.setCurrent(path);
+    // A generated step is best shown as its row, unless the debugger is in it.
+    const bool isRow = !m_steps.hasForm() && !m_steps.isHelper(path);
+    if (isRow && !m_session.debugger().frame())
+        return;
+    if (isRow || m_steps.isHelper(path))
+        m_steps.reveal(path);
     const PropertyTree *step = stepElement(m_document.tree(), m_steps.list(), m_steps.current());
     if (step && stepKind(step->name) != StepKind::JavaScript && m_session.debugger().frame()) {
         m_step.showGeneratedLine(line);
@@ -127,15 +154,18 @@ void StepPreview::showOutcomes()
         m_steps.dimOutcomes();
         return;
     }
-    std::map<int, OutcomeText> outcomes;
+    std::map<StepPath, OutcomeText> outcomes;
     for (size_t at = 0; run && at < run->result.elements.size(); ++at) {
         const ElementOutcome &outcome = run->result.elements[at];
         const int index = outcome.position.location.index;
         // Of a batch, show the first message unless another one fails.
         if (isSameScript(outcome.position, positionOfStep(m_steps.list(), index))
-            && (!outcomes.contains(index) || outcome.verdict == ElementOutcome::Verdict::Failed))
-            outcomes[index] = outcomeText(*run, at, {isMaskOn(), run});
+            && (!outcomes.contains({index}) || outcome.verdict == ElementOutcome::Verdict::Failed))
+            outcomes[{index}] = outcomeText(*run, at, {isMaskOn(), run});
     }
+    if (run)
+        addRowResults(outcomes, m_steps.table(), *run, positionOfStep(m_steps.list(), 0),
+                      {isMaskOn(), run});
     m_steps.setOutcomes(std::move(outcomes));
 }
 
@@ -163,6 +193,8 @@ void StepPreview::offerFields()
     if (sample && !isResponse && (connector->isSource() || sample->skipsSource)
         && (input.isEmpty() || !isFollowed))
         input = sample->message.content;
+    m_trees.inbound()->setVariables(run ? variablesIn(*run, list.connector, {isMaskOn(), run})
+                                        : QMap<QString, QString>());
     m_trees.inbound()->setPreviewed(input);
     m_trees.outbound()->setPreviewed(previewed(TemplateSide::Outbound));
     if (input.isEmpty())

@@ -34,8 +34,8 @@ public:
     void update();
     /// Gives the trees the content of the sample, and the editor its fields.
     void offerFields();
-    /// Shows `line` of the current step. For an Iterator, that is a line of its generated script.
-    void goToLine(int line);
+    /// Shows `line` of a step. For an Iterator, that is a line of its generated script.
+    void goToLine(StepPath path, int line);
 
 private:
     void showOutcomes();

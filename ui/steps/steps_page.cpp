@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/steps_page.h"
 
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/code/script_editor.h"
@@ -13,6 +14,7 @@
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_pane.h"
 #include "ui/steps/step_preview.h"
+#include "ui/steps/table_editor.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/caret.h"
@@ -45,7 +47,7 @@ std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &docum
     std::vector<std::pair<StepPath, PropertyTree>> steps;
     around.push_back(0);
     for (const PropertyTree *step; (step = stepElement(document, list, around)); ++around.back()) {
-        if (!step->flag("enabled", true))
+        if (!step->flag("enabled", true) || mapping::isFunctionsStep(*step))
             continue;
         steps.emplace_back(around, *step);
         if (!stepChildren(*step))
@@ -98,6 +100,8 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_steps->header()->addButton(m_treesButton);
     m_steps->setStepCommands(m_step->commands());
     m_preview = new StepPreview(previews, *m_document, *m_steps, *m_step, *m_trees, this);
+    m_table = new TableEditor(*m_document, *m_steps, *m_trees, *m_preview->workbench()->pane(),
+                              this);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -106,7 +110,7 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     layout->addWidget(m_columns, 1);
     addActions(m_steps->commands());
     addActions(m_step->commands());
-    addActions(m_trees->commands());
+    addActions(m_table->commands());
     addAction(m_showTrees);
     addActions(m_preview->workbench()->commands());
     m_checkTimer.setSingleShot(true);
@@ -142,6 +146,7 @@ StepsPage::~StepsPage()
     m_steps->disconnect(this);
     m_trees->disconnect(this);
     qDeleteAll(findChildren<QDialog *>(Qt::FindDirectChildrenOnly));
+    delete m_table;
     delete m_preview;
     delete m_columns;
 }
@@ -169,12 +174,16 @@ void StepsPage::connectPanes()
         m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
     });
     connect(m_steps, &StepListPane::currentChanged, this, [this] {
-        m_step->show(m_list, m_steps->current());
+        showStep();
         m_preview->update();
         fitList();
-        if (!m_isMoving)
+        if (!m_isMoving) {
+            m_table->selectFieldsOfRow();
             Q_EMIT moved();
+        }
     });
+    connect(m_steps, &StepListPane::contentHeightChanged, this, &StepsPage::fitList);
+    connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     for (SamplePane *pane : {m_trees->inbound(), m_trees->outbound()}) {
         connect(pane, &SamplePane::insertRequested, this,
@@ -191,7 +200,6 @@ void StepsPage::connectPanes()
                                                                  : TemplateSide::Outbound);
         });
     }
-    connect(m_trees, &MessageTrees::mapped, m_steps, &StepListPane::setCurrent);
     connect(m_showTrees, &QAction::toggled, this, [this](bool isShown) {
         m_preview->workbench()->restorePage();
         arrangePanes();
@@ -218,6 +226,12 @@ void StepsPage::connectPanes()
     });
 }
 
+void StepsPage::showStep()
+{
+    m_step->show(m_list, m_steps->current(),
+                 m_steps->hasForm() ? StepPane::Form::Shown : StepPane::Form::Hidden);
+}
+
 QString StepsPage::treesWidthKey() const
 {
     return u"steps/treesWidth%1"_s.arg(m_trees->openTrees());
@@ -241,10 +255,11 @@ int StepsPage::listHeightLimit() const
     return QSettings().value(listHeightKey, height() * 38 / 100).toInt();
 }
 
-// The list has the height of its rows, up to a limit. An empty one also fills the step's place.
+// The list has the height of its rows, up to a limit. Without a form, it also fills the step's
+// place.
 void StepsPage::fitList()
 {
-    const bool hasStep = !m_steps->current().empty();
+    const bool hasStep = !m_step->isHidden();
     m_steps->setHidden(hasStep && m_preview->workbench()->isScriptMaximized());
     m_steps->setMaximumHeight(hasStep ? m_steps->contentHeight() : QWIDGETSIZE_MAX);
     m_side->setSizes({std::min(m_steps->contentHeight(), listHeightLimit()), 1});
@@ -279,7 +294,7 @@ void StepsPage::setList(const StepList &list)
     m_steps->setList(m_list);
     if (const StepPath &last = m_selections[{m_list.connector, m_list.part}]; !last.empty())
         m_steps->setCurrent(last);
-    m_step->show(m_list, m_steps->current());
+    showStep();
     m_trees->setList(m_list);
     m_preview->offerFields();
     arrangePanes();
@@ -328,10 +343,10 @@ void StepsPage::goTo(const NavigationTarget &location)
         m_preview->workbench()->restorePage();
         m_steps->view()->setFocus();
     }
-    if (!place->field.isEmpty())
+    if (!place->field.isEmpty() && m_steps->hasForm())
         m_step->form()->goToField(place->field);
     if (place->line > 0)
-        m_preview->goToLine(place->line);
+        m_preview->goToLine(path, place->line);
 }
 
 QString StepsPage::title() const
@@ -362,8 +377,7 @@ void StepsPage::save()
 void StepsPage::insertField(const FieldDrag &field, QWidget *tree)
 {
     if (mayInsertAtCaret(m_step->form()->enteredEditor(), tree))
-        m_step->form()->insertExpression(expressionIn(
-            field, enclosingIterators(m_document->tree(), m_list, m_steps->current())));
+        m_step->form()->insertExpression(m_steps->expressionAt(field, m_steps->current()));
 }
 
 void StepsPage::check()

@@ -21,6 +21,7 @@ class MessageBar;
 class MessageTrees;
 class StepPane;
 class StepPreview;
+class TableEditor;
 class Previews;
 class ProblemList;
 
@@ -65,6 +66,7 @@ protected:
 
 private:
     void connectPanes();
+    void showStep();
     void arrangePanes();
     QString treesWidthKey() const;
     void fitList();
@@ -89,6 +91,7 @@ private:
     StepPane *m_step;
     MessageTrees *m_trees;
     StepPreview *m_preview = nullptr;
+    TableEditor *m_table = nullptr;
     /// The step that was selected last in each list.
     std::map<std::pair<MetaDataId, StepPart>, StepPath> m_selections;
     QString m_statusText;

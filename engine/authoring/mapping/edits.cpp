@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 
 #include <algorithm>
+#include <set>
 
 namespace millrace::authoring::mapping {
 
@@ -52,14 +53,6 @@ std::vector<size_t> unboundLevels(const Path &path)
     return levels;
 }
 
-// Steps from OIE's editor name the first item without an index.
-Path withoutFirstIndexes(Path path)
-{
-    for (PathPart &part : path)
-        part.index = part.index == 0 ? PathPart::single : part.index;
-    return path;
-}
-
 bool overlaps(const Assignment &one, const Assignment &other)
 {
     if (one.target.empty() || other.target.empty())
@@ -84,7 +77,11 @@ bool mixes(const Assignment &one, const Assignment &other)
 class DropPlanner
 {
 public:
-    DropPlanner(const Table &table, const Assignment &dropped) : m_table(table), m_dropped(dropped)
+    // For Goal::Loop, the source and the target of `dropped` are the first items of two lists.
+    enum class Goal { Assignment, Loop };
+
+    DropPlanner(const Table &table, const Assignment &dropped, Goal goal)
+        : m_table(table), m_dropped(dropped), m_goal(goal)
     {}
 
     Result<std::vector<DropChoice>> plan();
@@ -92,14 +89,19 @@ public:
 private:
     Assignment boundIn(const RowPath &loop) const;
     void findLoops(const std::vector<Row> &rows, RowPath path);
+    bool fillsOtherItem(const Loop &loop) const;
+    std::optional<size_t> levelFilledBy(const Row &row) const;
     size_t endOf(const RowPath &loop) const;
+    size_t placeIn(const RowPath &loop, size_t position, std::optional<size_t> filledLevel) const;
     void addReadings(const RowPath &loop, size_t position);
     void addLoops(const RowPath &parent, size_t position, const Path &source,
                   std::vector<size_t> sourceLevels, std::vector<size_t> targetLevels);
     void add(DropChoice choice, const RowPath &loop, size_t position, Assignment assignment);
+    void keep(DropChoice choice);
 
     const Table &m_table;
     const Assignment &m_dropped;
+    const Goal m_goal;
     std::vector<RowPath> m_loops; // Those that fill the innermost list around the target.
     std::pair<size_t, size_t> m_fit; // How much of the target and the source they bind.
     std::vector<DropChoice> m_choices;
@@ -117,8 +119,10 @@ Result<std::vector<DropChoice>> DropPlanner::plan()
         addReadings({}, endOf({}));
     else if (m_fit.second == 0 && !sourceField(m_dropped).empty())
         addReadings({}, size_t(m_loops.front().front()));
-    if (m_choices.empty())
-        return *m_error;
+    if (m_choices.empty()) {
+        return m_error.value_or(
+            Error{ErrorCode::Invalid, u"%1 has a loop already"_s.arg(pathText(m_dropped.target))});
+    }
     return m_choices;
 }
 
@@ -135,7 +139,7 @@ void DropPlanner::findLoops(const std::vector<Row> &rows, RowPath path)
     for (const Row &row : rows) {
         ++path.back();
         const auto *loop = std::get_if<Loop>(&row.content);
-        if (!loop || !row.isEnabled)
+        if (!loop || !row.isEnabled || fillsOtherItem(*loop))
             continue;
         const Path &filled = loop->target.empty() && m_table.isInPlace ? loop->source
                                                                        : loop->target;
@@ -150,6 +154,43 @@ void DropPlanner::findLoops(const std::vector<Row> &rows, RowPath path)
     }
 }
 
+// The items of a template differ on purpose, as do the Patient and the Observation of a Bundle.
+bool DropPlanner::fillsOtherItem(const Loop &loop) const
+{
+    const size_t size = loop.target.size();
+    if (!loop.templateItem || size == 0 || m_dropped.target.size() < size)
+        return false;
+    const int index = m_dropped.target[size - 1].index;
+    return index >= 0 && index != *loop.templateItem
+        && touches(loop.target, firstParts(m_dropped.target, size), m_table.targetFormat().kind);
+}
+
+// Returns the level of the target at which `row`, or a loop in it, fills another item.
+std::optional<size_t> DropPlanner::levelFilledBy(const Row &row) const
+{
+    if (const auto *loop = std::get_if<Loop>(&row.content); loop && fillsOtherItem(*loop))
+        return loop->target.size() - 1;
+    for (const Row &inner : row.rows) {
+        if (const std::optional<size_t> level = levelFilledBy(inner))
+            return level;
+    }
+    return std::nullopt;
+}
+
+// A particular item must be written before a loop has appended to its list, or it might be one of
+// the loop's. A second loop over that list, which fills `filledLevel`, can stay at `position`.
+size_t DropPlanner::placeIn(const RowPath &loop, size_t position,
+                            std::optional<size_t> filledLevel) const
+{
+    const std::vector<Row> &rows = loop.empty() ? m_table.rows : rowAt(m_table, loop)->rows;
+    for (size_t at = 0; at < position; ++at) {
+        if (const std::optional<size_t> level = levelFilledBy(rows[at]);
+            level && level != filledLevel)
+            return at;
+    }
+    return position;
+}
+
 size_t DropPlanner::endOf(const RowPath &loop) const
 {
     const std::vector<Row> &rows = loop.empty() ? m_table.rows : rowAt(m_table, loop)->rows;
@@ -160,13 +201,15 @@ size_t DropPlanner::endOf(const RowPath &loop) const
 void DropPlanner::addReadings(const RowPath &loop, size_t position)
 {
     const Assignment bound = boundIn(loop);
-    add({m_table, {}}, loop, position, bound);
+    add({m_table, {}}, loop, placeIn(loop, position, {}), bound);
 
     const std::vector<size_t> sources = unboundLevels(sourceField(bound));
     std::vector<size_t> targets = unboundLevels(bound.target);
     const auto upTo = [](const std::vector<size_t> &levels, size_t last) {
         return std::vector(levels.begin(), levels.begin() + qsizetype(last) + 1);
     };
+    if (m_goal == Goal::Loop && bound.target.empty() && !sources.empty())
+        addLoops(loop, position, sourceField(bound), sources, {});
     // In place, one value can go into every item.
     if (m_table.isInPlace && sources.empty()) {
         for (size_t last = 0; last < targets.size(); ++last)
@@ -212,6 +255,11 @@ void DropPlanner::addLoops(const RowPath &parent, size_t position, const Path &s
         }
     }
 
+    const auto filling = std::ranges::find_if(
+        choice.newLoops, [](const Loop &loop) { return !loop.target.empty(); });
+    if (filling != choice.newLoops.end())
+        position = placeIn(parent, position, filling->target.size() - 1);
+
     // The rows that already fill those items must repeat too.
     std::vector<std::vector<Row>> adopted(items.size());
     std::vector<Row> &siblings = rowsIn(choice.table, parent);
@@ -220,7 +268,8 @@ void DropPlanner::addLoops(const RowPath &parent, size_t position, const Path &s
         const auto *loop = std::get_if<Loop>(&siblings[at].content);
         for (size_t level = items.size(); (assignment || loop) && level-- > 0;) {
             if (!items[level].empty()
-                && startsWith(assignment ? assignment->target : loop->target, items[level])) {
+                && startsWith(withoutFirstIndexes(assignment ? assignment->target : loop->target),
+                              withoutFirstIndexes(items[level]))) {
                 adopted[level].insert(adopted[level].begin(), siblings[at]);
                 siblings.erase(siblings.begin() + qsizetype(at));
                 position -= at < position ? 1 : 0;
@@ -247,6 +296,16 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
                       Assignment assignment)
 {
     const Path &source = sourceField(assignment);
+    if (m_goal == Goal::Loop) {
+        if (choice.newLoops.empty() || choice.newLoops.back().source != source)
+            return;
+        const Path &target = choice.newLoops.back().target;
+        if (target == assignment.target || (target.empty() && assignment.target == source)) {
+            choice.row = loop;
+            keep(std::move(choice));
+        }
+        return;
+    }
     choice.mixesRepetitions = !loop.empty() && !unboundLevels(source).empty()
         && !startsWith(source, std::get<Loop>(rowAt(choice.table, loop)->content).source);
     std::vector<Row> &rows = rowsIn(choice.table, loop);
@@ -271,13 +330,69 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
     }
     choice.row = loop;
     choice.row.push_back(int(replaced.value_or(position)));
+    keep(std::move(choice));
+}
+
+void DropPlanner::keep(DropChoice choice)
+{
     if (const Result<void> checked = checkTable(choice.table); checked)
         m_choices.push_back(std::move(choice));
     else if (!m_error)
         m_error = checked.error();
 }
 
+// Collects the items that enabled loops take out of the template, unless those are in a copy.
+void collectTakenItems(const std::vector<Row> &rows, std::vector<Path> &items)
+{
+    for (const Row &row : rows) {
+        const auto *loop = std::get_if<Loop>(&row.content);
+        if (!loop || !row.isEnabled)
+            continue;
+        if (loop->templateItem && !loop->target.empty()) {
+            Path item = loop->target;
+            item.back().index = *loop->templateItem;
+            if (boundLength(item) == 0)
+                items.push_back(item);
+        }
+        collectTakenItems(row.rows, items);
+    }
+}
+
+void renumberTargets(std::vector<Row> &rows, const std::vector<Path> &takenItems, Numbering wanted)
+{
+    for (Row &row : rows) {
+        auto *assignment = std::get_if<Assignment>(&row.content);
+        auto *loop = std::get_if<Loop>(&row.content);
+        renumberTargets(row.rows, takenItems, wanted);
+        if ((!assignment && !loop) || (!row.isGenerated && !row.step.name.isEmpty()))
+            continue;
+        Path &target = assignment ? assignment->target : loop->target;
+        for (size_t at = target.size(); at-- > 0;) {
+            std::set<int> taken;
+            for (const Path &item : takenItems) {
+                if (item.size() == at + 1 && item[at].name == target[at].name
+                    && startsWith(target, firstParts(item, at)))
+                    taken.insert(item[at].index);
+            }
+            int &index = target[at].index;
+            const int before = index;
+            for (const int gone : taken) {
+                if (wanted == Numbering::Template ? gone <= index : gone < before)
+                    index += wanted == Numbering::Template ? 1 : -1;
+            }
+        }
+    }
+}
+
 } // namespace
+
+Table withNumbering(Table table, Numbering wanted)
+{
+    std::vector<Path> takenItems;
+    collectTakenItems(table.rows, takenItems);
+    renumberTargets(table.rows, takenItems, wanted);
+    return table;
+}
 
 Result<void> removeRow(Table &table, const RowPath &path)
 {
@@ -317,7 +432,17 @@ Result<RowPath> moveRow(Table &table, const RowPath &from, const RowPath &to)
 
 Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &dropped)
 {
-    return DropPlanner(table, dropped).plan();
+    return DropPlanner(table, dropped, DropPlanner::Goal::Assignment).plan();
+}
+
+Result<std::vector<DropChoice>> planLoop(const Table &table, const Path &source, const Path &target)
+{
+    Assignment lists{target, {{Source::Kind::Field, source}}};
+    for (Path *list : {&lists.target, &lists.sources.front().field}) {
+        if (!list->empty())
+            list->back().index = std::max(list->back().index, 0);
+    }
+    return DropPlanner(table, lists, DropPlanner::Goal::Loop).plan();
 }
 
 bool mustAsk(const std::vector<DropChoice> &choices)

@@ -10,6 +10,16 @@
 
 namespace millrace::authoring::mapping {
 
+/// What the index of a particular item in a target counts.
+enum class Numbering {
+    Steps, ///< The items that are left after the loops have taken theirs out of the template.
+    Template, ///< All items of the template, so that a new or removed loop changes no other row.
+};
+
+/// Converts the targets of generated rows from the other numbering to `wanted`. The steps need one,
+/// and an editor that shows the template needs the other.
+Table withNumbering(Table table, Numbering wanted);
+
 /// Removes the row at `path` with the rows in it. Fails with NotFound if there is none.
 Result<void> removeRow(Table &table, const RowPath &path);
 
@@ -34,6 +44,11 @@ struct DropChoice
 /// in `dropped` have the index of the item at each level that can repeat. A row for the same target
 /// is replaced, but keeps its conversions. Fails like writeTable() if there is no reading.
 Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &dropped);
+
+/// Returns the readings of "one `target` for each `source`", with DropChoice::row as the innermost
+/// new loop. The paths are as for planDrop(), and `target` may be empty. Fails like planDrop().
+Result<std::vector<DropChoice>> planLoop(const Table &table, const Path &source,
+                                         const Path &target);
 
 /// Returns whether the user has to choose or confirm.
 bool mustAsk(const std::vector<DropChoice> &choices);

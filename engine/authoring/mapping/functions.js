@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions that the steps of a mapping table call. Those that a transformer uses are copied
 // into its first step, so they must also run in OIE: use only ECMAScript 5 and E4X. Each paragraph
-// defines one member of Mapping, and may use only those before it.
+// defines one member of Mapping, and may use only those before it. Lines between "//if" and "//end"
+// are left out unless the table has what they name; see functions_step.cpp.
 // The layout is for the readers of those steps.
 // clang-format off
 
@@ -34,7 +35,7 @@ Mapping.flag = function(text) {
     return /^(y|yes|true|1)$/i.test(text) ? true : /^(n|no|false|0)$/i.test(text) ? false : text;
 };
 
-// Converts a date between 'HL7', 'ISO' and patterns. Returns the text if that is not possible.
+// Converts a date between 'HL7', 'ISO', 'ISO date' and patterns, or else returns the text.
 Mapping.date = function(text, from, to) {
     var letters = /yyyy|MM?|dd?|HH?|mm|ss/g;
     var order = 'yMdHmsz';
@@ -42,6 +43,7 @@ Mapping.date = function(text, from, to) {
         HL7: /^(\d{4})(\d\d)?(\d\d)?(\d\d)?(\d\d)?(\d\d(?:\.\d+)?)?([+-]\d{4})?$/,
         ISO: /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?(Z|[+-]\d\d:?\d\d)?)?)?)?$/
     };
+    standards['ISO date'] = standards.ISO;
     var found = standards[from] ? order : '';
     var pattern = standards[from]
         || new RegExp('^' + from.replace(/\W/g, '\\$&').replace(letters, function(field) {
@@ -76,7 +78,7 @@ Mapping.date = function(text, from, to) {
     if (to == 'HL7')
         return p.slice(0, 6).join('') + zone;
     var date = p.slice(0, 3).filter(Boolean).join('-');
-    if (!p[3])
+    if (!p[3] || to == 'ISO date')
         return date;
     if (!zone) {
         var east = -new Date(+p[0], p[1] - 1, +p[2], +p[3], +p[4]).getTimezoneOffset();
@@ -146,6 +148,7 @@ Mapping.paths = function(format) {
         if (found !== undefined)
             format.write(found, text, path);
     };
+    //if loops
     format.all = function(node, path) {
         var parent = format.find(node, path.slice(0, -1), false), name = path[path.length - 1];
         if (parent === undefined)
@@ -158,6 +161,8 @@ Mapping.paths = function(format) {
         var parent = format.find(node, path.slice(0, -1), true);
         return (format.addItem || format.append)(parent, path[path.length - 1], pattern);
     };
+    //end
+    //if templateItems
     format.take = function(root, path) {
         var found = format.find(root, path, false);
         if (found === undefined)
@@ -168,6 +173,7 @@ Mapping.paths = function(format) {
         e4x.remove(found);
         return pattern;
     };
+    //end
     return format;
 };
 
@@ -180,6 +186,7 @@ Mapping.xml = function() {
             child.setNamespace(parent.namespace());
         return child;
     }
+    //if copies
     // Gives `target` the content of `source`. Children in the namespace of one get the other's.
     function fill(target, source) {
         target.setChildren('');
@@ -198,6 +205,7 @@ Mapping.xml = function() {
                 fill(added, child);
         });
     }
+    //end
 
     var format = Mapping.paths({
         list: function(node, name) {
@@ -205,8 +213,11 @@ Mapping.xml = function() {
         },
         append: function(node, name, pattern) {
             var siblings = e4x.named(node, name);
-            return e4x.insert(node, e4x.last(siblings.length() ? siblings : node.children()),
-                              pattern === undefined ? childFor(node, name) : pattern);
+            var previous = e4x.last(siblings.length() ? siblings : node.children());
+            if (pattern === undefined)
+                return e4x.insert(node, previous, childFor(node, name));
+            return e4x.insert(node, siblings.length() ? previous : pattern.placeIn(node),
+                              pattern.element);
         },
         read: function(node) { return String(node.hasSimpleContent() ? node : node.text()); },
         write: function(node, text) { node.setChildren(text); },
@@ -222,6 +233,28 @@ Mapping.xml = function() {
         if (element !== undefined && (text !== '' || format.list(element, name).length() > 0))
             element[name] = text;
     };
+    //if templateItems
+    // The first new item goes after the elements that came before the one in the template.
+    var take = format.take, template;
+    format.take = function(root, path) {
+        template = template === undefined ? root.copy() : template;
+        var place = format.find(template, path, false);
+        if (place === undefined)
+            return undefined;
+        var before = e4x.array(place.parent().children()).slice(0, place.childIndex());
+        function placeIn(parent) {
+            var names = before.map(e4x.nameOf), previous, at = 0;
+            e4x.array(parent.children()).every(function(child) {
+                at = names.indexOf(e4x.nameOf(child), at);
+                previous = at < 0 ? previous : child;
+                return at >= 0;
+            });
+            return previous;
+        }
+        return {element: take(root, path), placeIn: placeIn};
+    };
+    //end
+    //if copies
     format.copy = function(node, path) {
         var found = format.find(node, path, false);
         return found === undefined ? undefined : found.copy();
@@ -231,6 +264,7 @@ Mapping.xml = function() {
         if (found !== undefined)
             fill(found, copy === undefined ? e4x.create('empty') : copy);
     };
+    //end
     return format;
 };
 
@@ -336,8 +370,11 @@ Mapping.json = function() {
                                                            : Mapping.text(value);
         },
         set: set,
+    //if copies
         copy: function(node, path) { return clone(valueOf(find(node, path, false))); },
         paste: set,
+    //end
+    //if loops
         all: function(node, path) {
             var item = find(node, path, false), list = valueOf(item);
             if (!Array.isArray(list))
@@ -348,10 +385,13 @@ Mapping.json = function() {
             var list = container(find(node, path, true), true, path);
             return new Item(list, list.push(clone(pattern)) - 1);
         },
+    //end
+    //if templateItems
         take: function(root, path) {
             var item = find(root, path, false);
             return item && Array.isArray(item.owner) ? item.owner.splice(item.key, 1)[0] : undefined;
         }
+    //end
     };
 };
 
@@ -443,11 +483,13 @@ Mapping.segments = function(structure) {
         }
         return null;
     }
+    //if hl7Output
     function comesAfter(first, second) {
         for (var n = 0; n < first.length - 1 && first[n] === second[n];)
             n++;
         return first[n] > second[n];
     }
+    //end
     function rangeOf(group) {
         // A group has no gaps, so its end can be found in growing steps.
         var to = group === top ? names.length : group.start;
@@ -466,6 +508,7 @@ Mapping.segments = function(structure) {
             to++;
         return {from: n + 1, to: to};
     }
+    //if hl7Output
     // Returns the segments that repeat together with segment `n`.
     function itemAt(n) {
         var place = placeOf(n);
@@ -475,6 +518,7 @@ Mapping.segments = function(structure) {
             to++;
         return {from: n, to: to};
     }
+    //end
     function indexOf(segment) {
         refresh(segment.parent());
         refresh(segment.parent(), names[segment.childIndex()] != e4x.nameOf(segment));
@@ -508,6 +552,7 @@ Mapping.segments = function(structure) {
                 found.push(node.parent().child(n)[0]);
             return found;
         },
+    //if hl7Output
         append: function(node, name, pattern) {
             var root = e4x.isRoot(node) ? node : node.parent();
             var scope = scopeOf(node, name), at = scope.to;
@@ -519,6 +564,10 @@ Mapping.segments = function(structure) {
                 while (at > scope.from && comesAfter(routeTo(at - 1, scope.group), wanted))
                     at--;
             }
+            // Z segments that followed the item in the template stay behind it.
+            while (last < scope.from && pattern && at > scope.from
+                   && pattern.followers.indexOf(names[at - 1]) >= 0)
+                at--;
             places.length = Math.min(places.length, at);
             var added;
             (pattern || [e4x.create(name)]).forEach(function(segment) {
@@ -529,14 +578,20 @@ Mapping.segments = function(structure) {
             });
             return added;
         },
+    //if templateItems
         take: function(segment) {
             var item = itemAt(indexOf(segment));
             var taken = e4x.array(segment.parent().children()).slice(item.from, item.to);
             var pattern = taken.map(function(one) { return one.copy(); });
+            pattern.followers = [];
+            for (var n = item.to; n < names.length && !has(top.members, names[n]); n++)
+                pattern.followers.push(names[n]);
             taken.forEach(e4x.remove);
             this.forget();
             return pattern;
         }
+    //end
+    //end
     };
 };
 
@@ -544,10 +599,7 @@ Mapping.segments = function(structure) {
 // are created in the order of their numbers, because OIE writes them in the order of the XML.
 Mapping.hl7 = function(structure) {
     var e4x = Mapping.e4x;
-    var segments = Mapping.segments(
-        structure
-        || 'MSH SFT* MSA ERR* EVN (PID PD1 NTE* MRG NK1* PV1 PV2 AL1* DG1* (PR1 ROL*) GT1* '
-            + '(IN1 IN2 IN3*) (ORC OBR NTE* (TQ1 TQ2*) RXA RXR (OBX NTE*) (SPM OBX*)))');
+    var segments = Mapping.segments(structure);
     var codes = ['F', 'S', 'R', 'E', 'T', '.br', 'X0D'];
     var delimiters; // In the order of their codes.
 
@@ -562,12 +614,14 @@ Mapping.hl7 = function(structure) {
         }
         return delimiters;
     }
+    //if hl7Output
     function encode(text, marks) {
         return text.split('').map(function(c) {
             var n = marks.indexOf(c);
             return n < 0 ? c : marks.charAt(3) + codes[n] + marks.charAt(3);
         }).join('');
     }
+    //end
     // Calls `plain` for ordinary text, and `other` for sequences such as \H\ that are not text.
     function decode(text, marks, plain, other) {
         var pieces = text.split(marks.charAt(3));
@@ -585,6 +639,7 @@ Mapping.hl7 = function(structure) {
     }
     function depthOf(name) { return name.split('.').length - 1; }
     function numberOf(node) { return Number(e4x.nameOf(node).split('.').pop()); }
+    //if hl7Output
     function isWholeField(path) {
         var last = path[path.length - 1];
         return typeof last == 'string' && depthOf(last) == 1;
@@ -606,6 +661,7 @@ Mapping.hl7 = function(structure) {
             previous = e4x.insert(node, previous, e4x.create(prefix + n));
         return e4x.insert(node, previous, e4x.create(name));
     }
+    //end
     // The content of an element is its escaped text, or an array with the content of its parts.
     function contentOf(node) {
         if (node.hasSimpleContent())
@@ -616,6 +672,7 @@ Mapping.hl7 = function(structure) {
         });
         return parts;
     }
+    //if hl7Output
     function fill(node, content, recode) {
         node.setChildren(Array.isArray(content) ? '' : recode(content));
         if (Array.isArray(content)) {
@@ -627,6 +684,7 @@ Mapping.hl7 = function(structure) {
     function removeOtherRepetitions(field) {
         e4x.array(e4x.named(field.parent(), e4x.nameOf(field))).slice(1).forEach(e4x.remove);
     }
+    //end
 
     var format = Mapping.paths({
         // The fields of several patients must not be mixed.
@@ -638,9 +696,11 @@ Mapping.hl7 = function(structure) {
             var isOwnFirstPart = depthOf(name) > 1 && /\.1$/.test(name) && node.hasSimpleContent();
             return isOwnFirstPart && !creates ? [node] : e4x.named(node, name);
         },
+    //if hl7Output
         append: function(node, name) {
             return depthOf(name) == 0 ? segments.append(node, name) : appendPart(node, name);
         },
+    //if loops
         addItem: function(node, name, pattern) {
             if (depthOf(name) == 0)
                 return segments.append(node, name, pattern);
@@ -650,6 +710,8 @@ Mapping.hl7 = function(structure) {
                 fill(item, pattern, String);
             return item;
         },
+    //end
+    //if templateItems
         takeItem: function(node) {
             if (depthOf(e4x.nameOf(node)) == 0)
                 return segments.take(node);
@@ -660,6 +722,8 @@ Mapping.hl7 = function(structure) {
                 node.setChildren('');
             return pattern;
         },
+    //end
+    //end
         read: function(node) {
             var marks = delimitersOf(node), content = contentOf(node);
             while (Array.isArray(content))
@@ -668,13 +732,16 @@ Mapping.hl7 = function(structure) {
                 return marks.charAt(3) + sequence + marks.charAt(3);
             });
         },
+    //if hl7Output
         write: function(node, text, path) {
             var escaped = encode(text, delimitersOf(node));
             fill(node, depthOf(e4x.nameOf(node)) == 1 && text !== '' ? [escaped] : escaped, String);
             if (isWholeField(path))
                 removeOtherRepetitions(node);
         }
+    //end
     });
+    //if loops
     // A script may have reordered the segments since the last loop.
     var all = format.all;
     format.all = function(node, path) {
@@ -682,6 +749,8 @@ Mapping.hl7 = function(structure) {
             segments.forget();
         return all(node, path);
     };
+    //end
+    //if copies
     format.copy = function(node, path) {
         var whole = isWholeField(path);
         var found = format.find(node, whole ? path.slice(0, -1) : path, false);
@@ -709,6 +778,7 @@ Mapping.hl7 = function(structure) {
             fill(n == 0 ? found : appendPart(found.parent(), e4x.nameOf(found)), content, recode);
         });
     };
+    //end
     return format;
 };
 

@@ -2,8 +2,10 @@
 #include "engine/authoring/mapping/functions_step.h"
 
 #include "engine/authoring/mapping/functions_text.h"
+#include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 
 #include <QCryptographicHash>
@@ -32,7 +34,9 @@ bool hasFunctionsTitle(const PropertyTree &step)
 QString formatScript(const Format &format)
 {
     switch (format.kind) {
-    case Format::Kind::Hl7: return u"Mapping.hl7(%1)"_s.arg(literal(format.structure));
+    case Format::Kind::Hl7:
+        return u"Mapping.hl7(%1)"_s.arg(
+            literal(format.structure.isEmpty() ? commonHl7Structure() : format.structure));
     case Format::Kind::Csv:
         return u"Mapping.csv({hasHeader: %1})"_s.arg(format.hasHeader ? u"true"_s : u"false"_s);
     case Format::Kind::Xml: return u"Mapping.xml()"_s;
@@ -80,19 +84,65 @@ QStringList takeStatements(const std::vector<PropertyTree> &steps)
     return ordered;
 }
 
-// Returns the definitions that `code` uses, directly or not, as names and texts.
-std::vector<std::pair<QString, QString>> definitionsFor(QString code)
+// Returns the conditions of the "//if" lines in functions.js that hold.
+QStringList conditionsFor(const QString &code, const Table &table)
+{
+    QStringList conditions;
+    for (const auto &[condition, call] :
+         {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
+          std::pair(u"templateItems"_s, u"Mapping.templateItem("_s)}) {
+        if (code.contains(call))
+            conditions << condition;
+    }
+    if (table.targetFormat().kind == Format::Kind::Hl7)
+        conditions << u"hl7Output"_s;
+    return conditions;
+}
+
+// A member of the object Mapping.
+struct Definition
+{
+    QString text;
+    QStringList landmarks; // The start of the definition and of each of its optional parts.
+};
+
+Definition withConditions(const QString &paragraph, const QStringList &conditions)
+{
+    Definition definition;
+    std::vector<bool> levels;
+    bool startsPart = false;
+    for (const QString &line : paragraph.split(u'\n')) {
+        const QString code = line.trimmed();
+        if (code.startsWith(u"//if ")) {
+            levels.push_back(conditions.contains(code.mid(5)));
+            startsPart = true;
+        } else if (code == u"//end") {
+            levels.pop_back();
+            startsPart = false;
+        } else if (std::ranges::count(levels, false) == 0) {
+            definition.text += line + u'\n';
+            if (std::exchange(startsPart, false))
+                definition.landmarks << code;
+        }
+    }
+    return definition;
+}
+
+// Returns the definitions that `code` uses, directly or not.
+std::vector<Definition> definitionsFor(QString code, const Table &table)
 {
     static const QRegularExpression boundary(uR"(\n\n(?=\S))"_s);
     static const QRegularExpression name(uR"(\n(Mapping\.\w+) = )"_s);
     const QStringList paragraphs = QString::fromUtf8(mappingFunctions).trimmed().split(boundary);
-    std::vector<std::pair<QString, QString>> used;
+    const QStringList conditions = conditionsFor(code, table);
+    std::vector<Definition> used;
     for (qsizetype at = paragraphs.size() - 1; at > 0; --at) {
         const QString defined = name.match(paragraphs[at]).captured(1);
         MILLRACE_CHECK(!defined.isEmpty());
         if (code.contains(defined)) {
-            used.emplace(used.begin(), defined, paragraphs[at]);
-            code += paragraphs[at];
+            used.insert(used.begin(), withConditions(paragraphs[at], conditions));
+            used.front().landmarks.prepend(defined + u" ="_s);
+            code += used.front().text;
         }
     }
     return used;
@@ -115,6 +165,8 @@ void readFormatSettings(const PropertyTree &step, Table &table)
         TextCursor text(script.section(u"\nMapping.%1 = Mapping."_s.arg(side), 1));
         if (format.kind == Format::Kind::Hl7 && text.skip(u"hl7("))
             format.structure = text.string().value_or(QString());
+        if (format.structure == commonHl7Structure())
+            format.structure.clear();
         format.hasHeader = format.kind == Format::Kind::Csv && text.skip(u"csv({hasHeader: true");
     };
     read(u"inbound"_s, table.inbound);
@@ -131,10 +183,10 @@ Result<void> addFunctionsStep(std::vector<PropertyTree> &steps, const Table &tab
         + takeStatements(steps);
     QStringList needed = setup;
     QString script = u"var Mapping = {};\n\n"_s;
-    for (const auto &[name, text] :
-         definitionsFor(setup.join(u'\n') + textOf(steps, StepFilter::All))) {
-        needed << name + u" ="_s;
-        script += text + u"\n\n"_s;
+    for (const Definition &definition :
+         definitionsFor(setup.join(u'\n') + textOf(steps, StepFilter::All), table)) {
+        needed << definition.landmarks;
+        script += definition.text + u'\n';
     }
     if (edited == steps.end()) {
         const QByteArray whole = withChecksum(QString(script + setup.join(u'\n')).toUtf8());

@@ -10,9 +10,6 @@
 
 namespace millrace::authoring::mapping {
 
-/// Returns whether `step` is from addFunctionsStep(), of any version, and has not been edited.
-bool isFunctionsStep(const PropertyTree &step);
-
 /// Sets the structures and header rows of the formats if `step` has them, even if it was edited.
 void readFormatSettings(const PropertyTree &step, Table &table);
 

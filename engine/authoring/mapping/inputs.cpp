@@ -3,26 +3,12 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/delimited/delimited_reader.h"
-#include "engine/datatype/hl7v2_strict/structures.h"
 
 #include <QSet>
 
 namespace millrace::authoring::mapping {
 
 namespace {
-
-// A group that does not repeat separates nothing, so its members count as those of its parent.
-QString membersOf(const Hl7Structure &group)
-{
-    QStringList members;
-    for (const Hl7Structure &member : group.children) {
-        if (member.isGroup())
-            members << (member.repeats ? u"(%1)"_s.arg(membersOf(member)) : membersOf(member));
-        else
-            members << QString::fromLatin1(member.name) + (member.repeats ? u"*"_s : QString());
-    }
-    return members.join(u' ');
-}
 
 std::vector<QStringList> recordsOf(const QByteArray &text, const char *delimiter)
 {
@@ -41,20 +27,6 @@ std::vector<QStringList> recordsOf(const QByteArray &text, const char *delimiter
 }
 
 } // namespace
-
-Result<QString> hl7Structure(const QByteArray &version, const QByteArray &type)
-{
-    if (const Hl7Definitions *definitions = Hl7Definitions::of(version)) {
-        for (const Hl7Structure *structure :
-             {definitions->structure(type), definitions->structureOfEvent(type)}) {
-            if (structure)
-                return membersOf(*structure);
-        }
-    }
-    return Error{ErrorCode::NotFound,
-                 u"HL7 %1 has no message type %2"_s.arg(QString::fromUtf8(version),
-                                                        QString::fromUtf8(type))};
-}
 
 Result<CodeTable> readCodeTable(const QByteArray &text)
 {

@@ -2,16 +2,12 @@
 #pragma once
 
 /// \file
-/// Makes the settings of a Table from what a user chooses or pastes. Thread-safe.
+/// Makes the settings of a Table from what a user pastes. Thread-safe.
 
 #include "engine/authoring/mapping/table.h"
 #include "engine/base/result.h"
 
 namespace millrace::authoring::mapping {
-
-/// Returns the Format::structure for a version such as "2.5.1" and a type such as "ORU_R01" or
-/// "ADT_A04". Fails with NotFound if HL7 does not define it.
-Result<QString> hl7Structure(const QByteArray &version, const QByteArray &type);
 
 /// Reads two columns from a spreadsheet's clipboard or a CSV file in UTF-8. They are separated by
 /// tabs, semicolons or commas. Blank rows are skipped. Fails with Invalid, naming the row, if one

@@ -167,7 +167,7 @@ Result<QString> codesScript(const Conversion &conversion)
 Result<QString> conversionScript(const Conversion &conversion)
 {
     static const QRegularExpression dateFormat(
-        uR"(\A(HL7|ISO|((yyyy|MM?+|dd?+|HH?+|mm|ss)(?!(?<=y)y|(?<=M)M|(?<=d)d|(?<=H)H)|T|[^A-Za-z'])+)\z)"_s);
+        uR"(\A(HL7|ISO|ISO date|((yyyy|MM?+|dd?+|HH?+|mm|ss)(?!(?<=y)y|(?<=M)M|(?<=d)d|(?<=H)H)|T|[^A-Za-z'])+)\z)"_s);
     switch (conversion.kind) {
     case Conversion::Kind::Date:
         for (const QString &format : {conversion.from, conversion.to}) {
@@ -372,6 +372,11 @@ Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scop
     return javaScriptStep(
         u"Remove empty values"_s,
         QString::fromLatin1(removeEmptyValuesScript).arg(scope.root(Side::Target)));
+}
+
+Result<QString> fieldScript(const Path &field, const Scope &scope)
+{
+    return sourceScript({Source::Kind::Field, field}, scope);
 }
 
 Result<void> checkPath(const Path &path, PathUse use, const Format &format)

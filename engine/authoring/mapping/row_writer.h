@@ -29,6 +29,9 @@ PropertyTree javaScriptStep(const QString &name, const QString &script);
 /// cannot run in `scope`.
 Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scope);
 
+/// Returns the expression that reads an inbound field. Fails like generateStep().
+Result<QString> fieldScript(const Path &field, const Scope &scope);
+
 /// What a path is used for.
 enum class PathUse { Field, List };
 /// Fails with Invalid unless `path` can lead to a field or a list in a message of `format`.

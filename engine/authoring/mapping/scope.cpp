@@ -45,11 +45,6 @@ Scope scopeInside(const Table &table, const RowPath &path)
     return scope;
 }
 
-Path firstParts(const Path &path, size_t count)
-{
-    return {path.begin(), path.begin() + qsizetype(count)};
-}
-
 namespace {
 
 // Binds the paths of a moved row. The loops in that row are not entered: what was a particular
@@ -65,8 +60,6 @@ struct Binder
         outer.levels.resize(firstMoved);
         for (size_t at = 0; at < count; ++at) {
             int &index = path[at].index;
-            if (index == PathPart::single)
-                continue;
             Path item = firstParts(path, at + 1);
             item.back().index = PathPart::current;
             if (index == PathPart::current && !scope.levelOf(item, side))

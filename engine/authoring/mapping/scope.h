@@ -36,9 +36,6 @@ struct Scope
 /// Returns the scope of the rows in the loop at `path`, which must exist or be empty.
 Scope scopeInside(const Table &table, const RowPath &path);
 
-/// Returns the first `count` parts of `path`.
-Path firstParts(const Path &path, size_t count);
-
 /// Adapts the paths in `row` to a new place. The current item of a loop that is not in `scope`
 /// becomes the first item. Any item of a loop from level `firstEntered` on becomes the current one.
 void bindToLoops(Row &row, const Scope &scope, size_t firstEntered);

@@ -45,20 +45,12 @@ Format::Kind kindOf(const PropertyTree &transformer, const QByteArray &side)
             QByteArray(side + "Properties/serializationProperties/useStrictParser"), false);
         return isStrict ? Format::Kind::Xml : Format::Kind::Hl7;
     }
-    if (type == u"XML" || type == u"HL7V3")
+    if (type == u"XML" || type == u"HL7V3" || type == u"EDI/X12" || type == u"NCPDP"
+        || type == u"DICOM")
         return Format::Kind::Xml;
     if (type == u"JSON")
         return Format::Kind::Json;
     return type == u"DELIMITED" ? Format::Kind::Csv : Format::Kind::Other;
-}
-
-bool hasOutboundTemplate(const PropertyTree &transformer)
-{
-    const PropertyTree *element = transformer.child("outboundTemplate");
-    if (!element)
-        return false;
-    const bool isEncoded = element->attribute("encoding") == "base64";
-    return !(isEncoded ? QByteArray::fromBase64(element->text) : element->text).trimmed().isEmpty();
 }
 
 QString givenName(const PropertyTree &step, const RecognizedStep &recognized)
@@ -67,19 +59,26 @@ QString givenName(const PropertyTree &step, const RecognizedStep &recognized)
     return name == recognized.generatedName ? QString() : name;
 }
 
-std::vector<Row> readRows(const Steps &steps, const Scope &scope)
+// `position` is that of the first of `steps`.
+std::vector<Row> readRows(const Steps &steps, const Scope &scope, std::vector<int> position)
 {
     std::vector<Row> rows;
     for (const PropertyTree &step : steps) {
-        const RecognizedStep found = recognizeStep(step, scope);
-        Row row{found.content, {}, givenName(step, found), step.flag("enabled", true), step};
-        if (const auto *loop = std::get_if<Loop>(&row.content)) {
-            Steps inner = inExecutionOrder(step.find("properties/children"));
-            if (found.isGenerated)
-                inner.erase(inner.begin());
-            row.rows = readRows(inner, scope.inside(*loop, found.indexVariable));
+        if (!scope.levels.empty() || !isFunctionsStep(step)) {
+            const RecognizedStep found = recognizeStep(step, scope);
+            Row row{found.content, {},       givenName(step, found), step.flag("enabled", true),
+                    step,          position, found.isGenerated};
+            if (const auto *loop = std::get_if<Loop>(&row.content)) {
+                Steps inner = inExecutionOrder(step.find("properties/children"));
+                if (found.isGenerated)
+                    inner.erase(inner.begin());
+                std::vector<int> first = position;
+                first.push_back(found.isGenerated ? 1 : 0);
+                row.rows = readRows(inner, scope.inside(*loop, found.indexVariable), first);
+            }
+            rows.push_back(std::move(row));
         }
-        rows.push_back(std::move(row));
+        ++position.back();
     }
     return rows;
 }
@@ -151,16 +150,31 @@ private:
 
 } // namespace
 
-Table readTable(const PropertyTree &transformer)
+QByteArray outboundTemplateOf(const PropertyTree &transformer)
+{
+    const PropertyTree *element = transformer.child("outboundTemplate");
+    if (!element)
+        return {};
+    const bool isEncoded = element->attribute("encoding") == "base64";
+    return (isEncoded ? QByteArray::fromBase64(element->text) : element->text).trimmed();
+}
+
+Table readFormats(const PropertyTree &transformer)
 {
     Table table{{kindOf(transformer, "inbound")},
                 {kindOf(transformer, "outbound")},
-                !hasOutboundTemplate(transformer)};
-    Steps steps = inExecutionOrder(transformer.child("elements"));
-    for (const PropertyTree &step : steps)
-        readFormatSettings(step, table);
-    std::erase_if(steps, isFunctionsStep);
-    table.rows = readRows(steps, {table});
+                outboundTemplateOf(transformer).isEmpty()};
+    if (const PropertyTree *list = transformer.child("elements")) {
+        for (const PropertyTree &step : list->children)
+            readFormatSettings(step, table);
+    }
+    return table;
+}
+
+Table readTable(const PropertyTree &transformer)
+{
+    Table table = readFormats(transformer);
+    table.rows = readRows(inExecutionOrder(transformer.child("elements")), {table}, {0});
     return table;
 }
 
@@ -191,6 +205,14 @@ Result<void> checkTable(const Table &table)
 {
     PropertyTree transformer;
     return writeTable(transformer, table);
+}
+
+Result<QString> fieldExpression(const Table &table, const RowPath &loop, const Path &field)
+{
+    const Scope scope = scopeInside(table, loop);
+    Row row{Assignment{{}, {{Source::Kind::Field, field}}}};
+    bindToLoops(row, scope, 0);
+    return fieldScript(std::get<Assignment>(row.content).sources.front().field, scope);
 }
 
 } // namespace millrace::authoring::mapping

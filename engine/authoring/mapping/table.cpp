@@ -69,4 +69,43 @@ bool startsWith(const Path &path, const Path &prefix)
     return prefix.size() <= path.size() && std::equal(prefix.begin(), prefix.end(), path.begin());
 }
 
+Path firstParts(const Path &path, size_t count)
+{
+    return {path.begin(), path.begin() + qsizetype(count)};
+}
+
+Path withoutFirstIndexes(Path path)
+{
+    for (PathPart &part : path)
+        part.index = part.index == 0 ? PathPart::single : part.index;
+    return path;
+}
+
+bool touches(const Path &path, Path field, Format::Kind kind)
+{
+    if (path.empty() || field.empty())
+        return false;
+    const auto isSegment = [kind](const Path &parts, size_t at) {
+        return kind == Format::Kind::Hl7 && at < parts.size() && !parts[at].name.contains(u'.');
+    };
+    // A row may name a segment without its group.
+    while (isSegment(field, 1) && field.front().name != path.front().name)
+        field.erase(field.begin());
+    const size_t shared = std::min(path.size(), field.size());
+    for (size_t at = 0; at < shared; ++at) {
+        if (path[at].name != field[at].name
+            || (path[at].index != PathPart::current
+                && std::max(path[at].index, 0) != std::max(field[at].index, 0)))
+            return false;
+    }
+    return !isSegment(path, shared) && !isSegment(field, shared);
+}
+
+bool hasGeneratedRows(const std::vector<Row> &rows)
+{
+    return std::ranges::any_of(rows, [](const Row &row) {
+        return row.isGenerated || row.step.name.isEmpty() || hasGeneratedRows(row.rows);
+    });
+}
+
 } // namespace millrace::authoring::mapping

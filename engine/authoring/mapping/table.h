@@ -71,8 +71,9 @@ struct Conversion
     };
 
     Kind kind = Kind::Trim;
-    /// Only for Date: "HL7", "ISO", or a pattern of yyyy, MM, M, dd, d, HH, H, mm and ss. The first
-    /// two keep the precision and the zone. In ISO, a time without a zone gets the engine's.
+    /// Only for Date: "HL7", "ISO", "ISO date", or a pattern of yyyy, MM, M, dd, d, HH, H, mm and
+    /// ss. The first two keep the precision and the zone. In ISO, a time without a zone gets the
+    /// engine's.
     QString from = {};
     QString to = {};
     CodeTable codes = {}; ///< Only for Codes.
@@ -150,8 +151,12 @@ struct Row
     bool isEnabled = true;
     /// The step that the row was read from. It is written again as long as it means `content`.
     PropertyTree step = {};
+    /// Where readTable() found `step`: its position in the transformer, and then in each Iterator.
+    std::vector<int> position = {};
+    bool isGenerated = false; ///< Whether `step` is from writeTable(), and not from OIE's editor.
 
-    /// Compares `step` only for a Script, and without its sequence numbers.
+    /// Compares `step` only for a Script, and without its sequence numbers. Ignores `position` and
+    /// `isGenerated`.
     bool operator==(const Row &other) const;
 };
 
@@ -193,5 +198,18 @@ QString pathText(const Path &path);
 
 /// Returns whether `path` is `prefix` or leads through it.
 bool startsWith(const Path &path, const Path &prefix);
+
+/// Returns the first `count` parts of `path`.
+Path firstParts(const Path &path, size_t count);
+
+/// Returns `path` without the indexes of first items, which is how steps from OIE name them.
+Path withoutFirstIndexes(Path path);
+
+/// Returns whether the path of a row leads to, into or through `field`, a path in a message of the
+/// given kind. Its current items match any item. An HL7 segment does not contain its group.
+bool touches(const Path &path, Path field, Format::Kind kind);
+
+/// Returns whether any of `rows`, at any depth, is generated or has no step yet.
+bool hasGeneratedRows(const std::vector<Row> &rows);
 
 } // namespace millrace::authoring::mapping

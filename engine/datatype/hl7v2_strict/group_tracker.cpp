@@ -35,6 +35,7 @@ GroupTracker::Transition GroupTracker::place(QByteArrayView segment)
     }
     Level &level = m_path.back();
     level.unexpected = segment.toByteArray();
+    transition.hasPlace = false;
     transition.isMisplaced =
         std::ranges::count(level.group->children, level.unexpected, &Hl7Structure::name) > 0;
     return transition;

@@ -20,6 +20,7 @@ public:
         const Hl7Structure *violatedChoice = nullptr;
         /// Whether the group of the segment has a place for it, but elsewhere.
         bool isMisplaced = false;
+        bool hasPlace = true; ///< False if the segment fits nowhere from here on.
     };
 
     /// `message` must outlive the tracker.

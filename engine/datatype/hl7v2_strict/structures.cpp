@@ -159,4 +159,14 @@ const Hl7Structure *Hl7Definitions::structureOfEvent(QByteArrayView event) const
     return structure(shared ? *shared : event);
 }
 
+QList<QByteArray> Hl7Definitions::messageNames() const
+{
+    QList<QByteArray> names;
+    for (const auto &[name, structure] : m_structures)
+        names << name.toByteArray();
+    for (const auto &[name, structure] : m_events)
+        names << name.toByteArray();
+    return names;
+}
+
 } // namespace millrace

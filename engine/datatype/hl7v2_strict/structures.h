@@ -55,6 +55,8 @@ public:
     const Hl7Structure *structure(QByteArrayView name) const;
     /// Returns the structure that messages of a type and event, such as "ADT_A04", have.
     const Hl7Structure *structureOfEvent(QByteArrayView event) const;
+    /// Returns the names of all structures and events, in no order.
+    QList<QByteArray> messageNames() const;
 
 private:
     template<typename T>

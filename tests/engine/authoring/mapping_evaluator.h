@@ -131,6 +131,10 @@ private:
             if (item && loop->templateItem) {
                 taken.emplace_back(find(parentOf(path), Access::Clear), item);
                 m_templateItems[loop] = item;
+                const Nodes &siblings = taken.back().first->children;
+                m_namesBefore[loop].clear();
+                for (auto sibling = siblings.begin(); *sibling != item; ++sibling)
+                    m_namesBefore[loop] << (*sibling)->name;
             }
             m_passes.push_back({loop, nullptr, item, 0});
             findTemplateItems(row.rows, taken);
@@ -239,6 +243,16 @@ private:
             : parent->append(loop.target.back());
         if (const NodePointer pattern = m_templateItems.value(&loop))
             item->fillFrom(*pattern);
+        // In XML, the first item returns to the place of the template's.
+        if (m_kind == Format::Kind::Xml && items.empty() && m_templateItems.contains(&loop)) {
+            parent->children.pop_back();
+            qsizetype matched = 0;
+            const auto later = std::ranges::find_if(parent->children, [&](const auto &child) {
+                return !child->name.startsWith(u'@')
+                    && (matched = m_namesBefore[&loop].indexOf(child->name, matched)) < 0;
+            });
+            parent->children.insert(later, item);
+        }
         return item;
     }
 
@@ -300,6 +314,7 @@ private:
     std::vector<Pass> m_passes;
     QHash<QString, QString> m_variables;
     QHash<const Loop *, NodePointer> m_templateItems;
+    QHash<const Loop *, QStringList> m_namesBefore; // Those before the template item.
 };
 
 } // namespace millrace::test::evaluation

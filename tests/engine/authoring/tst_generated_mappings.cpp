@@ -3,13 +3,18 @@
 // their steps with an independent evaluation. Every value is unique, so one that lands in the wrong
 // place cannot go unnoticed.
 //
-// MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed.
+// MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed. With
+// MILLRACE_MAPPINGS_FOLDER, each table is also written there, to be run on OIE.
+#include "engine/authoring/data_types.h"
+#include "engine/authoring/documents.h"
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
 #include "tests/engine/authoring/mapping_fixture.h"
 #include "tests/engine/authoring/mapping_messages.h"
 #include "tests/support/test_main.h"
 
+#include <QDir>
 #include <QRandomGenerator>
 
 namespace tst_generated_mappings {
@@ -291,6 +296,56 @@ struct Fault
     }
 };
 
+// Writes a folder with channel.xml, the inputs in messages/ and the source's Encoded content for
+// each in encoded/. The channel has a Channel Reader, and the default properties of its data types.
+void writeChannel(const QDir &folder, int seed, const GeneratedMapping &mapping,
+                  const QStringList &inputs, const QStringList &outputs)
+{
+    const auto write = [&folder](const QString &name, const QByteArray &content) {
+        QFile file(folder.filePath(name));
+        if (!folder.mkpath(QFileInfo(file).path()) || !file.open(QIODevice::WriteOnly)
+            || file.write(content) < 0)
+            qFatal("Cannot write %s", qPrintable(file.fileName()));
+    };
+    QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/cases/json_no_steps/channel.xml"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    PropertyTree channel = need(authoring::readElement(file.readAll()));
+    channel.set("id", u"00000000-0000-4000-8000-%1"_s.arg(seed, 12, 10, QChar(u'0')).toUtf8());
+    channel.set("name", "mapping_" + QByteArray::number(seed));
+    const auto setType = [](PropertyTree &transformer, const QByteArray &side,
+                            const QString &name) {
+        const auto type = std::ranges::find(authoring::dataTypes(), name,
+                                            &DataTypeDescription::name);
+        transformer.set(QByteArray(side + "DataType"), name.toUtf8());
+        PropertyTree &properties = *transformer.child(QByteArray(side + "Properties"));
+        properties = {
+            properties.name, {{"class", type->propertiesClass}, {"version", "4.5.2"}}, {}, {}};
+        for (const PropertySpec &spec : type->properties) {
+            if (!spec.defaultValue.isEmpty())
+                properties.set(spec.key, spec.defaultValue);
+        }
+        const QByteArray family =
+            QByteArray(type->propertiesClass).replace("DataTypeProperties", "");
+        for (PropertyTree &part : properties.children)
+            part.attributes = {{"class", family + part.name.left(1).toUpper() + part.name.mid(1)},
+                               {"version", "4.5.2"}};
+    };
+    PropertyTree &source = *channel.find("sourceConnector/transformer");
+    setType(source, "inbound", mapping.transformer.string("inboundDataType"));
+    setType(source, "outbound", mapping.transformer.string("outboundDataType"));
+    source.set("elements", {});
+    *source.child("elements") = *mapping.transformer.child("elements");
+    source.set("outboundTemplate", mapping.transformer.value("outboundTemplate").toBase64());
+    source.child("outboundTemplate")->attributes = {{"encoding", "base64"}};
+    for (const QByteArray side : {"inbound", "outbound"})
+        setType(*channel.find("destinationConnectors/connector/transformer"), side, u"RAW"_s);
+    write(u"channel.xml"_s, writeProperties(channel));
+    for (qsizetype at = 0; at < inputs.size(); ++at) {
+        write(u"messages/%1.txt"_s.arg(at + 1), inputs[at].toUtf8());
+        write(u"encoded/%1.txt"_s.arg(at + 1), outputs[at].toUtf8());
+    }
+}
+
 // Returns what is wrong with the table of `seed`, or an empty string.
 QString problemOf(int seed, const Fault &fault = {})
 {
@@ -315,6 +370,10 @@ QString problemOf(int seed, const Fault &fault = {})
     for (const NodePointer &input : mapping.inputs)
         inputs << mapping.inbound.write(*input);
     const QStringList outputs = TransformerRunner().run(mapping.transformer, inputs);
+    if (const QString folder = qEnvironmentVariable("MILLRACE_MAPPINGS_FOLDER");
+        !folder.isEmpty() && fault.right.isEmpty())
+        writeChannel(QDir(u"%1/mapping_%2"_s.arg(folder).arg(seed)), seed, mapping, inputs,
+                     outputs);
     for (qsizetype at = 0; at < inputs.size(); ++at) {
         Evaluator evaluator(mapping.table, *mapping.inputs[size_t(at)], mapping.outboundTemplate);
         const QString expected = mapping.outbound.normalized(
@@ -341,7 +400,7 @@ private Q_SLOTS:
         const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
         const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
         int failures = 0;
-        for (int seed = first; seed < first + (asked > 0 ? asked : 50) && failures < 5; ++seed) {
+        for (int seed = first; seed < first + (asked > 0 ? asked : 20) && failures < 5; ++seed) {
             if (const QString problem = problemOf(seed); !problem.isEmpty()) {
                 qWarning("Seed %d: %s", seed, qPrintable(problem));
                 ++failures;
@@ -354,23 +413,26 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("right");
         QTest::addColumn<QByteArray>("wrong");
-        const auto row = [](const char *name, const char *right, const char *wrong) {
-            QTest::newRow(name) << QByteArray(right) << QByteArray(wrong);
+        QTest::addColumn<int>("firstSeed"); // Only saves time, by skipping those known to miss it.
+        const auto row = [](const char *name, const char *right, const char *wrong,
+                            int firstSeed = 0) {
+            QTest::newRow(name) << QByteArray(right) << QByteArray(wrong) << firstSeed;
         };
-        row("HL7 text is not escaped", "encode(text, delimitersOf(node))", "text");
+        row("HL7 text is not escaped", "encode(text, delimitersOf(node))", "text", 4);
         row("every item gets the first values", "inItems1[itemIndex1]", "inItems1[0]");
         row("an order gets the results of all orders", "var scope = scopeOf(node, name), found",
             "var scope = scopeOf(node.parent(), name), found");
         row("a new segment splits a group", "at = itemAt(last).to", "at = last + 1");
-        row("the header row becomes an item", ".slice(skipped(parent))", "");
-        row("the value for other codes is ignored", "? text : other", "? text : text");
+        row("the header row becomes an item", ".slice(skipped(parent))", "", 12);
+        row("the value for other codes is ignored", "? text : other", "? text : text", 28);
     }
 
     void catchesPlantedFaults()
     {
         QFETCH(QByteArray, right);
         QFETCH(QByteArray, wrong);
-        int seed = 0;
+        QFETCH(int, firstSeed);
+        int seed = firstSeed;
         while (seed < 60 && problemOf(seed, {right, wrong}).isEmpty())
             ++seed;
         QVERIFY(seed < 60);

@@ -2,9 +2,12 @@
 // Tests what tst_generated_mappings cannot judge: the readings of a drag, steps from elsewhere,
 // errors, and messages of other shapes than its own.
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
 #include "tests/engine/authoring/mapping_fixture.h"
 #include "tests/support/test_main.h"
+
+#include <QCryptographicHash>
 
 namespace tst_mapping_table {
 
@@ -261,6 +264,96 @@ private Q_SLOTS:
         table.rows.clear();
         need(writeTable(transformer, table));
         QVERIFY(steps().empty());
+    }
+
+    // Users' files have these texts. Do not change them here: keep reading them.
+    void readsStepsOfEarlierVersions()
+    {
+        const auto script = [](const char *text) {
+            return oieStep("plugins.javascriptstep.JavaScriptStep", {{"script", text}});
+        };
+        PropertyTree loop = oieStep(
+            "model.IteratorStep",
+            {{"properties/target",
+              "inItems1 = itemIndex1 > 0 ? inItems1 : Mapping.inbound.all(msg, ['a'])"
+              ".filter(function (inItem1) { return ['x', 'y'].indexOf("
+              "Mapping.inbound.get(inItem1, ['k'])) < 0; })"},
+             {"properties/indexVariable", "itemIndex1"},
+             {"properties/children", ""}});
+        loop.find("properties/children")->children = {
+            script(
+                "var inItems1, inItem1 = inItems1[itemIndex1];\n"
+                "var outItem1 = Mapping.outbound.add(tmp, ['b'], Mapping.templateItem(['b', 0]));"),
+            script("var mappedValue = Mapping.inbound.get(inItem1, ['c', 1]);\n"
+                   "mappedValue = Mapping.join(mappedValue, '-', String(itemIndex1 + 1));\n"
+                   "mappedValue = Mapping.join(mappedValue, '-', Mapping.text($('v')));\n"
+                   "mappedValue = Mapping.join(mappedValue, '-', Mapping.text((1 + 2)));\n"
+                   "mappedValue = mappedValue.trim();\n"
+                   "mappedValue = mappedValue.toUpperCase();\n"
+                   "mappedValue = mappedValue.toLowerCase();\n"
+                   "mappedValue = Mapping.date(mappedValue, 'HL7', 'ISO date');\n"
+                   "mappedValue = Mapping.code(mappedValue, [\n    ['a', 'b'],\n    ['c', 'd']\n], "
+                   "'e');\n"
+                   "mappedValue = mappedValue || 'f';\n"
+                   "mappedValue = Mapping.number(mappedValue);\n"
+                   "Mapping.outbound.set(outItem1, ['d'], mappedValue);"),
+            script(
+                "Mapping.outbound.paste(outItem1, ['e'], Mapping.inbound.copy(inItem1, ['e']));")};
+        // The checksum makes the functions of any version those of the table.
+        const QByteArray functions = "var Mapping = {};";
+        start("JSON", "JSON", u"{}"_s);
+        steps() = {
+            script(QByteArray("// Functions for the steps of the mapping table. Checksum: "
+                              + QCryptographicHash::hash(functions, QCryptographicHash::Sha256)
+                                    .toHex()
+                                    .left(8)
+                              + '\n' + functions)
+                       .constData()),
+            loop,
+            script("var mappedValue = 'Y';\nmappedValue = Mapping.flag(mappedValue);\n"
+                   "channelMap.put('v', mappedValue);")};
+        table = readTable(transformer);
+        QCOMPARE(table.rows.size(), 2u);
+        for (const RowPath &row : {RowPath{0}, {0, 0}, {0, 1}, {1}})
+            QVERIFY(rowAt(table, row) && rowAt(table, row)->isGenerated);
+    }
+
+    void writesOnlyTheFunctionsInUse()
+    {
+        start("HL7V2", "JSON", u"{}"_s);
+        drop(copy("PID/PID.8", "sex"));
+        QCOMPARE(run(header + u"PID||||||||F\r"_s), uR"({"sex":"F"})"_s);
+        const QByteArray functions = steps()[0].value("script");
+        for (const char *unused :
+             {"Mapping.date", "Mapping.xml", "encode(", "paste", "take", "format.all", "//if"})
+            QVERIFY2(!functions.contains(unused), unused);
+        qInfo("%d lines", int(functions.count('\n')));
+    }
+
+    void findsTheGroupsOfSegments()
+    {
+        const auto paths = [](const QString &structure, const QString &segments) {
+            QStringList texts;
+            for (const Path &one : hl7SegmentPaths(structure, segments.split(u' ')))
+                texts << pathText(one);
+            return texts.join(u' ');
+        };
+        for (const QString &structure : {QString(), need(hl7Structure("2.5.1", "ORU_R01"))}) {
+            QCOMPARE(
+                paths(structure, u"MSH PID NTE ORC OBR NTE OBX OBX NTE ORC OBR OBX ZDS"_s),
+                u"MSH PID PID/NTE[1] OBR[1]/ORC OBR[1] OBR[1]/NTE[1] OBR[1]/OBX[1] OBR[1]/OBX[2] "
+                "OBR[1]/OBX[2]/NTE[1] OBR[2]/ORC OBR[2] OBR[2]/OBX[1] ZDS[1]"_s);
+        }
+        QCOMPARE(paths({}, u"PID OBX AL1 IN1 IN1 IN2"_s),
+                 u"PID OBX[1] AL1[1] IN1[1] IN1[2] IN1[2]/IN2"_s);
+        QCOMPARE(paths({}, u"PID ORC RXA ORC RXA OBX"_s),
+                 u"PID ORC[1] ORC[1]/RXA ORC[2] ORC[2]/RXA ORC[2]/OBX[1]"_s);
+        QCOMPARE(paths({}, u"PID PV1 PID PV1"_s), u"PID[1] PID[1]/PV1 PID[2] PID[2]/PV1"_s);
+        for (const QString &version : hl7Versions()) {
+            QVERIFY(hl7MessageTypes(version).contains(u"ADT^A08"));
+            for (const QString &type : hl7MessageTypes(version))
+                QCOMPARE(hl7TypeOf(emptyHl7Message(version, type)), type + u' ' + version);
+        }
     }
 
     void convertsDates()

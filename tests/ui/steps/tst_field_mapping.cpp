@@ -1,13 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the steps that dragging writes, by running them in a preview.
+// Tests what the trees, the typed text and the data types contribute to a mapping table.
 #include "engine/authoring/documents.h"
 #include "engine/fhir/validator.h"
+#include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
+#include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
-#include "ui/steps/fhir_tree.h"
-#include "ui/steps/field_mapping.h"
+#include "ui/preview/hl7_problems.h"
+#include "ui/steps/code_table_editor.h"
+#include "ui/steps/conversions.h"
+#include "ui/steps/drop_question.h"
+#include "ui/steps/format_tree.h"
+#include "ui/steps/row_text.h"
+#include "ui/steps/template_choices.h"
+#include "ui/widgets/error_line.h"
+
+#include <QTableWidget>
 
 namespace tst_field_mapping {
 
@@ -26,34 +36,54 @@ class TestFieldMapping : public QObject
 {
     Q_OBJECT
 
-    // Returns the field whose mappingKey() is `key`, as the tree of that side offers it now.
-    FieldDrag field(TemplateSide side, const QString &key) const
+    SampleTree tree(TemplateSide side) const
     {
         const TransformerConfig config = authoring::readChannel(m_document)->source.transformer;
         const bool isInbound = side == TemplateSide::Inbound;
+        const QByteArray content = isInbound ? sample : config.outboundTemplate;
         SampleTree tree = sampleTree(
-            isInbound ? *authoring::serialize(config.inbound, sample)
-                      : *authoring::serialize(config.outbound, config.outboundTemplate));
-        addFhirElements(tree, FhirElements::All);
+            *authoring::serialize(isInbound ? config.inbound : config.outbound, content));
+        const mapping::Table formats = formatsOf(m_document, transformer);
+        describeFormat(tree, content,
+                       {isInbound ? formats.inbound : formats.outbound,
+                        isInbound ? TreeOptions::Absent::Fields : TreeOptions::Absent::All});
+        return tree;
+    }
+    // Returns the text of the first field whose accessor ends with `key`.
+    FieldDrag field(TemplateSide side, const QString &key) const
+    {
         SampleTreeModel model;
-        model.setTree(tree, side);
-        for (const QModelIndex &index :
-             model.match(model.index(0, 0), SampleTreeModel::PathRole, key, -1,
-                         Qt::MatchEndsWith | Qt::MatchRecursive)) {
-            if (model.field(index).isText
-                && (isInbound || model.field(index).path == u"tmp"_s + key))
-                return model.field(index);
-        }
-        qFatal("no field %s", qPrintable(key));
+        model.setTree(tree(side), side);
+        const QModelIndexList found = model.match(
+            model.index(0, 0), SampleTreeModel::PathRole, key, 1,
+            (side == TemplateSide::Inbound ? Qt::MatchEndsWith : Qt::MatchExactly)
+                | Qt::MatchRecursive);
+        return model.textAt(found.value(0)).value();
     }
-    FieldMapping proposal(const char *source, const char *target) const
+    // Maps as a drag does, and takes the reading with this text, or else the first.
+    void map(const char *source, const char *target, const QString &answer = {})
     {
-        return proposeMapping(field(TemplateSide::Inbound, u"['%1']"_s.arg(QLatin1String(source))),
-                              field(TemplateSide::Outbound, QLatin1String(target)));
+        const FieldDrag from = field(TemplateSide::Inbound, u"['%1']"_s.arg(QLatin1String(source)));
+        const FieldDrag to = field(TemplateSide::Outbound, QLatin1String(target));
+        std::vector<mapping::DropChoice> choices =
+            planDrop(tableOf(m_document, transformer),
+                     {to.field,
+                      {{mapping::Source::Kind::Field, from.field}},
+                      {},
+                      proposeConversions(from, to)})
+                .value();
+        prepareChoices(choices);
+        const auto chosen = answer.isEmpty() ? choices.begin()
+                                             : std::ranges::find(choices, answer, choiceText);
+        QVERIFY2(chosen != choices.end(), qPrintable(choiceText(choices.back())));
+        QVERIFY(setTable(m_document, transformer, chosen->table));
     }
-    void map(const char *source, const char *target)
+    // Applies `change` as ChannelDocument does.
+    void edit(const std::function<void(PropertyTree &)> &change)
     {
-        addMapping(m_document, transformer, proposal(source, target));
+        const PropertyTree before = m_document;
+        change(m_document);
+        followFormatChanges(before, m_document);
     }
     QByteArray output(const QByteArray &input)
     {
@@ -83,9 +113,9 @@ private Q_SLOTS:
     void mapsAPatient()
     {
         setFhirResource(m_document, transformer, u"Patient"_s);
-        map("PID.3.1", "['identifier'][0]['value']");
+        map("PID.3.1", "['identifier'][0]['value']", u"One identifier for each PID-3"_s);
         map("PID.8.1", "['gender']");
-        map("PID.5.3", "['name'][0]['given'][1]");
+        map("PID.5.3", "['name'][0]['given'][1]", u"One name for each PID-5"_s);
         map("PID.5.1", "['name'][0]['family']");
         map("PID.7.1", "['birthDate']");
         map("PID.13.1", "['contact'][0]['name']['text']");
@@ -96,14 +126,13 @@ private Q_SLOTS:
                  "'birthDate':'1980-02-29'}");
         QVERIFY(fhir::validate(output(two)).empty());
         QCOMPARE(json(header + "PID|1\r"), "{'resourceType':'Patient'}");
-        QVERIFY(mappedFields(m_document, transformer)
-                    .contains(mappingKey(u"msg.PID['PID.5'][1]['PID.5.1']"_s)));
+        QCOMPARE(json(header + "PID|1||||||198002\r"),
+                 "{'resourceType':'Patient','birthDate':'1980-02'}");
     }
 
     void mapsTheFirstResultWithItsTypes()
     {
         setFhirResource(m_document, transformer, u"Observation"_s);
-        QCOMPARE(proposal("OBX.11.1", "['status']").codes.at(0).second, u"final"_s);
         map("OBX.3.1", "['code']['coding'][0]['code']");
         map("OBX.5.1", "['valueQuantity']['value']");
         map("OBX.14.1", "['effectiveDateTime']");
@@ -130,49 +159,149 @@ private Q_SLOTS:
         for (const auto &[source, target] :
              {std::pair("OBX.5.1", "['OBX'][0]['OBX.5'][0]['OBX.5.1']"),
               std::pair("OBX.1.1", "['OBX'][0]['OBX.1']['OBX.1.1']")}) {
-            FieldMapping mapping = proposal(source, target);
-            QVERIFY(mapping.canMapEach() && mapping.repetitions == FieldMapping::Repetitions::One);
-            if (repeated == QLatin1String(source))
-                mapping.repetitions = FieldMapping::Repetitions::Each;
-            addMapping(m_document, transformer, *fitToIterator(m_document, transformer, mapping));
+            map(source, target,
+                repeated == QLatin1String(source) ? u"One OBX for each OBX"_s : QString());
         }
         QCOMPARE(output(sample + "OBX|2||||140\rOBX|3\r"),
                  header + "OBX|1|ST|||5.6\rOBX|2|ST|||140\rOBX|3|ST|||\rZZZ|1\r");
     }
 
-    void doesNotMixPatientsOrSources()
+    void doesNotMixPatients()
     {
         setFhirResource(m_document, transformer, u"Patient"_s);
-        map("PID.3.1", "['identifier'][0]['value']");
         map("PID.5.1", "['name'][0]['family']");
-        QVERIFY(!fitToIterator(m_document, transformer,
-                               proposal("PID.13.1", "['identifier'][0]['value']")));
         QVERIFY(output(header + "PID|1||7\rPID|2||8\r").contains("expect one PID"));
         QCOMPARE(json(header + "PID|1||||van Berg&van&Berg\r"),
                  "{'resourceType':'Patient','name':[{'family':'van Berg'}]}");
     }
 
-    void aFieldDoesNotRepeatTheEntriesOfABundle()
+    void rowsFollowTheTemplateAndStepsFromOieDoNot()
     {
-        setFhirResource(m_document, transformer, u"Bundle"_s);
-        setMessageTemplate(
-            m_document, transformer, TemplateSide::Outbound,
-            R"({"resourceType": "Bundle", "entry": [{"resource": {"resourceType": "Patient", "identifier": [{"value": ""}]}}]})");
-        QCOMPARE(
-            proposal("PID.3.1", "['entry'][0]['resource']['identifier'][0]['value']").repetitions,
-            FieldMapping::Repetitions::One);
+        PropertyTree builder = newStep(StepKind::MessageBuilder, StepPart::Transformer);
+        builder.set("messageSegment", "msg['PID']['PID.1']");
+        builder.set("mapping", "'9'");
+        insertSteps(m_document, transformer, {0}, {builder});
+        mapping::Table table = tableOf(m_document, transformer);
+        table.rows.push_back(
+            {mapping::Assignment{{{u"PID"_s}, {u"PID.2"_s}},
+                                 {{mapping::Source::Kind::Field, {{u"PID"_s}, {u"PID.1"_s}}}}}});
+        QVERIFY(setTable(m_document, transformer, table));
+        const PropertyTree steps = *stepHolder(m_document, transformer)->child("elements");
+        QCOMPARE(output(header + "PID|1\r"), header + "PID|9|9\r");
+        const auto setTemplate = [this](const QByteArray &content) {
+            edit([&](PropertyTree &tree) {
+                setMessageTemplate(tree, transformer, TemplateSide::Outbound, content);
+            });
+        };
+        setTemplate(header + "PV1|1\r");
+        QCOMPARE(output(header + "PID|1\r"), header + "PID||9\rPV1|1\r");
+        setTemplate({});
+        // No row can run on Raw, so the steps wait for their type to come back.
+        for (const QString &name : {u"RAW"_s, u"HL7V2"_s}) {
+            edit([&](PropertyTree &tree) {
+                setTransformerDataType(
+                    tree, transformer, TemplateSide::Inbound,
+                    *std::ranges::find(authoring::dataTypes(), name, &DataTypeDescription::name));
+            });
+        }
+        QVERIFY(*stepHolder(m_document, transformer)->child("elements") == steps);
     }
 
-    void codesCanBeSwappedAndMappedAgain()
+    void readsTypedSources_data()
     {
-        setMessageTemplate(m_document, transformer, TemplateSide::Outbound, header + "PID|1\r");
-        FieldMapping mapping = proposal("PID.8.1", "['PID']['PID.1']['PID.1.1']");
-        addMapping(m_document, transformer, mapping);
-        mapping.codes = {{u"F"_s, u"M"_s}, {u"M"_s, u"F"_s}, {u"?"_s, u"$1'"_s}};
-        QCOMPARE(addMapping(m_document, transformer, mapping),
-                 StepPath{1}); // After the check for one PID.
-        for (const auto &[from, to] : {std::pair("F", "M"), {"M", "F"}, {"?", "$1'"}, {"FM", "FM"}})
-            QCOMPARE(output(header + "PID||||||||" + from), header + "PID|" + to + '\r');
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("shown");
+        const auto row = [](const char *typed, const char *shown) {
+            QTest::newRow(typed) << QString::fromUtf8(typed) << QString::fromUtf8(shown);
+        };
+        row("pid.3.1", "PID-3[1].1");
+        row("PID-3[2].4.2", "PID-3[2].4.2");
+        row("OBX-5", "OBX-5");
+        row("OBX[2]-5", "OBX[2]-5");
+        row("NK1-2.1", "NK1[1]-2[1].1");
+        row("ABC-1", "\"ABC-1\"");
+        row("http://loinc.org", "\"http://loinc.org\"");
+        row("A+", "\"A+\"");
+        row("\"say \"\"a + b\"\"\"", "\"say \"\"a + b\"\"\"");
+        row("'R-'+#+$('site')", "\"R-\" + Count from 1 + ${site}");
+        row("= 1 + 2", "=1 + 2");
+        row("PID-8 + sex", "\"sex\" is not an inbound field. Put text in quotation marks.");
+    }
+    void readsTypedSources()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QString, shown);
+        SampleTreeModel model;
+        model.setTree(tree(TemplateSide::Inbound), TemplateSide::Inbound);
+        const FieldLookup lookup{{mapping::Format::Kind::Hl7},
+                                 model.fields(),
+                                 {{{u"OBX"_s, mapping::PathPart::current}}}};
+        mapping::Assignment assignment;
+        const Result<void> read = readSources(typed, lookup, assignment);
+        QCOMPARE(read ? sourcesText(assignment, lookup.format) : read.error().message, shown);
+        mapping::Assignment again;
+        QVERIFY(!read || (readSources(shown, lookup, again) && again == assignment));
+    }
+
+    void namesWhatAnHl7OutputLacks()
+    {
+        TransformerConfig config;
+        config.outbound.name = u"HL7V2"_s;
+        ConnectorMessage message;
+        message.raw = Content{header + "EVN||1\rPID|||7\rPV1||I\r", {}};
+        message.encoded = Content{header + "EVN||1\rPID|||7\rAL1|1||a\rGT1|1||b\rAL1|2\r", {}};
+        QStringList expected{u"AL1 is out of order for ADT^A01 2.5"_s,
+                             u"PV1 is required and missing"_s,
+                             u"AL1-3 Allergen Code/Mnemonic/Description is required and empty"_s};
+        const QStringList inPlace = hl7OutputProblems(config, message);
+        for (const QString &problem : expected)
+            QVERIFY2(inPlace.contains(problem), qPrintable(inPlace.join(u'\n')));
+        const QString name = u"PID-5 Patient Name is required and empty"_s; // In the input too.
+        QVERIFY(!inPlace.contains(name));
+        config.outboundTemplate = header;
+        QVERIFY(hl7OutputProblems(config, message).contains(name));
+    }
+
+    void aTableOfCodesKeepsWhatWasEntered()
+    {
+        CodeTableEditor editor;
+        const mapping::CodeTable saved{{u"F"_s, u"female"_s}, {u"X"_s, {}}};
+        editor.setCodes(saved);
+        editor.suggest({{u"X"_s, u"Removed"_s}, {u"M"_s, u"Male"_s}, {u"U"_s, u"Unknown"_s}});
+        QVERIFY(editor.codes().value() == saved);
+        editor.addText("a\tb\tc\n");
+        QVERIFY(editor.findChild<ErrorLine *>()->text().contains(u"Row 1")
+                && editor.codes().value() == saved);
+        editor.importFile(m_workspace->file(u"codes.csv"_s, "M;male\nF;f\nN;\n"));
+        QVERIFY(editor.codes().value()
+                == (mapping::CodeTable{
+                    {u"F"_s, u"f"_s}, {u"X"_s, {}}, {u"M"_s, u"male"_s}, {u"N"_s, {}}}));
+        editor.findChild<QTableWidget *>()->item(1, 0)->setText(u"F"_s);
+        QVERIFY(!editor.codes());
+    }
+
+    void aContentTypeThatContradictsTheOutputGetsANotice()
+    {
+        m_document = sampleChannel("one", "One");
+        PropertyTree &sender = *connectorElement(m_document, 1);
+        QCOMPARE(sender.string("transportName"), u"HTTP Sender"_s);
+        sender.set("properties/content", "${message.encodedData}");
+        setFhirResource(m_document, {1}, u"Patient"_s);
+        for (const auto &[type, isWrong] : {std::pair("application/fhir+json", false),
+                                            {"text/plain", false},
+                                            {"application/xml; charset=UTF-8", true}}) {
+            connectorElement(m_document, 1)->set("properties/contentType", type);
+            const auto problems = m_workspace->engine()
+                                      .channels()
+                                      .checkChannel(*authoring::readChannel(m_document))
+                                      .result();
+            QCOMPARE(std::ranges::any_of(problems,
+                                         [](const ChannelProblem &problem) {
+                                             return !problem.isError()
+                                                 && problem.text.contains(u"the content type is");
+                                         }),
+                     isWrong);
+        }
     }
 
     void aMovedStepFollowsItsIterator()

@@ -656,7 +656,7 @@ private Q_SLOTS:
         setTemplate(sample, TemplateSide::Outbound);
         auto *tree = treeOf(TemplateSide::Outbound);
         tree->setFocus();
-        tree->setCurrentIndex(field({1, 2, 0}, TemplateSide::Outbound));
+        tree->setCurrentIndex(field({3, 2, 0}, TemplateSide::Outbound)); // After SFT and EVN.
         QVERIFY2(m_page->statusText().contains(u"PID.3.1"_s), qPrintable(m_page->statusText()));
         QTest::keyClick(tree, Qt::Key_Return); // There is nothing to insert into.
         QCOMPARE(view()->model()->rowCount(), 0);
@@ -786,7 +786,7 @@ private Q_SLOTS:
                  QByteArray("MSH|^~\\&|A\rPID|1||99"));
         QVERIFY(waitForIdle());
         QVERIFY(find<QTreeView>("sampleTree")->isVisible());
-        QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 2);
+        QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 3); // With the variables.
         auto *filter = find<QLineEdit>("sampleFilter");
         filter->setFocus();
         QTest::keyClicks(filter, u"identifier list"_s);
@@ -797,7 +797,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 1);
         filter->selectAll();
-        QTest::keyClicks(filter, u"pid-4"_s);
+        QTest::keyClicks(filter, u"pid-99"_s);
         QVERIFY(waitForIdle());
         QCOMPARE(find<QTreeView>("sampleTree")->model()->rowCount(), 0);
         QVERIFY(!m_document->isSaving());

@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Builds mappings with the mouse and keyboard in a window of 1280 by 720, and runs messages through
+// them that differ from the sample. The count of actions starts on the Transformer page.
+#include "tests/stories/mapping_user.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/targets.h"
+#include "ui/document/channel_documents.h"
+#include "ui/document/data_type_edits.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QClipboard>
+#include <QTableWidget>
+
+namespace tst_map_in_a_table {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+const QByteArray labs = "mrn,last,dob,sex,test,value,units\n"
+                        "1001,Sampleson,1944-02-11,female,GLU,5.4,mmol/L\n"
+                        "1001,Sampleson,1944-02-11,female,NA,140,mmol/L\n"
+                        "1001,Sampleson,1944-02-11,female,WBC,6.1,10^9/L\n";
+const QByteArray resultHeader = "MSH|^~\\&|LAB|H|EHR|H|20260302||ORU^R01|1|P|2.5.1\r";
+const QByteArray twoOrders = resultHeader
+    + "PID|1||77||Doe^Jane\rOBR|1||A1|CHEM\rOBX|1|NM|GLU||5.4||||||F\rOBX|2|NM|NA||140||||||P\r"
+      "OBR|2||B2|CBC\rOBX|1|NM|WBC||6.1||||||C\r";
+const QByteArray admitHeader = "MSH|^~\\&|WARD|H|LAB|H|20260102||ADT^A01|1|P|2.5\r";
+
+class TestMapInATable : public QObject
+{
+    Q_OBJECT
+
+    void start(const QString &dataType, const QByteArray &sample,
+               std::vector<PropertyTree> steps = {}, const QByteArray &outboundTemplate = {})
+    {
+        PropertyTree tree = *authoring::readElement(
+            fillTemplate(channelTemplates().at(3), {u"Labs"_s, 0, {}}));
+        setTransformerDataType(
+            tree, {}, TemplateSide::Inbound,
+            *std::ranges::find(authoring::dataTypes(), dataType, &DataTypeDescription::name));
+        setMessageTemplate(tree, {}, TemplateSide::Inbound, sample);
+        setMessageTemplate(tree, {}, TemplateSide::Outbound, outboundTemplate);
+        insertSteps(tree, {}, {0}, std::move(steps));
+        m_channel = savePreviewChannel(m_workspace->engine(), tree);
+        openWindow();
+    }
+    void openWindow()
+    {
+        m_user.reset();
+        m_user = std::make_unique<MappingUser>(m_workspace->engine());
+        m_user->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"0"_s, u"transformer"_s}));
+        QVERIFY(waitForIdle());
+    }
+    std::shared_ptr<ChannelDocument> document() const
+    {
+        return m_user->window()->documents().open(m_channel);
+    }
+    // Returns what the edited channel makes of `input`, without an MSH.
+    QByteArray output(const QByteArray &input) const
+    {
+        RawMessage message;
+        message.content = input;
+        const PreviewResult result = *await(m_workspace->engine().preview().preview(
+            {{.channel = document()->channel(), .timeout = std::chrono::seconds(60)}, {message}}));
+        if (!result.problems.empty())
+            return result.problems.front().sentence().toUtf8();
+        if (!result.errors.empty())
+            return result.errors.front().text.toUtf8();
+        QByteArray text = result.outputs.at(0).messages.at(0).connectorMessages.at(0).encoded->data;
+        return text.mid(text.startsWith("MSH") ? text.indexOf('\r') + 1 : 0).replace('"', '\'');
+    }
+    QStringList problems() const
+    {
+        QStringList sentences;
+        for (const ChannelProblem &problem :
+             m_workspace->engine().channels().checkChannel(document()->channel()).result())
+            sentences << problem.sentence();
+        return sentences;
+    }
+    QStringList markedOutput() const
+    {
+        const QString text = m_user->content();
+        QStringList marked;
+        for (const TextRange &range : m_user->see<ContentText>("previewText")->hits())
+            marked << text.mid(range.start, range.end - range.start);
+        return marked;
+    }
+    bool typeTarget(const QString &text)
+    {
+        return m_user->counted(2, m_user->write("stepTarget", text + u'\n'));
+    }
+    bool press(int key, Qt::KeyboardModifiers modifiers = {})
+    {
+        m_user->press(key, modifiers);
+        return m_user->counted(1, true);
+    }
+    bool undo() { return press(Qt::Key_Z, Qt::ControlModifier); }
+    bool select(const QString &target)
+    {
+        return m_user->clickItem(m_user->table(), m_user->cellOf(target, SourceColumn));
+    }
+
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<MappingUser> m_user;
+    ChannelId m_channel;
+
+private Q_SLOTS:
+    void init() { m_workspace = std::make_unique<Workspace>(); }
+    void cleanup()
+    {
+        m_user.reset();
+        m_workspace.reset();
+    }
+
+    void csvToOru()
+    {
+        start(u"DELIMITED"_s, labs);
+        MappingUser *user = m_user.get();
+        QVERIFY(user->counted(2, user->chooseFromMenu("sampleType", {u"CSV with header"_s})));
+        QVERIFY(
+            user->counted(2, user->chooseFromMenu("outboundTake", {u"An HL7 v2 message type…"_s})));
+        QVERIFY(user->confirm("hl7TypeDialog")); // ORU^R01 2.5.1
+        QVERIFY(user->map(u"mrn"_s, u"PID.3"_s));
+        QVERIFY(user->answer(u"PID-3[1].1 ← first row: mrn"_s));
+        QVERIFY(user->map(u"last"_s, u"PID.5"_s)
+                && user->answer(u"PID-5[1].1 ← first row: last"_s));
+        QVERIFY(user->map(u"dob"_s, u"PID.7"_s) && user->map(u"sex"_s, u"PID.8"_s));
+        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QApplication::clipboard()->setText(u"female\tF\nmale\tM\n"_s);
+        QVERIFY(press(Qt::Key_V, Qt::ControlModifier));
+        user->keepScreen("table-1-codes");
+        QVERIFY(user->counted(1, user->click("conversionOk")) && user->activate());
+        QVERIFY(user->map(u"test"_s, u"OBX.3"_s));
+        user->keepScreen("table-2-question");
+        QCOMPARE(user->question().value(1), u"One OBX for each row"_s);
+        QVERIFY(user->answer(u"One OBX for each row"_s));
+        QVERIFY(user->map(u"value"_s, u"OBX.5"_s) && user->map(u"units"_s, u"OBX.6"_s));
+        QVERIFY(user->set(u"OBX.2"_s, u"NM"_s) && user->set(u"OBX.11"_s, u"F"_s));
+        qInfo("%d actions", user->actions());
+        QCOMPARE_LE(user->actions(), 30);
+
+        const QStringList rows{u"MSH-10|Message ID||1"_s,
+                               u"PID-3.1|first row: mrn||1001"_s,
+                               u"PID-5.1|first row: last||Sampleson"_s,
+                               u"PID-7|first row: dob|Date ISO → HL7|19440211"_s,
+                               u"PID-8|first row: sex|Table, 2 codes|F"_s,
+                               u"One OBX|for each row||3 segments"_s,
+                               u" OBX-1|Count from 1||1 · 2 · 3"_s,
+                               u" OBX-3.1|test||GLU · NA · WBC"_s,
+                               u" OBX-5|value||5.4 · 140 · 6.1"_s,
+                               u" OBX-6.1|units||mmol/L · mmol/L · 10^9/L"_s,
+                               u" OBX-2|\"NM\"||NM · NM · NM"_s,
+                               u" OBX-11|\"F\"||F · F · F"_s};
+        QCOMPARE(user->tableRows().mid(1), rows);
+        QCOMPARE(user->status(), u"OBR-4 Universal Service Identifier is required and empty"_s);
+        QVERIFY(
+            user->field(user->outbound(), u"OBR"_s).data(SampleTreeModel::MissingRole).toBool());
+        QVERIFY(select(u"OBX-3.1"_s));
+        QCOMPARE(markedOutput(), (QStringList{u"GLU"_s, u"NA"_s, u"WBC"_s}));
+        QCOMPARE(user->inbound()->currentIndex().data(SampleTreeModel::NameRole).toString(),
+                 u"test"_s);
+        QCOMPARE(user->outbound()->currentIndex().data(SampleTreeModel::NameRole).toString(),
+                 u"OBX.3.1"_s);
+        user->keepScreen("table-3-csv");
+        QCOMPARE(problems(), QStringList());
+        QCOMPARE(output("units,value,test,sex,dob,last,mrn\n10^9/L,5|4,K,other,2001-12-31,O&B,7\n"),
+                 "PID|||7||O\\T\\B||20011231|other\rOBR|\rOBX|1|NM|K||5\\F\\4|10\\S\\9/L|||||F\r");
+        QCOMPARE(output(labs.left(labs.indexOf('\n') + 1)), "OBR|\r");
+
+        // It opens as it was left, and the table of codes keeps its rows.
+        QVERIFY(press(Qt::Key_S, Qt::ControlModifier));
+        openWindow();
+        user = m_user.get();
+        QCOMPARE(user->tableRows().mid(1), rows);
+        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QCOMPARE(user->see<QTableWidget>("codeTable")->item(1, 1)->text(), u"M"_s);
+        QVERIFY(user->click("conversionOk") && user->activate() && !document()->isModified());
+        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QVERIFY(user->write("codesOther", u"U\n"_s) && user->activate());
+        QVERIFY(user->open(u"One OBX"_s, ConversionColumn) && user->enter(u"test != NA, K\n"_s));
+        QCOMPARE(output(QByteArray(labs).replace("female", "x")),
+                 "PID|||1001||Sampleson||19440211|U\rOBR|\rOBX|1|NM|GLU||5.4|mmol/L|||||F\r"
+                 "OBX|2|NM|WBC||6.1|10\\S\\9/L|||||F\r");
+        QVERIFY(undo());
+        QCOMPARE(user->table()->currentIndex().data(TargetRole).toString(), u"One OBX"_s);
+        QVERIFY(undo() && !document()->isModified());
+        QCOMPARE(user->table()->currentIndex().data(TargetRole).toString(), u"PID-8"_s);
+    }
+
+    void twoOrdersToABundle()
+    {
+        start(u"HL7V2"_s, twoOrders);
+        MappingUser *user = m_user.get();
+        QVERIFY(user->counted(2, user->chooseFromMenu("outboundTake", {u"A FHIR R4 resource…"_s})));
+        QVERIFY(user->confirm("fhirResourceDialog", u"Bundle"_s));
+        QVERIFY(user->confirm("fhirResourceDialog", u"Observation"_s));
+        const QString observation = u"['entry'][0]['resource']"_s;
+        QVERIFY(
+            user->map(u"['OBX'][1]['OBX.3']['OBX.3.1']"_s, observation + u"['code']['text']"_s));
+        QCOMPARE(user->question().value(1), u"For each OBR, one entry for each OBX"_s);
+        QVERIFY(user->answer(user->question().value(1)));
+        QVERIFY(user->map(u"OBX.11"_s, observation + u"['status']"_s));
+        QVERIFY(user->map(u"OBX.5"_s, observation + u"['valueQuantity']['value']"_s));
+        QVERIFY(user->answer(u"For each OBX: resource.valueQuantity.value ← OBX-5[1]"_s));
+        QVERIFY(user->map(u"['OBR'][1]['OBR.3']['OBR.3.1']"_s,
+                          observation + u"['identifier'][0]['value']"_s));
+        qInfo("%d actions", user->actions());
+        VERIFY_CONTAINS(user->status(), u"Valid FHIR"_s);
+        user->keepScreen("table-4-bundle");
+        const auto entry = [](const char *code, const char *status, const char *value,
+                              const char *order) {
+            return u"{'resource':{'resourceType':'Observation','code':{'text':'%1'},'status':'%2',"
+                   "'valueQuantity':{'value':%3},'identifier':[{'value':'%4'}]}}"_s
+                       .arg(QLatin1String(code), QLatin1String(status), QLatin1String(value),
+                            QLatin1String(order))
+                       .toUtf8();
+        };
+        const QByteArray bundle = "{'resourceType':'Bundle','type':'collection'";
+        const QByteArray observations = entry("GLU", "final", "5.4", "A1") + ','
+            + entry("NA", "preliminary", "140", "A1") + ','
+            + entry("WBC", "corrected", "6.1", "B2");
+        QCOMPARE(output(twoOrders), bundle + ",'entry':[" + observations + "]}");
+        QCOMPARE(output(resultHeader + "OBR|1||A1\r"), bundle + '}');
+        QCOMPARE(problems(), QStringList());
+
+        // A resource that is added later is not one of the loop's, and outlasts the loop.
+        QVERIFY(user->chooseFromMenu("outboundType",
+                                     {u"Template"_s, u"Add a resource to the Bundle…"_s}));
+        QVERIFY(user->confirm("fhirResourceDialog")); // Patient
+        QVERIFY(user->set(u"['entry'][1]['resource']['active']"_s, u"true"_s));
+        const QByteArray patient = "{'resource':{'resourceType':'Patient','active':true}}";
+        QCOMPARE(output(twoOrders), bundle + ",'entry':[" + patient + ',' + observations + "]}");
+        QVERIFY(select(u"Loop"_s) && press(Qt::Key_Delete));
+        QCOMPARE(output(twoOrders),
+                 bundle + ",'entry':[{'resource':{'resourceType':'Observation'}}," + patient
+                     + "]}");
+    }
+
+    void threeChangesInPlace()
+    {
+        start(u"HL7V2"_s,
+              admitHeader + "EVN||20260102\rPID|1||7^^^H~8^^^G||Doe^Jane" + QByteArray(14, '|')
+                  + "123-45\rPV1|1|I\r");
+        MappingUser *user = m_user.get();
+        QVERIFY(typeTarget(u"MSH-5.1"_s) && user->enter(u"R&D\n"_s));
+        QVERIFY(user->map(u"['PID.3'][0]"_s, u"PID.4"_s, user->inbound()));
+        QVERIFY(typeTarget(u"pid-19"_s) && press(Qt::Key_Return));
+        qInfo("%d actions", user->actions());
+        QCOMPARE_LE(user->actions(), 10);
+        user->keepScreen("table-5-in-place");
+        QCOMPARE(user->tableRows().value(0), u"MSH-5.1|\"R&D\"||R&D"_s);
+        VERIFY_CONTAINS(user->content(), u"|R\\T\\D|"_s);
+        QCOMPARE(output(admitHeader + "PID|1||a^b~c~d" + QByteArray(16, '|') + "9|x\rZPI|1\r"),
+                 "PID|1||a^b~c~d|a^b~c~d" + QByteArray(15, '|') + "|x\rZPI|1\r");
+        QCOMPARE(output(admitHeader + "PID|1\r"), "PID|1\r");
+        QCOMPARE(problems(), QStringList());
+
+        // The target of an existing row leads to that row, and a drag onto it asks.
+        QVERIFY(typeTarget(u"MSH-5.1"_s) && user->enter(u"PID-5.2 + \" \" + PID-5.1\n"_s));
+        QCOMPARE(user->tableRows().value(0),
+                 u"MSH-5.1|PID-5[1].2 + \" \" + PID-5[1].1||Jane Doe"_s);
+        QVERIFY(user->map(u"PV1.2"_s, u"MSH.5"_s, user->inbound()));
+        QCOMPARE(user->question().value(0), u"MSH-5.1 ← PV1-2 (overwrites a mapping)"_s);
+        QVERIFY(user->answer(u"Cancel"_s));
+        QCOMPARE(user->tableRows().size(), 3);
+        QVERIFY(typeTarget(u"PID-x"_s));
+        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"not a field"_s);
+        QVERIFY(select(u"PID-19"_s));
+        for (int step = 0; step < 5; ++step)
+            QVERIFY(undo());
+        QVERIFY(!document()->isModified());
+    }
+
+    void stepsFromOieStayUntilTheyAreEdited()
+    {
+        const auto builder = [](const char *target, const char *source) {
+            PropertyTree step = newStep(StepKind::MessageBuilder, StepPart::Transformer);
+            step.set("messageSegment", target);
+            step.set("mapping", source);
+            return step;
+        };
+        start(
+            u"HL7V2"_s, admitHeader + "PID|1||7||Doe\rAL1|||a\rAL1|||b\r",
+            {builder("tmp['PID']['PID.3']['PID.3.1']", "msg['PID']['PID.3']['PID.3.1'].toString()"),
+             builder("tmp['PID']['PID.5']['PID.5.1']",
+                     "msg['PID']['PID.5']['PID.5.1'].toString()")},
+            admitHeader + "PID|||||\rAL1|||\rGT1|1\r");
+        MappingUser *user = m_user.get();
+        const auto stepText = [this](int row) {
+            PropertyTree step = *stepElement(document()->tree(), {}, {row});
+            step.set("sequenceNumber", {});
+            return writeProperties(step);
+        };
+        const QByteArray first = stepText(0);
+        QCOMPARE(user->tableRows(),
+                 (QStringList{u"PID-3.1|PID-3.1||7"_s, u"PID-5.1|PID-5.1||Doe"_s}));
+        QVERIFY(user->open(u"PID-5.1"_s, SourceColumn) && press(Qt::Key_Return));
+        QVERIFY(user->see("step.mapping") && !document()->isModified());
+        QVERIFY(user->open(u"PID-5.1"_s, ConversionColumn) && user->answer(u"Upper case"_s));
+        QVERIFY(!user->find("step.mapping"));
+        QVERIFY(typeTarget(u"AL1 for each AL1"_s) && user->map(u"AL1.3"_s, u"AL1.3"_s));
+        QCOMPARE(output(admitHeader + "PID|||8||Roe\rAL1|||x^y\rAL1|||z\r"),
+                 "PID|||8||ROE\rAL1|1||x^y\rAL1|2||z\rGT1|1\r");
+
+        // A row leaves and enters the loop by keyboard, and never passes a hidden step.
+        QVERIFY(select(u"AL1-3"_s) && press(Qt::Key_Down, Qt::AltModifier));
+        QCOMPARE(user->tableRows().last().section(u'|', 0, 1), u"AL1-3|AL1[1]-3"_s);
+        QVERIFY(press(Qt::Key_Up, Qt::AltModifier) && press(Qt::Key_Up, Qt::AltModifier));
+        QCOMPARE(user->tableRows().value(3), u" AL1-3|AL1-3|Whole field|Copied"_s);
+        QVERIFY(press(Qt::Key_C, Qt::ControlModifier) && select(u"PID-3.1"_s)
+                && press(Qt::Key_V, Qt::ControlModifier));
+        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"item of a loop"_s);
+        QVERIFY(press(Qt::Key_Up, Qt::AltModifier));
+        QCOMPARE(stepText(1), first);
+
+        // Without the generated rows, nothing of them stays.
+        for (const QString &target : {u"One AL1"_s, u"PID-5.1"_s})
+            QVERIFY(select(target) && press(Qt::Key_Delete));
+        QCOMPARE(document()->channel().source.transformer.steps.size(), 1u);
+        QCOMPARE(stepText(0), first);
+    }
+
+    void mapsX12AndXml()
+    {
+        start(u"EDI/X12"_s, "ST*270*1~NM1*IL*1*Doe~NM1*PR*2*A&B~SE*4*1~");
+        QVERIFY(m_user->chooseFromMenu("outboundType", {u"XML"_s}));
+        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
+            setMessageTemplate(tree, {}, TemplateSide::Outbound,
+                               "<a><id/><party><name/></party><end/></a>");
+        }));
+        QVERIFY(m_user->map(u"['NM1.03.1']"_s, u"name"_s)
+                && m_user->answer(u"One party for each NM1"_s));
+        QVERIFY(m_user->map(u"['ST.02.1']"_s, u"id"_s));
+        QVERIFY(select(u"name"_s));
+        QCOMPARE(markedOutput().size(), 2);
+        QCOMPARE(output("ST*270*9~NM1***x<y~NM1***z~SE*4~").simplified().replace("> <", "><"),
+                 "<a><id>9</id><party><name>x&lt;y</name></party><party><name>z</name></party><end/"
+                 "></a>");
+    }
+
+    void theLatestMessageIsTheSample()
+    {
+        start(u"HL7V2"_s, admitHeader + "PID|1||7\r");
+        m_user.reset();
+        Engine &engine = m_workspace->engine();
+        QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, m_channel)));
+        for (const QByteArray &content : {admitHeader, twoOrders}) {
+            RawMessage message;
+            message.content = content;
+            QVERIFY(await(engine.messages().send(m_channel, message)));
+        }
+        QVERIFY(await(engine.deployment().apply(ChannelAction::Undeploy, m_channel)));
+        openWindow();
+        QCOMPARE(m_user->see<QAbstractButton>("previewSample")->text(), u"Message 2"_s);
+        QVERIFY(m_user->field(m_user->inbound(), u"OBR"_s).isValid());
+        QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U\n"_s));
+        QCOMPARE(document()->channel().source.transformer.inboundTemplate,
+                 admitHeader + "PID|1||7\r");
+        QVERIFY(!writeProperties(document()->tree()).contains("Jane"));
+    }
+};
+
+MILLRACE_GUI_TEST(TestMapInATable)
+
+} // namespace tst_map_in_a_table
+
+#include "tst_map_in_a_table.moc"

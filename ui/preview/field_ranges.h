@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/authoring/mapping/table.h"
+#include "ui/messages/viewer/content_text.h"
+
+namespace millrace::ui {
+
+/// Returns the sorted places in `text` of what a row of a mapping table writes to `target`.
+/// Cannot fail. UI thread only.
+std::vector<TextRange> rangesOfTarget(const ContentText &text, authoring::mapping::Path target,
+                                      const authoring::mapping::Format &format);
+
+} // namespace millrace::ui

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/authoring/mapping/table.h"
+#include "engine/base/result.h"
+
+#include <QWidget>
+
+class QTableWidget;
+
+namespace millrace::ui {
+
+class ErrorLine;
+
+/// Edits pairs of codes by typing, by pasting two columns and by importing a CSV file. What cannot
+/// be read is reported below the table, and changes nothing. UI thread only.
+class CodeTableEditor : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit CodeTableEditor(QWidget *parent = nullptr);
+
+    void setCodes(const authoring::mapping::CodeTable &codes);
+    /// Shows the meanings of inbound codes. A code that the table lacks gets a row, which counts
+    /// only once it has an outbound code.
+    void suggest(const std::vector<std::pair<QString, QString>> &meanings);
+    /// Offers these while an outbound code is typed.
+    void offerOutboundCodes(const QStringList &codes);
+    /// Returns the table. Fails with Invalid, and shows why, if an inbound code is there twice.
+    Result<authoring::mapping::CodeTable> codes();
+
+    /// Adds the rows of `text`; see mapping::readCodeTable(). They replace those for the same
+    /// codes.
+    void addText(const QByteArray &text);
+    void importFile(const QString &fileName);
+
+private:
+    int rowFor(const QString &code);
+    void appendRow();
+    void paste();
+    void removeSelectedRows();
+    void chooseFile();
+    void showError(const QString &text);
+
+    QTableWidget *m_table;
+    ErrorLine *m_error;
+};
+
+} // namespace millrace::ui

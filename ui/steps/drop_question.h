@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Presents the readings of a drag. UI thread only.
+
+#include "engine/authoring/mapping/edits.h"
+#include "ui/document/table_edits.h"
+
+#include <functional>
+
+class QMenu;
+class QWidget;
+
+namespace millrace::ui {
+
+/// Makes readings fit to be offered. Those that add no loop come first, and then the likelier
+/// loops. A new loop over an HL7 segment gets a row that counts its Set ID.
+void prepareChoices(std::vector<mapping::DropChoice> &choices);
+
+/// Returns a line such as "One OBX for each row", with what the choice would overwrite or mix.
+QString choiceText(const mapping::DropChoice &choice);
+
+/// Returns a menu with `texts` that calls `accept` with the index of the chosen one. It deletes
+/// itself when it closes.
+QMenu *questionMenu(const QStringList &texts, QWidget *parent,
+                    const std::function<void(size_t)> &accept);
+
+} // namespace millrace::ui

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/steps/row_results.h"
+
+#include "engine/authoring/scripts.h"
+#include "engine/base/literals.h"
+#include "engine/model/script_elements.h"
+#include "ui/preview/script_texts.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace millrace::ui {
+
+namespace {
+
+struct RowResults
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::RowResults)
+};
+
+const QByteArray stepMarker = "// \x01";
+
+// Puts a script of one line before each step in `iterator`, and lists those steps in `paths`.
+void markSteps(PropertyTree &iterator, StepPath path, std::vector<StepPath> &paths)
+{
+    PropertyTree &list = *iterator.find("properties/children");
+    std::vector<PropertyTree> marked;
+    path.push_back(-1);
+    for (const size_t at : scriptElementOrder(list)) {
+        ++path.back();
+        PropertyTree &step = list.children[at];
+        if (!step.flag("enabled", true))
+            continue;
+        paths.push_back(path);
+        marked.push_back(newStep(StepKind::JavaScript, StepPart::Transformer));
+        marked.back().set("script", stepMarker);
+        if (stepChildren(step))
+            markSteps(step, path, paths);
+        marked.push_back(std::move(step));
+    }
+    for (size_t at = 0; at < marked.size(); ++at)
+        marked[at].set("sequenceNumber", QByteArray::number(qsizetype(at)));
+    list.children = std::move(marked);
+}
+
+// An Iterator runs as one script. Returns the step that begins at each line of that.
+std::map<int, StepPath> stepsByLine(PropertyTree step, const StepPath &path)
+{
+    std::map<int, StepPath> steps{{0, path}};
+    if (!stepChildren(step))
+        return steps;
+    std::vector<StepPath> paths;
+    markSteps(step, path, paths);
+    const Result<QByteArray> script = authoring::generatedScript(
+        readScriptElements({{}, {}, {}, {step}}).front());
+    size_t markers = 0;
+    int line = 1;
+    for (const QByteArray &text : script ? script->split('\n') : QByteArrayList()) {
+        if (text == stepMarker && markers < paths.size())
+            steps[line] = paths[markers++];
+        else
+            ++line;
+    }
+    return steps;
+}
+
+QString resultText(const LineValues &line, const PreviewMask &mask)
+{
+    QStringList texts;
+    for (const QString &value : line.values) {
+        const QJsonValue json = QJsonDocument::fromJson('[' + value.toUtf8() + ']')[0];
+        const QString text = json.isString() ? json.toString().simplified() : value;
+        texts << (text.isEmpty() ? u"''"_s : mask.value(text));
+    }
+    if (line.count > line.values.size())
+        texts << u"…"_s;
+    return texts.join(u" · "_s);
+}
+
+using ValuesOfSteps = std::map<StepPath, std::vector<const LineValues *>>;
+
+// Returns the values of the last line of the step at `path` that has the name, or any name.
+const LineValues *lastValues(const ValuesOfSteps &values, const StepPath &path, const QString &name)
+{
+    const LineValues *last = nullptr;
+    if (const auto found = values.find(path); found != values.end()) {
+        for (const LineValues *line : found->second) {
+            if (line->name.startsWith(name)
+                && (!last || line->position.location.line >= last->position.location.line))
+                last = line;
+        }
+    }
+    return last;
+}
+
+// Returns how often a generated loop ran its rows.
+int passesOf(const mapping::Row &loop, const ValuesOfSteps &values)
+{
+    StepPath fetch = loop.position;
+    fetch.push_back(0);
+    const LineValues *items = lastValues(values, fetch, u"inItem"_s);
+    return items ? items->count : 0;
+}
+
+// The row has run `passes` times.
+void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &table,
+                  const ValuesOfSteps &values, const PreviewMask &mask,
+                  std::map<StepPath, OutcomeText> &outcomes)
+{
+    for (const mapping::Row &inner : row.rows)
+        addResultsOf(inner,
+                     !inner.isEnabled      ? 0
+                         : row.isGenerated ? passesOf(row, values)
+                                           : 1,
+                     table, values, mask, outcomes);
+    const auto earlier = outcomes.find(row.position);
+    if (earlier != outcomes.end() && (earlier->second.color == Token::Error || !row.isGenerated))
+        return;
+    QString text;
+    if (const auto *loop = std::get_if<mapping::Loop>(&row.content); loop && row.isGenerated) {
+        const int count = passesOf(row, values);
+        const bool addsSegments = table.targetFormat().kind == mapping::Format::Kind::Hl7
+            && !loop->target.empty() && !loop->target.back().name.contains(u'.');
+        text = addsSegments ? RowResults::tr("%n segments", nullptr, count)
+                            : RowResults::tr("%n items", nullptr, count);
+    } else if (const auto *assignment = std::get_if<mapping::Assignment>(&row.content)) {
+        if (assignment->copy == mapping::Assignment::Copy::Whole) {
+            if (earlier == outcomes.end() && passes > 0)
+                text = RowResults::tr("Copied");
+        } else if (const LineValues *line = lastValues(
+                       values, row.position, row.isGenerated ? u"mappedValue"_s : QString())) {
+            text = resultText(*line, mask);
+        } else if (const mapping::Source &source = assignment->sources.front();
+                   source.kind == mapping::Source::Kind::Constant) {
+            // A preview does not report the values of literals.
+            constexpr int maxValues = 8;
+            const QString value = source.text.isEmpty() ? u"''"_s : source.text.simplified();
+            text = QStringList(std::min(passes, maxValues), value).join(u" · "_s)
+                + (passes > maxValues ? u" · …"_s : QString());
+        }
+    } else if (row.isGenerated) {
+        outcomes.erase(row.position); // The removed values are of no interest.
+    }
+    if (!text.isEmpty())
+        outcomes[row.position] = {u"check"_s, Token::Good, text, text};
+}
+
+} // namespace
+
+void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Table &table,
+                   const PreviewRun &run, ScriptPosition transformer, const PreviewMask &mask)
+{
+    for (const mapping::Row &row : table.rows) {
+        if (std::holds_alternative<mapping::Script>(row.content)
+            || !outcomes.contains(row.position))
+            continue;
+        transformer.location.index = row.position.front();
+        const std::map<int, StepPath> steps = stepsByLine(row.step, row.position);
+        ValuesOfSteps values;
+        for (const LineValues &line : run.result.lines) {
+            if (isSameScript(line.position, transformer))
+                values[std::prev(steps.upper_bound(line.position.location.line))->second].push_back(
+                    &line);
+        }
+        addResultsOf(row, 1, table, values, mask, outcomes);
+    }
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/document/table_edits.h"
+#include "ui/preview/script_marks.h"
+
+namespace millrace::ui {
+
+/// Adds the values that the rows of `table` had in `run` to `outcomes`, which has those of the
+/// top-level steps. `transformer` says where the steps ran. Cannot fail. UI thread only.
+void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Table &table,
+                   const PreviewRun &run, ScriptPosition transformer, const PreviewMask &mask);
+
+} // namespace millrace::ui

@@ -1,0 +1,564 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/steps/row_text.h"
+
+#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/base/literals.h"
+#include "ui/hl7/hl7_names.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+using mapping::Path;
+using mapping::PathPart;
+using FormatKind = mapping::Format::Kind;
+using SourceKind = mapping::Source::Kind;
+
+struct RowText
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::RowText)
+};
+
+bool isHl7Segment(const PathPart &part)
+{
+    return !part.name.contains(u'.');
+}
+
+// HL7 counts from 1, and JSON and XML from 0, as the trees do.
+QString indexText(const PathPart &part, FirstItem first, int base)
+{
+    return part.index > 0 || (part.index == 0 && first == FirstItem::Named)
+        ? u"[%1]"_s.arg(part.index + base)
+        : QString();
+}
+
+QString hl7FieldText(const Path &path, FirstItem first)
+{
+    const auto count = size_t(std::ranges::count_if(path, isHl7Segment));
+    QString text;
+    for (size_t at = 0; at < path.size(); ++at) {
+        const PathPart &part = path[at];
+        const QString index = indexText(part, first, 1);
+        if (at >= count)
+            text += (at == count ? u"-"_s : u"."_s) + part.name.section(u'.', -1) + index;
+        else if (at + 1 == count)
+            text += part.name + index;
+        else if (!index.isEmpty() || path[at + 1].name == u"NTE")
+            text += part.name + index + u'/';
+    }
+    return text;
+}
+
+QString csvFieldText(const Path &path, FirstItem first)
+{
+    const int index = path.front().index;
+    if (path.size() == 1 || index == PathPart::current
+        || (index <= 0 && first == FirstItem::Implied))
+        return path.back().name;
+    return index <= 0 ? RowText::tr("first row: %1").arg(path.back().name)
+                      : RowText::tr("row %1: %2").arg(index + 1).arg(path.back().name);
+}
+
+QString quotedConstant(QString text)
+{
+    return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
+}
+
+std::vector<std::pair<QString, mapping::Source>> namedSources()
+{
+    return {{RowText::tr("Count from 1"), {SourceKind::Counter}},
+            {u"#"_s, {SourceKind::Counter}},
+            {RowText::tr("Current time"), currentTimeSource()},
+            {RowText::tr("Message ID"), messageIdSource()}};
+}
+
+QString sourceText(const mapping::Source &source, const mapping::Format &inbound)
+{
+    for (const auto &[name, named] : namedSources()) {
+        if (source == named)
+            return name;
+    }
+    switch (source.kind) {
+    case SourceKind::Field: return fieldText(source.field, inbound, FirstItem::Named);
+    case SourceKind::Variable: return u"${%1}"_s.arg(source.text);
+    case SourceKind::Expression: return u'=' + source.text;
+    default: return quotedConstant(source.text);
+    }
+}
+
+QString conversionText(const mapping::Conversion &conversion)
+{
+    using Kind = mapping::Conversion::Kind;
+    if (conversion.kind == Kind::Codes)
+        return RowText::tr("Table, %n codes", nullptr, int(conversion.codes.size()));
+    const QString name = conversionName(conversion.kind);
+    if (conversion.kind == Kind::Date)
+        return u"%1 %2 → %3"_s.arg(name, conversion.from, conversion.to);
+    return conversion.kind == Kind::Default
+        ? name + u' ' + quotedConstant(conversion.fallback.value_or(QString()))
+        : name;
+}
+
+QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound)
+{
+    static const QRegularExpression plain(uR"(^[\w.-]+$)"_s);
+    QStringList values;
+    for (const QString &value : condition.values)
+        values << (value.contains(plain) ? value : quotedConstant(value));
+    return sourceText(condition.subject, inbound)
+        + (condition.test == mapping::Condition::Test::OneOf ? u" = "_s : u" != "_s)
+        + values.join(u", "_s);
+}
+
+// Splits `text` at each `separator` that is not between quotation marks.
+QStringList splitOutsideQuotes(const QString &text, QChar separator)
+{
+    QStringList pieces{QString()};
+    bool isQuoted = false;
+    for (const QChar letter : text) {
+        isQuoted ^= letter == u'"';
+        if (letter == separator && !isQuoted)
+            pieces << QString();
+        else
+            pieces.last() += letter;
+    }
+    for (QString &piece : pieces)
+        piece = piece.trimmed();
+    return pieces;
+}
+
+std::optional<QString> unquotedConstant(const QString &text)
+{
+    static const QRegularExpression quoted(uR"re(\A(?:"((?:[^"]|"")*)"|'([^']*)')\z)re"_s);
+    const QRegularExpressionMatch match = quoted.match(text);
+    if (!match.hasMatch())
+        return std::nullopt;
+    return QString(match.captured(1).replace(u"\"\""_s, u"\""_s) + match.captured(2));
+}
+
+std::optional<QString> variableIn(const QString &text)
+{
+    static const QRegularExpression variable(uR"(\A\$(?:\{([^{}]+)\}|\('([^']+)'\))\z)"_s);
+    const QRegularExpressionMatch match = variable.match(text);
+    return match.hasMatch() ? std::optional<QString>(match.captured(1) + match.captured(2))
+                            : std::nullopt;
+}
+
+// Returns the parts as they are typed. One without an index is PathPart::single.
+Path typedHl7Path(const QString &text)
+{
+    static const QRegularExpression whole(
+        uR"(^((?:\w{3}(?:\[\d+\])?/)*[A-Z][A-Z0-9]{2}(?:\[\d+\])?)((?:[-.]\d+(?:\[\d+\])?)(?:\.\d+){0,2})?$)"_s);
+    static const QRegularExpression part(uR"((\w+)(?:\[(\d+)\])?)"_s);
+    const QRegularExpressionMatch match = whole.match(text.toUpper());
+    Path path;
+    for (const int group : {1, 2}) {
+        for (auto parts = part.globalMatch(match.captured(group)); parts.hasNext();) {
+            const QRegularExpressionMatch one = parts.next();
+            if (one.captured(2) == u"0")
+                return {};
+            const QString name = one.captured(1);
+            path.push_back({group == 1 ? name : QString(path.back().name + u'.' + name),
+                            one.captured(2).toInt() - 1});
+        }
+    }
+    return path;
+}
+
+Path typedCsvPath(const QString &text)
+{
+    static const QRegularExpression numbered(uR"(^\D+ (\d+): (.+)$)"_s);
+    const QString first = RowText::tr("first row: %1").arg(QString());
+    if (text.startsWith(first))
+        return {{u"row"_s, 0}, {text.mid(first.size())}};
+    if (const auto match = numbered.match(text); match.captured(1).toInt() > 0)
+        return {{u"row"_s, match.captured(1).toInt() - 1}, {match.captured(2)}};
+    return {{u"row"_s}, {text}};
+}
+
+Path typedTreePath(const QString &text, QChar separator)
+{
+    static const QRegularExpression index(uR"(\[(\d+)\])"_s);
+    static const QRegularExpression part(uR"(^([^\[\]]*)((?:\[\d+\])*)$)"_s);
+    Path path;
+    for (const QString &piece : text.split(separator)) {
+        const QRegularExpressionMatch match = part.match(piece);
+        if (!match.hasMatch() || piece.isEmpty())
+            return {};
+        path.push_back({match.captured(1)});
+        for (auto indexes = index.globalMatch(match.captured(2)); indexes.hasNext();) {
+            if (path.back().index != PathPart::single)
+                path.emplace_back();
+            path.back().index = indexes.next().captured(1).toInt();
+        }
+    }
+    return path;
+}
+
+bool haveSameNames(const Path &one, const Path &other)
+{
+    return std::ranges::equal(one, other, {}, &PathPart::name, &PathPart::name);
+}
+
+// Returns `known` with its last parts replaced by the typed ones, which keep an index that they
+// have.
+Path withTypedIndexes(Path known, const Path &typed, const FieldLookup &lookup)
+{
+    for (PathPart &part : known)
+        part.index = std::min(part.index, 0);
+    known = withCurrentItems(std::move(known), lookup.lists);
+    for (size_t at = 0; at < known.size(); ++at) {
+        const size_t fromEnd = known.size() - at;
+        if (fromEnd > typed.size() || typed[typed.size() - fromEnd].index < 0)
+            continue;
+        known[at].index = typed[typed.size() - fromEnd].index;
+        for (size_t inner = at + 1; inner < known.size(); ++inner)
+            known[inner].index = known[inner].index == PathPart::current ? 0 : known[inner].index;
+    }
+    return known;
+}
+
+struct FoundField
+{
+    Path path;
+    bool isKnown = false; // Whether the tree or the standard has it.
+};
+
+FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
+{
+    const Path segments = firstParts(typed, size_t(std::ranges::count_if(typed, isHl7Segment)));
+    const auto endsAlike = [&segments](const Path &known) {
+        return isHl7Segment(known.back()) && known.size() >= segments.size()
+            && haveSameNames({known.end() - std::ssize(segments), known.end()}, segments);
+    };
+    Path path = segments;
+    for (PathPart &part : path)
+        part.index = mapping::hl7SegmentMayRepeat(part.name) ? 0 : PathPart::single;
+    // The segment of a loop comes first, then one in the group of the innermost loop, then any.
+    std::vector<Path> candidates(lookup.lists.rbegin(), lookup.lists.rend());
+    for (const Path &list : std::vector(candidates)) {
+        std::ranges::copy_if(lookup.fields, std::back_inserter(candidates), [&](const Path &known) {
+            return endsAlike(known) && known.size() > list.size()
+                && haveSameNames(firstParts(known, list.size()), list);
+        });
+    }
+    // Outside loops, OBX[3] is the third of the message.
+    if (segments.front().index < 0)
+        std::ranges::copy_if(lookup.fields, std::back_inserter(candidates), endsAlike);
+    const auto found = std::ranges::find_if(candidates, endsAlike);
+    if (found != candidates.end())
+        path = *found;
+    path.insert(path.end(), typed.begin() + std::ssize(segments), typed.end());
+    const QString &segment = segments.back().name;
+    const Hl7Names names;
+    // A field without a component stands for all its repetitions.
+    if (typed.size() > segments.size() + 1) {
+        PathPart &field = *(path.end() - (std::ssize(typed) - std::ssize(segments)));
+        if (names.element(segment, field.name.section(u'.', -1).toInt()).repeats)
+            field.index = 0;
+    }
+    return {withTypedIndexes(path, typed, lookup),
+            typed.size() > segments.size()
+                && (segment.startsWith(u'Z') || !names.segment(segment).isEmpty())};
+}
+
+FoundField findNamedField(const Path &typed, const FieldLookup &lookup)
+{
+    std::vector<Path> bases(lookup.lists.rbegin(), lookup.lists.rend());
+    bases.emplace_back();
+    // The text of the current item itself is the name of its list.
+    for (const Path &list : lookup.lists)
+        bases.push_back(firstParts(list, list.size() - 1));
+    const auto joined = [&typed](Path base) {
+        base.insert(base.end(), typed.begin(), typed.end());
+        return base;
+    };
+    for (const Path &base : bases) {
+        const Path *found = nullptr;
+        const Path wanted = joined(base);
+        for (const Path &known : lookup.fields) {
+            // In JSON, the items of an array come after the array, which has the same names.
+            if (haveSameNames(known, wanted) && (!found || found->back().index < 0))
+                found = &known;
+        }
+        if (found)
+            return {withTypedIndexes(*found, typed, lookup), true};
+    }
+    if (lookup.format.kind != FormatKind::Csv)
+        return {joined(bases.front())};
+    Path column = typed;
+    column.front().index = 0;
+    static const QRegularExpression numbered(uR"(^column\d+$)"_s);
+    return {withTypedIndexes(column, typed, lookup), typed.back().name.contains(numbered)};
+}
+
+FoundField findField(const QString &text, const FieldLookup &lookup)
+{
+    Path typed;
+    switch (text.isEmpty() ? FormatKind::Other : lookup.format.kind) {
+    case FormatKind::Hl7:
+        typed = typedHl7Path(text);
+        return typed.empty() ? FoundField() : findHl7Field(typed, lookup);
+    case FormatKind::Csv: typed = typedCsvPath(text); break;
+    case FormatKind::Xml: typed = typedTreePath(text, u'/'); break;
+    case FormatKind::Json: typed = typedTreePath(text, u'.'); break;
+    case FormatKind::Other: break;
+    }
+    return typed.empty() ? FoundField() : findNamedField(typed, lookup);
+}
+
+// Returns nothing if `text` is neither a known field nor has the form of another source.
+std::optional<mapping::Source> findSource(const QString &text, const FieldLookup &lookup)
+{
+    if (const std::optional<QString> constant = unquotedConstant(text))
+        return mapping::Source{SourceKind::Constant, {}, *constant};
+    if (const std::optional<QString> name = variableIn(text))
+        return mapping::Source{SourceKind::Variable, {}, *name};
+    const bool isForced = text.startsWith(u"msg.");
+    if (const FoundField found = findField(text.mid(isForced ? 4 : 0), lookup);
+        found.isKnown || (isForced && !found.path.empty()))
+        return mapping::Source{SourceKind::Field, found.path};
+    for (const auto &[name, named] : namedSources()) {
+        if (text.compare(name, Qt::CaseInsensitive) == 0)
+            return named;
+    }
+    return std::nullopt;
+}
+
+Error notAField(const QString &text)
+{
+    return {ErrorCode::Invalid, RowText::tr("\"%1\" is not a field of this data type.").arg(text)};
+}
+
+} // namespace
+
+QString fieldText(const Path &path, const mapping::Format &format, FirstItem first)
+{
+    if (path.empty())
+        return {};
+    if (format.kind == FormatKind::Hl7)
+        return hl7FieldText(path, first);
+    if (format.kind == FormatKind::Csv)
+        return csvFieldText(path, first);
+    const bool isJson = format.kind == FormatKind::Json;
+    QString text;
+    for (const PathPart &part : path) {
+        if (!text.isEmpty() && !part.name.isEmpty())
+            text += isJson ? u'.' : u'/';
+        text += part.name + indexText(part, isJson ? FirstItem::Named : first, 0);
+        if (part.index == PathPart::current && &part != &path.back())
+            text.clear();
+    }
+    return text.isEmpty() ? u"[0]"_s : text;
+}
+
+QString sourcesText(const mapping::Assignment &assignment, const mapping::Format &inbound)
+{
+    QStringList parts;
+    for (const mapping::Source &source : assignment.sources) {
+        if (!parts.isEmpty() && !assignment.separator.isEmpty())
+            parts << quotedConstant(assignment.separator);
+        parts << sourceText(source, inbound);
+    }
+    return parts.join(u" + "_s);
+}
+
+QString sourceHelp()
+{
+    return RowText::tr(
+        "A field, a \"text\", a ${variable}, # for a counter, several of these joined "
+        "by +, or = and a JavaScript expression");
+}
+
+QString conversionName(mapping::Conversion::Kind kind)
+{
+    using Kind = mapping::Conversion::Kind;
+    switch (kind) {
+    case Kind::Date: return RowText::tr("Date");
+    case Kind::UpperCase: return RowText::tr("Upper case");
+    case Kind::LowerCase: return RowText::tr("Lower case");
+    case Kind::Trim: return RowText::tr("Trim");
+    case Kind::Default: return RowText::tr("Default");
+    case Kind::Codes: return RowText::tr("Table of codes");
+    case Kind::Number: return RowText::tr("Number");
+    case Kind::Boolean: break;
+    }
+    return RowText::tr("Boolean");
+}
+
+mapping::Source currentTimeSource()
+{
+    return {SourceKind::Expression, {}, u"DateUtil.getCurrentDate('yyyyMMddHHmmss')"_s};
+}
+
+mapping::Source messageIdSource()
+{
+    return {SourceKind::Expression, {}, u"connectorMessage.getMessageId()"_s};
+}
+
+std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &table, CellUse use)
+{
+    // In place, it matters that the other items keep their values.
+    const FirstItem first = table.isInPlace ? FirstItem::Named : FirstItem::Implied;
+    if (const auto *loop = std::get_if<mapping::Loop>(&row.content)) {
+        const RowCells cells{fieldText(loop->target, table.targetFormat(), first),
+                             fieldText(loop->source, table.inbound, FirstItem::Named),
+                             loop->condition ? conditionCellText(*loop->condition, table.inbound)
+                                             : QString()};
+        if (use == CellUse::Edit)
+            return cells;
+        return RowCells{cells.target.isEmpty() ? RowText::tr("Loop")
+                                               : RowText::tr("One %1").arg(cells.target),
+                        loopWords() + u' ' + cells.source, cells.conversion};
+    }
+    const auto *assignment = std::get_if<mapping::Assignment>(&row.content);
+    if (!assignment)
+        return std::nullopt;
+    QStringList conversions;
+    if (assignment->copy == mapping::Assignment::Copy::Whole)
+        conversions << RowText::tr("Whole field");
+    for (const mapping::Conversion &conversion : assignment->conversions)
+        conversions << conversionText(conversion);
+    RowCells cells{fieldText(assignment->target, table.targetFormat(), first),
+                   sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
+    if (assignment->target.empty()) {
+        cells.target = u"${%1}"_s.arg(assignment->variable);
+        cells.label = assignment->map == u"channelMap" ? QString() : assignment->map;
+    } else if (table.targetFormat().kind == FormatKind::Hl7) {
+        const QStringList parts = assignment->target.back().name.split(u'.');
+        cells.label = Hl7Names()
+                          .element(parts[0], parts.value(1).toInt(), parts.value(2).toInt(),
+                                   parts.value(3).toInt())
+                          .name;
+    }
+    return cells;
+}
+
+Path withCurrentItems(Path path, const std::vector<Path> &lists)
+{
+    for (size_t at = 0; at < path.size(); ++at) {
+        Path list = firstParts(path, at + 1);
+        list.back().index = PathPart::current;
+        if (std::ranges::count(lists, list) > 0)
+            path[at].index = PathPart::current;
+    }
+    return path;
+}
+
+Result<Path> readField(const QString &text, const FieldLookup &lookup)
+{
+    const FoundField found = findField(text.trimmed(), lookup);
+    if (found.path.empty())
+        return notAField(text);
+    return found.path;
+}
+
+Result<Path> readList(const QString &text, const FieldLookup &lookup)
+{
+    if (lookup.format.kind == FormatKind::Csv && text.trimmed() == u"row")
+        return Path{{u"row"_s, PathPart::current}};
+    ASSIGN_OR_RETURN(Path list, readField(text, lookup));
+    list.back().index = PathPart::current;
+    return list;
+}
+
+Result<void> readTarget(const QString &text, const FieldLookup &lookup,
+                        mapping::Assignment &assignment)
+{
+    const std::optional<QString> variable = variableIn(text.trimmed());
+    assignment.variable = variable.value_or(QString());
+    assignment.map = !variable     ? QString()
+        : assignment.map.isEmpty() ? u"channelMap"_s
+                                   : assignment.map;
+    assignment.target.clear();
+    if (!variable) {
+        ASSIGN_OR_RETURN(assignment.target, readField(text, lookup));
+    }
+    return {};
+}
+
+Result<void> readSources(const QString &text, const FieldLookup &lookup,
+                         mapping::Assignment &assignment)
+{
+    const auto find = [&](const QString &piece) -> std::optional<mapping::Source> {
+        for (const mapping::Source &earlier : assignment.sources) {
+            if (sourceText(earlier, lookup.format) == piece)
+                return earlier;
+        }
+        return findSource(piece, lookup);
+    };
+    const QString whole = text.trimmed();
+    std::vector<mapping::Source> sources;
+    if (whole.startsWith(u'=')) {
+        sources = {{SourceKind::Expression, {}, whole.mid(1).trimmed()}};
+    } else if (const std::optional<mapping::Source> only = find(whole)) {
+        sources = {*only};
+    } else {
+        QStringList unknown;
+        for (const QString &piece : splitOutsideQuotes(whole, u'+')) {
+            if (const std::optional<mapping::Source> source = find(piece))
+                sources.push_back(*source);
+            else
+                unknown << piece;
+        }
+        if (sources.empty())
+            sources = {{SourceKind::Constant, {}, whole}};
+        else if (!unknown.isEmpty())
+            return Error{ErrorCode::Invalid,
+                         RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.")
+                             .arg(unknown.front())};
+    }
+    // The same text between all others is a separator, which is left out next to an empty one.
+    bool isSeparated = sources.size() > 2 && sources.size() % 2 == 1;
+    for (size_t at = 0; isSeparated && at < sources.size(); ++at)
+        isSeparated = at % 2 == 0
+            ? sources[at].kind != SourceKind::Constant
+            : sources[at].kind == SourceKind::Constant && sources[at] == sources[1];
+    assignment.separator = isSeparated ? sources[1].text : QString();
+    assignment.sources.clear();
+    for (size_t at = 0; at < sources.size(); at += isSeparated ? 2 : 1)
+        assignment.sources.push_back(sources[at]);
+    return {};
+}
+
+Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup)
+{
+    static const QRegularExpression comparison(uR"(^(.+?)\s*(!=|==?)\s*(.*)$)"_s);
+    const QRegularExpressionMatch match = comparison.match(text.trimmed());
+    if (!match.hasMatch()) {
+        return Error{
+            ErrorCode::Invalid,
+            RowText::tr("A condition is a field, then = or !=, and then one or more values "
+                        "with commas between them.")};
+    }
+    const std::optional<mapping::Source> subject = findSource(match.captured(1), lookup);
+    if (!subject)
+        return notAField(match.captured(1));
+    mapping::Condition condition{*subject,
+                                 match.captured(2) == u"!=" ? mapping::Condition::Test::NoneOf
+                                                            : mapping::Condition::Test::OneOf};
+    for (const QString &value : splitOutsideQuotes(match.captured(3), u','))
+        condition.values << unquotedConstant(value).value_or(value);
+    return condition;
+}
+
+QString loopWords()
+{
+    return RowText::tr("for each");
+}
+
+std::optional<std::pair<QString, QString>> splitLoopText(const QString &text)
+{
+    const qsizetype at =
+        QString(u' ' + text).indexOf(QString(u' ' + loopWords() + u' '), 0, Qt::CaseInsensitive);
+    if (at < 0)
+        return std::nullopt;
+    return std::pair(text.left(at).trimmed(), text.mid(at + loopWords().size()).trimmed());
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The text in the cells of a mapping table, and the reading of what the user types there. See
+/// docs/reference/mapping.md. Reentrant.
+
+#include "ui/document/table_edits.h"
+
+namespace millrace::ui {
+
+/// Whether the text of a path says that it names the first item of a list.
+enum class FirstItem { Implied, Named };
+
+/// Returns a text such as "PID-3[1].1", "first row: mrn" or "name[0].family". It leaves out what
+/// the enclosing loops say.
+QString fieldText(const mapping::Path &path, const mapping::Format &format, FirstItem first);
+/// Returns the sources of `assignment`, such as `PID-5[1].2 + " " + PID-5[1].1`.
+QString sourcesText(const mapping::Assignment &assignment, const mapping::Format &inbound);
+/// Explains what can be typed as a source.
+QString sourceHelp();
+/// Returns the label of a conversion, such as "Upper case".
+QString conversionName(mapping::Conversion::Kind kind);
+
+/// The sources that fill MSH-7 and MSH-10 of a new HL7 message.
+mapping::Source currentTimeSource();
+mapping::Source messageIdSource();
+
+/// What the first three columns show for a row, or what their editors start with.
+struct RowCells
+{
+    QString target;
+    QString source;
+    QString conversion;
+    QString label = {}; ///< The name of the target in HL7 v2.
+
+    bool operator==(const RowCells &) const = default;
+};
+enum class CellUse { Display, Edit };
+/// Returns nothing for a row that is neither an assignment nor a loop.
+std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &table, CellUse use);
+
+/// What a typed path is looked up in.
+struct FieldLookup
+{
+    mapping::Format format;
+    std::vector<mapping::Path> fields = {}; ///< Those of the tree.
+    std::vector<mapping::Path> lists = {}; ///< Those of the enclosing loops, outermost first.
+};
+
+/// Reads the reverse of fieldText(). An index that is not typed is that of the loop's item, or else
+/// the first. The field need not be in the tree. Fails with Invalid if the format can have no such.
+Result<mapping::Path> readField(const QString &text, const FieldLookup &lookup);
+/// Like readField(), but makes the last part the list of a loop.
+Result<mapping::Path> readList(const QString &text, const FieldLookup &lookup);
+/// Returns `path` with the current item in place of any item of one of the `lists`.
+mapping::Path withCurrentItems(mapping::Path path, const std::vector<mapping::Path> &lists);
+
+/// Sets the target or variable of `assignment`. Fails like readField().
+Result<void> readTarget(const QString &text, const FieldLookup &lookup,
+                        mapping::Assignment &assignment);
+/// Sets the sources and the separator. Text that names no field of the tree is a constant. Parts
+/// that are unchanged keep their meaning. Fails with Invalid if a part of a join is unknown.
+Result<void> readSources(const QString &text, const FieldLookup &lookup,
+                         mapping::Assignment &assignment);
+/// Reads a text such as `OBX-2 = NM, SN`. Fails with Invalid if it has no field or operator.
+Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup);
+/// Splits a text such as "OBX for each row" into the target, which may be empty, and the source.
+std::optional<std::pair<QString, QString>> splitLoopText(const QString &text);
+/// Returns the text that splitLoopText() looks for.
+QString loopWords();
+
+} // namespace millrace::ui

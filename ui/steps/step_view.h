@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QTreeView>
+
+class QLineEdit;
+
+namespace millrace::ui {
+
+class StepDelegate;
+
+/// The view of a StepListModel. Its Iterators are always expanded, the arrow keys move between the
+/// cells of a row, and typing edits one. Nothing can fail. UI thread only.
+class StepView : public QTreeView
+{
+    Q_OBJECT
+
+public:
+    explicit StepView(QWidget *parent);
+
+    /// Lays the rows out after the model has changed. Of the helper steps, it shows only
+    /// `revealed`.
+    void arrangeRows(const QModelIndex &revealed);
+    /// Returns the height of all rows that are not hidden.
+    int rowsHeight() const;
+    /// Opens an editor for Qt::EditRole or CellTextRole. Returns it, or null if `index` has none.
+    QLineEdit *editRole(const QModelIndex &index, int role);
+
+protected:
+    void drawBranches(QPainter *, const QRect &, const QModelIndex &) const override {}
+    QModelIndex moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void arrangeRowsIn(const QModelIndex &parent, const QModelIndex &revealed);
+    void fitColumns();
+
+    StepDelegate *m_delegate;
+    int m_rowCount = 0;
+    int m_columnCount = 0;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,531 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/steps/table_editor.h"
+
+#include "engine/base/literals.h"
+#include "ui/preview/preview_pane.h"
+#include "ui/steps/conversions.h"
+#include "ui/steps/drop_question.h"
+#include "ui/steps/message_trees.h"
+#include "ui/steps/sample_pane.h"
+#include "ui/steps/step_list_pane.h"
+
+#include <QMenu>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+using mapping::Assignment;
+
+// Returns the source if it is one field, or else an empty path.
+mapping::Path onlyField(const Assignment &assignment)
+{
+    return assignment.sources.size() == 1 ? assignment.sources.front().field : mapping::Path();
+}
+
+mapping::Source sourceFor(const FieldDrag &field)
+{
+    return field.variable.isEmpty()
+        ? mapping::Source{mapping::Source::Kind::Field, field.field}
+        : mapping::Source{mapping::Source::Kind::Variable, {}, field.variable};
+}
+
+// Returns 1 for an HL7 field, 2 for a component and so on.
+qsizetype hl7Depth(const mapping::Path &path)
+{
+    return path.empty() ? 0 : path.back().name.count(u'.');
+}
+
+bool mayCopyWhole(const mapping::Table &table, const mapping::Path &source,
+                  const mapping::Path &target)
+{
+    using Kind = mapping::Format::Kind;
+    const Kind kind = table.inbound.kind;
+    return !source.empty() && !target.empty() && kind == table.targetFormat().kind
+        && kind != Kind::Csv
+        && (kind != Kind::Hl7 || (hl7Depth(source) > 0 && hl7Depth(source) == hl7Depth(target)));
+}
+
+// The first repetition of an HL7 field stands for all, unless the target can take only one.
+Assignment wholeCopy(const mapping::Table &table, mapping::Path source, mapping::Path target)
+{
+    if (table.inbound.kind == mapping::Format::Kind::Hl7 && source.back().index <= 0
+        && target.back().index == 0 && source.back().index != mapping::PathPart::current)
+        source.back().index = target.back().index = mapping::PathPart::single;
+    return {.target = target,
+            .sources = {{mapping::Source::Kind::Field, source}},
+            .copy = Assignment::Copy::Whole};
+}
+
+bool hasParticularItem(const mapping::Path &path)
+{
+    return std::ranges::any_of(path, [](const mapping::PathPart &part) { return part.index >= 0; });
+}
+
+// The table finds an attribute only by a name without a prefix.
+bool hasPrefixedName(const FieldDrag &field)
+{
+    return field.isXml && !field.field.empty() && field.field.back().name.contains(u':');
+}
+
+void replacePrefix(mapping::Path &path, const mapping::Path &before, const mapping::Path &after)
+{
+    if (before.empty() || !startsWith(path, before))
+        return;
+    path.erase(path.begin(), path.begin() + std::ssize(before));
+    path.insert(path.begin(), after.begin(), after.end());
+}
+
+// Calls `change` with each source or target path in `row` and in its rows.
+void changePaths(mapping::Row &row, StepColumn column,
+                 const std::function<void(mapping::Path &)> &change)
+{
+    if (auto *assignment = std::get_if<Assignment>(&row.content)) {
+        if (column == TargetColumn)
+            change(assignment->target);
+        for (mapping::Source &source : assignment->sources) {
+            if (column == SourceColumn)
+                change(source.field);
+        }
+    } else if (auto *loop = std::get_if<mapping::Loop>(&row.content)) {
+        change(column == TargetColumn ? loop->target : loop->source);
+        if (column == SourceColumn && loop->condition)
+            change(loop->condition->subject.field);
+    }
+    for (mapping::Row &inner : row.rows)
+        changePaths(inner, column, change);
+}
+
+struct RowFields
+{
+    std::vector<mapping::Path> sources;
+    std::vector<mapping::Path> targets;
+
+    void add(const mapping::Table &table, const mapping::RowPath &path)
+    {
+        const mapping::Row &row = *rowAt(table, path);
+        if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
+            for (const mapping::Source &source : assignment->sources)
+                sources.push_back(source.field);
+        } else if (const auto *loop = std::get_if<mapping::Loop>(&row.content)) {
+            sources.push_back(loop->source);
+        }
+        (table.isInPlace ? sources : targets).push_back(targetInTemplate(table, path));
+    }
+
+    void addGeneratedAssignments(const mapping::Table &table, const mapping::RowPath &loop)
+    {
+        mapping::RowPath path = loop;
+        path.push_back(0);
+        for (const mapping::Row *row; (row = rowAt(table, path)); ++path.back()) {
+            if (row->isEnabled && row->isGenerated
+                && std::holds_alternative<Assignment>(row->content))
+                add(table, path);
+            if (row->isEnabled)
+                addGeneratedAssignments(table, path);
+        }
+    }
+};
+
+} // namespace
+
+TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, MessageTrees &trees,
+                         PreviewPane &preview, QObject *parent)
+    : QObject(parent), m_document(document), m_steps(steps), m_trees(trees), m_preview(preview),
+      m_map(new QAction(tr("Map the selected fields"), this))
+{
+    m_map->setObjectName(u"steps.map"_s);
+    m_map->setShortcut(QKeySequence(u"Ctrl+L"_s));
+    m_map->setShortcutContext(Qt::WidgetShortcut);
+    const auto updateCommand = [this] {
+        m_map->setEnabled(m_steps.list().part != StepPart::Filter
+                          && m_trees.inbound()->currentField()
+                          && m_trees.outbound()->currentField());
+    };
+    for (SamplePane *pane : {trees.inbound(), trees.outbound()}) {
+        pane->setFieldCommands(commands());
+        connect(pane, &SamplePane::fieldChanged, this, updateCommand);
+        connect(pane, &SamplePane::dropped, this,
+                [this](const FieldDrag &source, const FieldDrag &target) {
+                    report(mapFields(source, target));
+                });
+        connect(pane, &SamplePane::valueTyped, this,
+                [this](const FieldDrag &target, const QString &text) {
+                    report(setValue(target, text));
+                });
+    }
+    connect(m_map, &QAction::triggered, this, [this] {
+        report(mapFields(*m_trees.inbound()->currentField(), *m_trees.outbound()->currentField()));
+    });
+    connect(&steps, &StepListPane::tableChanged, this, updateCommand);
+    connect(&steps, &StepListPane::tableChanged, this, &TableEditor::followTable);
+    connect(&steps, &StepListPane::currentChanged, this, &TableEditor::markOutput);
+    connect(&steps, &StepListPane::cellEdited, this,
+            [this](const StepPath &path, int column, const QString &text) {
+                report(editCell(path, column, text));
+            });
+    connect(&steps, &StepListPane::targetTyped, this,
+            [this](const QString &text) { report(addTarget(text)); });
+    connect(&steps, &StepListPane::sourceDropped, this, &TableEditor::replaceSource);
+    connect(&steps, &StepListPane::conversionRequested, this, &TableEditor::editConversions);
+    connect(&steps, &StepListPane::valueRequested, trees.outbound(), &SamplePane::editValue,
+            Qt::QueuedConnection);
+    updateCommand();
+}
+
+// Writing a table replaces all steps, so it must have what is being typed into one of them.
+const mapping::Table &TableEditor::flushedTable()
+{
+    m_document.flush();
+    return m_steps.table();
+}
+
+SamplePane &TableEditor::targets() const
+{
+    return m_steps.table().isInPlace ? *m_trees.inbound() : *m_trees.outbound();
+}
+
+FieldLookup TableEditor::sourceLookup(const std::vector<mapping::Loop> &loops) const
+{
+    FieldLookup lookup{m_steps.table().inbound, m_trees.inbound()->fields()};
+    for (const mapping::Loop &loop : loops)
+        lookup.lists.push_back(loop.source);
+    return lookup;
+}
+
+FieldLookup TableEditor::targetLookup(const std::vector<mapping::Loop> &loops) const
+{
+    const mapping::Table &table = m_steps.table();
+    FieldLookup lookup{table.targetFormat(), targets().fields()};
+    for (const mapping::Loop &loop : loops) {
+        if (!loop.target.empty() || table.isInPlace)
+            lookup.lists.push_back(loop.target.empty() ? loop.source : loop.target);
+    }
+    return lookup;
+}
+
+void TableEditor::report(const Result<void> &result)
+{
+    if (!result)
+        m_steps.showFailure(result.error());
+}
+
+void TableEditor::followTable()
+{
+    RowFields fields;
+    fields.addGeneratedAssignments(m_steps.table(), {});
+    m_trees.inbound()->setRowFields(fields.sources);
+    m_trees.outbound()->setRowFields(fields.targets);
+    markOutput();
+}
+
+void TableEditor::markOutput()
+{
+    const mapping::Table table = withNumbering(m_steps.table(), mapping::Numbering::Steps);
+    mapping::Path target;
+    if (const mapping::Row *row = rowAt(table, m_steps.currentRow())) {
+        if (const auto *assignment = std::get_if<Assignment>(&row->content))
+            target = assignment->target;
+        else if (const auto *loop = std::get_if<mapping::Loop>(&row->content))
+            target = loop->target;
+    }
+    m_preview.markTarget(target, table.targetFormat());
+}
+
+void TableEditor::selectFieldsOfRow()
+{
+    const mapping::RowPath row = m_steps.currentRow();
+    if (row.empty())
+        return;
+    RowFields fields;
+    fields.add(m_steps.table(), row);
+    m_trees.inbound()->selectFields(fields.sources);
+    m_trees.outbound()->selectFields(fields.targets);
+}
+
+// Drags
+
+Result<void> TableEditor::mapFields(const FieldDrag &source, const FieldDrag &target)
+{
+    const mapping::Table &table = flushedTable();
+    if (hasPrefixedName(source) || hasPrefixedName(target)) {
+        PropertyTree step = newStep(StepKind::MessageBuilder, m_steps.list().part);
+        step.set("messageSegment", target.path.toUtf8());
+        step.set("mapping", source.expression().toUtf8());
+        m_steps.addStep(step);
+        return {};
+    }
+    const std::optional<FieldDrag> from = m_trees.inbound()->textIn(source);
+    const std::optional<FieldDrag> to = targets().textIn(target);
+    const bool isWhole = source.hasParts && mayCopyWhole(table, source.field, target.field);
+    if (!from || !to || (isWhole && (target.hasParts || target.type == u"VARIES")))
+        return offer(planBranches(source, target));
+    Assignment assignment{to->field, {sourceFor(*from)}, {}, proposeConversions(*from, *to)};
+    // XML does not say which elements may repeat, so the one around the target might.
+    if (table.targetFormat().kind == mapping::Format::Kind::Xml && from->isRepeated
+        && !hasParticularItem(to->field) && to->field.size() > 1)
+        assignment.target[to->field.size() - 2].index = 0;
+    return offer(planDrop(table, assignment));
+}
+
+// A field with parts is copied whole, or is the list of a loop.
+Result<TableEditor::Choices> TableEditor::planBranches(const FieldDrag &source,
+                                                       const FieldDrag &target)
+{
+    const mapping::Table &table = m_steps.table();
+    Result<Choices> choices = Error{ErrorCode::Invalid,
+                                    m_trees.inbound()->textIn(source)
+                                        ? tr("The outbound field has parts. Choose one of them.")
+                                        : tr("The inbound field has parts. Choose one of them.")};
+    const bool isWhole = source.hasParts && mayCopyWhole(table, source.field, target.field);
+    if (isWhole)
+        choices = planDrop(table, wholeCopy(table, source.field, target.field));
+    const bool isHl7Copy = isWhole && table.inbound.kind == mapping::Format::Kind::Hl7;
+    if (isHl7Copy || !source.hasParts || !source.isList || !target.isList)
+        return choices;
+    const Result<Choices> loops = planLoop(table, source.field, target.field);
+    if (!choices)
+        return loops;
+    if (loops)
+        choices->insert(choices->end(), loops->begin(), loops->end());
+    return choices;
+}
+
+void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
+{
+    mapping::Table table = flushedTable();
+    const mapping::RowPath row = rowOfStep(table, path);
+    const std::optional<FieldDrag> text = m_trees.inbound()->textIn(field);
+    if (!text)
+        return report(
+            Error{ErrorCode::Invalid, tr("The inbound field has parts. Choose one of them.")});
+    const auto *present = row.empty() ? nullptr
+                                      : std::get_if<Assignment>(&rowAt(table, row)->content);
+    if (!present)
+        return;
+    mapping::Source source = sourceFor(*text);
+    source.field = withCurrentItems(source.field, sourceLookup(loopsAround(table, row)).lists);
+    std::vector<Assignment> readings(2, *present);
+    readings[0].sources = {source};
+    readings[0].separator.clear();
+    readings[1].sources.push_back(source);
+    if (present->sources.size() == 1)
+        readings[1].separator = u" "_s;
+    readings[0].copy = readings[1].copy = Assignment::Copy::Text;
+    ask({tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
+         tr("Join: %1").arg(sourcesText(readings[1], table.inbound))},
+        [=, this](size_t chosen) {
+            mapping::Table changed = table;
+            rowAt(changed, row)->content = readings[chosen];
+            m_steps.setTable(tr("Map a field"), changed, row);
+        });
+}
+
+// Typing
+
+// Gives an assignment with a typed source what a drag would.
+void TableEditor::adaptToFields(Assignment &assignment) const
+{
+    const mapping::Path path = onlyField(assignment);
+    if (assignment.target.empty() || !assignment.conversions.empty())
+        return;
+    const FieldDrag source = m_trees.inbound()->fieldAt(path);
+    const bool isWhole = source.hasParts && source.field.back().name == path.back().name
+        && mayCopyWhole(m_steps.table(), path, assignment.target);
+    if (isWhole)
+        assignment = wholeCopy(m_steps.table(), path, assignment.target);
+    else
+        assignment.conversions = proposeConversions(source, targets().fieldAt(assignment.target));
+}
+
+Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
+{
+    const mapping::Table &table = flushedTable();
+    Assignment assignment{target.field};
+    RETURN_IF_ERROR(readSources(text, sourceLookup({}), assignment));
+    const bool clears = assignment.sources == std::vector<mapping::Source>(1);
+    if (clears && table.targetFormat().kind == mapping::Format::Kind::Hl7) {
+        // All repetitions of the field go, unless the user has chosen one of several.
+        if (!target.isRepeated && hl7Depth(target.field) == 1)
+            assignment.target.back().index = mapping::PathPart::single;
+        return offer(planDrop(table, assignment));
+    }
+    const std::optional<FieldDrag> leaf = targets().textIn(target);
+    if (!leaf)
+        return Error{ErrorCode::Invalid, tr("The outbound field has parts. Choose one of them.")};
+    adaptToFields(assignment);
+    if (assignment.copy == Assignment::Copy::Text) {
+        assignment.target = leaf->field;
+        assignment.conversions = proposeConversions(
+            m_trees.inbound()->fieldAt(onlyField(assignment)), *leaf);
+    }
+    return offer(planDrop(table, assignment));
+}
+
+Result<void> TableEditor::addTarget(const QString &text)
+{
+    const mapping::Table &table = flushedTable();
+    if (const auto lists = splitLoopText(text)) {
+        ASSIGN_OR_RETURN(const mapping::Path source, readList(lists->second, sourceLookup({})));
+        if (lists->first.isEmpty())
+            return offer(planLoop(table, source, {}));
+        ASSIGN_OR_RETURN(mapping::Path target, readList(lists->first, targetLookup({})));
+        if (const Result<mapping::Path> item = readField(lists->first, targetLookup({})))
+            target.back().index = item->back().index;
+        return offer(planLoop(table, source, target));
+    }
+    Assignment assignment{{}, std::vector<mapping::Source>(1)};
+    RETURN_IF_ERROR(readTarget(text, targetLookup({}), assignment));
+    ASSIGN_OR_RETURN(Choices choices, planDrop(table, assignment));
+    // The user wants to see the row that the target has already.
+    if (const mapping::DropChoice &first = choices.front(); first.overwrites) {
+        mapping::Table restored = first.table;
+        if (const mapping::Row *row = rowAt(table, first.row))
+            *rowAt(restored, first.row) = *row;
+        if (restored == table)
+            choices = {{table, first.row}};
+    }
+    return offer(choices, Then::EditSource);
+}
+
+Result<void> TableEditor::editCell(const StepPath &path, int column, const QString &text)
+{
+    mapping::Table table = flushedTable();
+    const mapping::RowPath row = rowOfStep(table, path);
+    if (row.empty())
+        return {};
+    const bool isOutputPosition = column == TargetColumn
+        && std::holds_alternative<Assignment>(rowAt(table, row)->content);
+    if (isOutputPosition)
+        table = withNumbering(table, mapping::Numbering::Steps);
+    auto *assignment = std::get_if<Assignment>(&rowAt(table, row)->content);
+    if (!assignment)
+        return editLoop(table, row, column, text);
+    const std::vector<mapping::Loop> loops = loopsAround(table, row);
+    const bool isNew = column == SourceColumn
+        && assignment->sources == std::vector<mapping::Source>(1);
+    if (column == TargetColumn)
+        RETURN_IF_ERROR(readTarget(text, targetLookup(loops), *assignment));
+    else
+        RETURN_IF_ERROR(readSources(text, sourceLookup(loops), *assignment));
+    if (!mayCopyWhole(table, onlyField(*assignment), assignment->target))
+        assignment->copy = Assignment::Copy::Text;
+    if (isNew)
+        adaptToFields(*assignment);
+    // The first source of a row decides about loops, as a drag does.
+    if (isNew && loops.empty() && hasParticularItem(onlyField(*assignment))
+        && hasParticularItem(assignment->target)) {
+        const Assignment typed = *assignment;
+        RETURN_IF_ERROR(removeRow(table, row));
+        return offer(planDrop(table, typed));
+    }
+    if (isOutputPosition)
+        table = withNumbering(table, mapping::Numbering::Template);
+    m_steps.setTable(tr("Edit a mapping"), table, m_steps.currentRow());
+    selectFieldsOfRow();
+    return {};
+}
+
+Result<void> TableEditor::editLoop(mapping::Table table, const mapping::RowPath &path, int column,
+                                   const QString &text)
+{
+    mapping::Row &row = *rowAt(table, path);
+    auto *loop = std::get_if<mapping::Loop>(&row.content);
+    if (!loop)
+        return {};
+    std::vector<mapping::Loop> loops = loopsAround(table, path);
+    const bool isBlank = text.trimmed().isEmpty();
+    if (column == ConversionColumn) {
+        loops.push_back(*loop);
+        loop->condition.reset();
+        if (!isBlank) {
+            ASSIGN_OR_RETURN(loop->condition, readCondition(text, sourceLookup(loops)));
+        }
+    } else if (column == TargetColumn && isBlank) {
+        loop->target.clear();
+        loop->templateItem.reset();
+    } else {
+        const bool isTarget = column == TargetColumn;
+        ASSIGN_OR_RETURN(const mapping::Path list,
+                         readList(text, isTarget ? targetLookup(loops) : sourceLookup(loops)));
+        const mapping::Path before = isTarget ? loop->target : loop->source;
+        changePaths(row, StepColumn(column),
+                    [&](mapping::Path &one) { replacePrefix(one, before, list); });
+        (isTarget ? loop->target : loop->source) = list;
+        if (isTarget && !table.isInPlace)
+            loop->templateItem = 0;
+    }
+    m_steps.setTable(tr("Edit a loop"), table, m_steps.currentRow());
+    return {};
+}
+
+void TableEditor::editConversions(const QPoint &position)
+{
+    const mapping::Table &table = flushedTable();
+    const mapping::RowPath row = m_steps.currentRow();
+    const auto *assignment = row.empty() ? nullptr
+                                         : std::get_if<Assignment>(&rowAt(table, row)->content);
+    if (!assignment)
+        return;
+    const mapping::Path source = onlyField(*assignment);
+    const ConversionSubject subject{
+        *assignment, table.targetFormat().kind == mapping::Format::Kind::Json,
+        assignment->conversions.empty() && mayCopyWhole(table, source, assignment->target),
+        m_trees.inbound()->fieldAt(source), targets().fieldAt(targetInTemplate(table, row))};
+    const auto accept = [this, row, before = *assignment](const Assignment &changed) {
+        // Someone else may have saved the channel while the dialog was open.
+        mapping::Table now = flushedTable();
+        if (mapping::Row *edited = rowAt(now, row);
+            edited && edited->content == mapping::Row::Content(before)) {
+            edited->content = changed;
+            m_steps.setTable(tr("Change a conversion"), now, row);
+        } else {
+            report(Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")});
+        }
+    };
+    conversionMenu(subject, &m_steps, accept)->popup(position);
+}
+
+// Questions
+
+Result<void> TableEditor::offer(Result<Choices> choices, Then then)
+{
+    if (!choices)
+        return choices.error();
+    prepareChoices(*choices);
+    const auto apply = [this, all = *choices, then](size_t chosen) {
+        if (!m_steps.setTable(tr("Map a field"), all[chosen].table, all[chosen].row))
+            return;
+        selectFieldsOfRow();
+        // Queued, so that a menu has given the focus back.
+        if (then == Then::EditSource)
+            QTimer::singleShot(0, this, [this] { m_steps.editCell(SourceColumn); });
+    };
+    if (!mapping::mustAsk(*choices)) {
+        apply(0);
+        return {};
+    }
+    QStringList texts;
+    for (const mapping::DropChoice &choice : *choices)
+        texts << choiceText(choice);
+    ask(texts, apply);
+    return {};
+}
+
+void TableEditor::ask(const QStringList &texts, const std::function<void(size_t)> &accept)
+{
+    QMenu *menu = questionMenu(texts, &m_steps, accept);
+    connect(&m_document, &ChannelDocument::changed, menu,
+            &QMenu::close); // The answers are outdated.
+    // After a drop, the pointer is on the target. After typing, it may be anywhere.
+    const QWidget *page = m_trees.parentWidget();
+    const bool isPointedAt = page->rect().contains(page->mapFromGlobal(QCursor::pos()));
+    menu->popup(isPointedAt ? QCursor::pos() : page->mapToGlobal(page->rect().center()));
+    menu->setActiveAction(menu->actions().front());
+}
+
+} // namespace millrace::ui
+
+#include "moc_table_editor.cpp"

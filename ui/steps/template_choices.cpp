@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/steps/template_choices.h"
+
+#include "engine/authoring/fhir_output.h"
+#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/base/literals.h"
+#include "engine/fhir/definitions.h"
+#include "ui/document/channel_edits.h"
+#include "ui/document/data_type_edits.h"
+#include "ui/steps/row_text.h"
+#include "ui/theme/fonts.h"
+
+#include <QComboBox>
+#include <QCoreApplication>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QInputDialog>
+#include <QListWidget>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+struct TemplateChoices
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::TemplateChoices)
+};
+
+std::vector<mapping::Row> hl7HeaderRows()
+{
+    return {{mapping::Assignment{{{u"MSH"_s}, {u"MSH.7"_s}}, {currentTimeSource()}}},
+            {mapping::Assignment{{{u"MSH"_s}, {u"MSH.10"_s}}, {messageIdSource()}}}};
+}
+
+// Replaces the template, and the rows that came with the earlier one by `first` and `last`. Rows
+// cannot be written only if the user has edited their functions, and are left out then.
+void replaceTemplate(PropertyTree &document, const StepList &list, const QString &dataType,
+                     const QByteArray &content, const std::vector<mapping::Row> &first,
+                     const std::vector<mapping::Row> &last)
+{
+    mapping::Table table = tableOf(document, list);
+    const auto cameWithTemplate = [header = hl7HeaderRows()](const mapping::Row &row) {
+        return std::holds_alternative<mapping::RemoveEmptyValues>(row.content)
+            || std::ranges::count(header, row) > 0;
+    };
+    [[maybe_unused]] Result<void> written;
+    if (std::erase_if(table.rows, cameWithTemplate) > 0)
+        written = setTable(document, list, table);
+
+    const PropertyTree before = document;
+    setTransformerDataType(
+        document, list, TemplateSide::Outbound,
+        *std::ranges::find(authoring::dataTypes(), dataType, &DataTypeDescription::name));
+    setMessageTemplate(document, list, TemplateSide::Outbound, content);
+    followFormatChanges(before, document);
+
+    table = tableOf(document, list);
+    table.rows.insert(table.rows.begin(), first.begin(), first.end());
+    table.rows.insert(table.rows.end(), last.begin(), last.end());
+    written = setTable(document, list, table);
+}
+
+// Puts the `common` ones of `all` first.
+QStringList commonFirst(QStringList common, const QStringList &all)
+{
+    common.removeIf([&all](const QString &name) { return !all.contains(name); });
+    common += all;
+    common.removeDuplicates();
+    return common;
+}
+
+} // namespace
+
+void setHl7Template(PropertyTree &document, const StepList &list, const QString &version,
+                    const QString &type)
+{
+    replaceTemplate(document, list, u"HL7V2"_s, mapping::emptyHl7Message(version, type),
+                    hl7HeaderRows(), {});
+}
+
+void setFhirResource(PropertyTree &document, const StepList &list, const QString &resource)
+{
+    const QByteArray type = resource == u"Bundle" ? ",\n  \"type\": \"collection\"" : "";
+    replaceTemplate(document, list, u"JSON"_s,
+                    "{\n  \"resourceType\": \"" + resource.toUtf8() + '"' + type + "\n}", {},
+                    {{mapping::RemoveEmptyValues()}});
+    if (list.part == StepPart::Transformer)
+        authoring::useFhirContentType(*connectorElement(document, list.connector));
+}
+
+void askForHl7Type(QWidget *parent,
+                   const std::function<void(const QString &, const QString &)> &accept)
+{
+    auto *dialog = new QDialog(parent);
+    dialog->setObjectName(u"hl7TypeDialog"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(TemplateChoices::tr("HL7 v2 message"));
+    auto *types = new QListWidget(dialog);
+    types->setObjectName(u"hl7Types"_s);
+    auto *version = new QComboBox(dialog);
+    version->setObjectName(u"hl7Version"_s);
+    version->addItems(mapping::hl7Versions());
+    QObject::connect(version, &QComboBox::currentTextChanged, types, [types](const QString &text) {
+        const QString chosen = types->currentItem() ? types->currentItem()->text() : QString();
+        const QStringList names = commonFirst(
+            u"ORU^R01 ADT^A01 ADT^A04 ADT^A08 ORM^O01 SIU^S12 MDM^T02 DFT^P03 VXU^V04"_s.split(
+                u' '),
+            mapping::hl7MessageTypes(text));
+        types->clear();
+        types->addItems(names);
+        types->setCurrentRow(std::max(0, int(names.indexOf(chosen))));
+    });
+    version->setCurrentText(u"2.5.1"_s);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
+    QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    QObject::connect(types, &QListWidget::doubleClicked, dialog, &QDialog::accept);
+    QObject::connect(dialog, &QDialog::accepted, parent,
+                     [=] { accept(version->currentText(), types->currentItem()->text()); });
+    auto *layout = new QFormLayout(dialog);
+    layout->addRow(TemplateChoices::tr("Message type"), types);
+    layout->addRow(TemplateChoices::tr("Version"), version);
+    layout->addRow(buttons);
+    dialog->resize(scaled(340, dialog), scaled(380, dialog));
+    dialog->open();
+}
+
+void askForFhirResource(QWidget *parent, const QString &label,
+                        const std::function<void(const QString &)> &accept)
+{
+    auto *dialog = new QInputDialog(parent);
+    dialog->setObjectName(u"fhirResourceDialog"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(TemplateChoices::tr("FHIR R4 resource"));
+    dialog->setLabelText(label);
+    dialog->setOption(QInputDialog::UseListViewForComboBoxItems);
+    const QStringList names = commonFirst(
+        u"Patient Encounter Observation DiagnosticReport Bundle"_s.split(u' '),
+        fhir::resourceNames());
+    dialog->setComboBoxItems(names);
+    dialog->setTextValue(names.front());
+    QObject::connect(dialog, &QInputDialog::textValueSelected, parent, accept);
+    dialog->open();
+}
+
+} // namespace millrace::ui
