@@ -79,6 +79,8 @@ MessagePanes::MessagePanes(QWidget *parent)
     // The find bar comes and goes, so it gets no row of its own.
     auto *line = new QWidget;
     line->setFixedHeight(m_path->maximumHeight());
+    line->setBackgroundRole(m_path->backgroundRole());
+    line->setAutoFillBackground(true);
     auto *lineLayout = new QHBoxLayout(line);
     auto *layout = new QVBoxLayout(this);
     for (QLayout *each : std::initializer_list<QLayout *>{lineLayout, layout}) {
