@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A revision has doubled some charges. The user reverts it and sends exactly those again.
+// MILLRACE_MESSAGES sets a larger number of messages, which must be a multiple of 10.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
@@ -26,8 +27,6 @@ using namespace millrace::ui;
 using namespace millrace::ui::test;
 
 namespace {
-
-constexpr int messageCount = 1000;
 
 // The output always has the time and a new control ID, so no two runs give the same bytes.
 QByteArray billingChannel(const QString &folder)
@@ -61,6 +60,7 @@ class tst_UndoABadDeployment : public QObject
 private Q_SLOTS:
     void correctsTheWrongMessagesInEightActions()
     {
+        const int messageCount = std::max(100, qEnvironmentVariableIntValue("MILLRACE_MESSAGES"));
         QTemporaryDir receiver;
         Workspace workspace;
         Engine &engine = workspace.engine();
@@ -129,8 +129,16 @@ private Q_SLOTS:
                  u"Done: %1 accepted"_s.arg(wrong.size()));
         person.keepScreen("deployment-3-done");
 
-        // The link leads to the message's own revision, although there is a newer one now.
+        // The count of a search follows a job that adds matches.
         QVERIFY(person.click("jobCancel"));
+        browser->setFilterText(u"\"FT1|1|2|\""_s);
+        QCOMPARE(person.see<QLabel>("searchResult")->text(), u"1 found"_s);
+        QVERIFY(person.click("reprocess") && person.click("resend") && person.click("jobStart"));
+        QVERIFY(waitForIdle());
+        QCOMPARE(person.see<QLabel>("searchResult")->text(), u"2 found"_s);
+        QCOMPARE(browser->shownMessage(), browser->table()->currentMessage());
+
+        // The link leads to the message's own revision, although there is a newer one now.
         browser->showMessage(1);
         QVERIFY(waitForIdle() && person.click("messageRevision"));
         QCOMPARE(person.see<QTreeWidget>("revisionTable")->currentItem()->text(0), u"1"_s);

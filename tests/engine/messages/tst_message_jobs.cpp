@@ -399,7 +399,8 @@ void TestMessageJobs::jobReportsProgressAndCanBeCanceled()
     QVERIFY(waitForFinished(job));
     const size_t done = ids().size();
     QVERIFY2(done > count && done < 2 * count, qPrintable(QString::number(done)));
-    QCOMPARE(m_engine->messages().reprocess({named({1})}).result()->done, 1);
+    QCOMPARE(m_engine->messages().reprocess({named({1})}).result()->done, 0); // It has been resent.
+    QCOMPARE(m_engine->messages().reprocess({named({count})}).result()->done, 1);
     QCOMPARE(ids().size(), done + 1); // the cancelled one does not go on
 
     ExportRequest request;
