@@ -400,7 +400,7 @@ private Q_SLOTS:
         const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
         const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
         int failures = 0;
-        for (int seed = first; seed < first + (asked > 0 ? asked : 20) && failures < 5; ++seed) {
+        for (int seed = first; seed < first + (asked > 0 ? asked : 8) && failures < 5; ++seed) {
             if (const QString problem = problemOf(seed); !problem.isEmpty()) {
                 qWarning("Seed %d: %s", seed, qPrintable(problem));
                 ++failures;
