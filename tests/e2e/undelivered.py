@@ -160,9 +160,9 @@ def stored_and_parked_documents(box):
     )
     add_alert(box, ONLY_OUT)
     run(box, "document-types", "--save", "order", "--format", "text")
-    run(box, "broker", "save", "queue://client.lab", "maxBytesPerMsg=1")
+    run(box, "broker", "save", "queue://client.lab", "maxBytesPerMsg=1000")
     run(box, "broker", "offline")
-    box.send("out", b"too long")
+    box.send("out", b"too long" * 200)
     expect_undelivered(box, ("outbound_store", "local", 1, 0))
 
     def outcomes():
