@@ -126,10 +126,24 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
     return {};
 }
 
+// A damaged page on a path must affect only the messages that lead to it. They count as failed.
 Result<void> addContinuations(const ChannelRows &channel, std::vector<MessageSummary> &messages)
 {
-    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::follow(channel, messages));
-    return paths.describe(messages);
+    const Result<MessagePaths> paths = MessagePaths::follow(channel, messages);
+    const Result<void> added = paths ? paths->describe(messages) : paths.error();
+    if (added || added.error().code != ErrorCode::Corrupt)
+        return added;
+    if (messages.size() == 1) {
+        messages.front().continuations = {
+            {.outcome = MessageOutcome::Failed, .place = {.error = damageText(added.error())}}};
+        return {};
+    }
+    for (MessageSummary &message : messages) {
+        std::vector<MessageSummary> single{message};
+        RETURN_IF_ERROR(addContinuations(channel, single));
+        message = std::move(single.front());
+    }
+    return {};
 }
 
 using Messages = std::map<MessageId, Message>;

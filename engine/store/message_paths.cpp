@@ -259,18 +259,19 @@ private:
     {
         Address address;
         std::optional<MetaDataId> connector;
+        std::optional<Timestamp> routed = {}; // When it routed the removed one, if it did.
     };
 
     Result<std::multimap<MessageId, Predecessor>> predecessorsOf(const QString &ids) const
     {
-        // Each query returns the removed message, and the channel, ID and connector of a
-        // predecessor.
+        // Each query returns the removed message, and the members of a Predecessor.
         const QString queries[] = {
-            u"SELECT id, origin_channel_id, origin_message_id, origin_metadata_id FROM d_m%1"
+            u"SELECT id, origin_channel_id, origin_message_id, origin_metadata_id, received_date "
+            u"FROM d_m%1"
             " WHERE id IN (%2) AND +origin_message_id > 0"_s,
-            u"SELECT resolved_by, c.channel_id, message_id, id FROM d_mm%1, d_channels c"
+            u"SELECT resolved_by, c.channel_id, message_id, id, NULL FROM d_mm%1, d_channels c"
             " WHERE resolved_by IN (%2) AND resolved_by > 0 AND c.local_channel_id = %1"_s,
-            u"SELECT target_message_id, e.channel_id, message_id, metadata_id"
+            u"SELECT target_message_id, e.channel_id, message_id, metadata_id, NULL"
             " FROM path_entry e JOIN d_channels c ON c.channel_id = target_channel_id"
             " WHERE target_message_id IN (%2) AND c.local_channel_id = %1"_s};
         std::multimap<MessageId, Predecessor> predecessors;
@@ -282,28 +283,31 @@ private:
             while (rows.next()) {
                 const Predecessor predecessor{
                     {rows.value(1).toString(), rows.value(2).toLongLong()},
-                    rows.isNull(3) ? std::nullopt : std::optional(rows.value(3).toInt())};
+                    rows.isNull(3) ? std::nullopt : std::optional(rows.value(3).toInt()),
+                    optionalNumber(rows.value(4))};
                 if (m_isRemoved(predecessor.address))
                     continue;
                 predecessors.emplace(rows.value(0).toLongLong(), predecessor);
                 named[predecessor.address.first].push_back(predecessor.address.second);
             }
         }
-        std::set<Address> stored;
+        std::map<Address, MessageSummary> stored;
         for (const auto &[id, messages] : named) {
             ASSIGN_OR_RETURN(const auto channel, otherChannel(m_channel, id));
             if (!channel)
                 continue;
-            ASSIGN_OR_RETURN(
-                const auto found,
-                channel->idList(u"SELECT id FROM d_m%1 WHERE id IN (%2)"_s.arg(
-                                    QString::number(channel->local), sqlList(messages)),
-                                {}));
-            for (const MessageId each : found)
-                stored.emplace(id, each);
+            ASSIGN_OR_RETURN(auto found, LoadQueries::outlines(*channel, sqlList(messages)));
+            for (MessageSummary &message : found)
+                stored[{id, message.messageId}] = std::move(message);
         }
-        std::erase_if(predecessors,
-                      [&](const auto &each) { return !stored.contains(each.second.address); });
+        std::erase_if(predecessors, [&stored](const auto &entry) {
+            const Predecessor &each = entry.second;
+            const auto message = stored.find(each.address);
+            return message == stored.end()
+                || (each.routed
+                    && *each.routed
+                        < startOfRun(message->second, each.connector.value_or(sourceMetaDataId)));
+        });
         return predecessors;
     }
 
@@ -418,15 +422,25 @@ void MessagePaths::evaluate()
         nodes.push_back(&node->second);
     std::ranges::stable_sort(nodes, std::greater(),
                              [](const Node *node) { return node->message.receivedDate; });
-    for (Node *node : nodes)
-        evaluate(*node);
+    // Reprocessing in place can make two messages repair each other. Each pass then carries the
+    // outcomes of the one before around that cycle.
+    constexpr int maxPasses = 4;
+    bool hasCycle = true;
+    for (int pass = 1; hasCycle && pass <= maxPasses; ++pass) {
+        hasCycle = false;
+        for (Node *node : nodes)
+            hasCycle = !evaluate(*node, pass) || hasCycle;
+    }
 }
 
-void MessagePaths::evaluate(Node &node)
+// Returns false if it has met a node that was still being evaluated.
+bool MessagePaths::evaluate(Node &node, int pass)
 {
-    if (std::exchange(node.isEvaluated, true))
-        return;
-    std::vector<Continuation> &continuations = node.message.continuations;
+    if (std::exchange(node.pass, pass) == pass)
+        return node.isFinal;
+    node.isFinal = false;
+    bool isExact = true;
+    std::vector<Continuation> continuations;
     for (const Step &step : node.steps) {
         Continuation next{
             step.kind,       step.outcome,
@@ -436,7 +450,7 @@ void MessagePaths::evaluate(Node &node)
             const auto target = m_nodes.find(step.target);
             if (target == m_nodes.end())
                 continue;
-            evaluate(target->second);
+            isExact = evaluate(target->second, pass) && isExact;
             next.outcome = target->second.outcome;
             next.place = placeIn(step.target);
         }
@@ -451,7 +465,10 @@ void MessagePaths::evaluate(Node &node)
         else if (next.outcome > sibling->outcome)
             *sibling = std::move(next);
     }
+    node.message.continuations = std::move(continuations);
     node.outcome = node.message.outcome();
+    node.isFinal = true;
+    return isExact;
 }
 
 Continuation::Place MessagePaths::placeIn(const Address &address) const

@@ -64,7 +64,8 @@ private:
     {
         MessageSummary message;
         std::vector<Step> steps = {};
-        bool isEvaluated = false;
+        int pass = 0; // The last one in which evaluate() has begun this node.
+        bool isFinal = false; // Whether it has ended it too.
         MessageOutcome outcome = MessageOutcome::Filtered;
     };
     class Loader;
@@ -72,7 +73,7 @@ private:
 
     explicit MessagePaths(const ChannelRows &channel) : m_channel(channel) {}
     void evaluate();
-    void evaluate(Node &node);
+    bool evaluate(Node &node, int pass);
     Continuation::Place placeIn(const Address &address) const;
 
     const ChannelRows m_channel;

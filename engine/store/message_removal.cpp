@@ -2,6 +2,7 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/failures.h"
 #include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/search/search_index.h"
@@ -60,6 +61,13 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
                      "m.id AND w.status IN (%2))"_s.arg(
                          QString::number(local),
                          removal.spare == Spare::Waiting ? u"'Q', 'P'"_s : u"'E', 'Q', 'P'"_s);
+    }
+    // Nothing else says that these have failed.
+    if (removal.spare == Spare::WaitingOrErrored) {
+        condition += u" AND m.id NOT IN (%1)"_s.arg(pathEntryMessages(
+            local,
+            u"t.outcome = %1 AND t.resolved_by IS NULL AND t.reference IS NULL"_s.arg(
+                int(MessageOutcome::Failed))));
     }
     if (removal.receivedBefore) {
         condition += u" AND EXISTS (SELECT 1 FROM d_mm%1 s WHERE s.message_id = m.id "

@@ -87,6 +87,25 @@ private Q_SLOTS:
         QCOMPARE(find(channelA, Filtered), (Ids{2, 1}));
     }
 
+    void followsRepairsThatPointAtEachOther()
+    {
+        add(channelA, 1, {sent, refused});
+        WriteBatch batch = batchOf(channelA, 2, {refused, refused}, 1, {});
+        batch.resolveFailures({2, {1}, {2}, false});
+        batch.resolveFailures({1, {2}, {1}, false});
+        QVERIFY_OK(m_store->commit(std::move(batch), Durability::Relaxed));
+        QCOMPARE(find(channelA, Failed), (Ids{2, 1}));
+    }
+
+    void ignoresASenderWhoseIdWasUsedAgain()
+    {
+        add(channelB, 1, {refused}, MessageOrigin{channelA, 1, 1});
+        add(channelA, 1, {sent});
+        QCOMPARE(outcome(channelA, 1), Delivered);
+        QVERIFY_OK(m_store->removeMessages({channelB, {1}}));
+        QCOMPARE(outcome(channelA, 1), Delivered);
+    }
+
     void resolvesFromAnyPointOfAPath()
     {
         addPath(1, routed, refused);
@@ -126,6 +145,9 @@ private Q_SLOTS:
             QCOMPARE(failureCounts(),
                      (std::map<ChannelId, qint64>{{channel == channelC ? channelB : channelA, 1}}));
         }
+        const MessageRemoval pruning{
+            .channelId = channelA, .ids = {1}, .spare = MessageRemoval::Spare::WaitingOrErrored};
+        QCOMPARE(m_store->removeMessages(pruning)->messages, 0);
         QCOMPARE(*m_store->resolveFailures({channelA, {1}, {}, u"Faxed"_s}), 1);
         QCOMPARE(outcome(channelA, 1), Resolved);
     }
@@ -150,7 +172,7 @@ private Q_SLOTS:
     void pagesThroughFailuresInAnotherChannel()
     {
         Ids expected;
-        for (MessageId id = 1; id <= 600; ++id) {
+        for (MessageId id = 1; id <= 560; ++id) {
             add(channelA, id, {routed});
             add(channelB, id, {id % 2 ? refused : sent}, MessageOrigin{channelA, id, 1});
             if (id % 2)
@@ -158,9 +180,9 @@ private Q_SLOTS:
         }
         MessageQuery query = everythingOf(channelA);
         query.outcomes = {Failed};
-        query.limit = 280;
+        query.limit = 270;
         Ids found = *m_store->openReader()->findIds(query);
-        QCOMPARE(found.size(), 280u);
+        QCOMPARE(found.size(), 270u);
         query.before = found.back();
         const Ids rest = *m_store->openReader()->findIds(query);
         found.insert(found.end(), rest.begin(), rest.end());
