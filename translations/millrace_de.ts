@@ -4511,10 +4511,6 @@
         <translation>%1 oben nicht gewählt</translation>
     </message>
     <message>
-        <source>%1 passed on to another channel (repair them there)</source>
-        <translation>%1 an einen anderen Kanal weitergegeben (dort neu verarbeiten)</translation>
-    </message>
-    <message>
         <source>%1 copies of selected messages</source>
         <translation>%1 Kopien ausgewählter Nachrichten</translation>
     </message>
@@ -4533,6 +4529,10 @@
     <message>
         <source>A deploy script could not run completely in the comparison, which may affect it.</source>
         <translation>Ein Deploy-Skript konnte beim Vergleich nicht vollständig laufen, was ihn beeinflussen kann.</translation>
+    </message>
+    <message>
+        <source>%1 passed on to another channel, AS4 or the publisher</source>
+        <translation>%1 an einen anderen Kanal, AS4 oder den Publisher weitergegeben</translation>
     </message>
 </context>
 <context>

@@ -51,7 +51,7 @@ ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRe
         return decision;
     }
 
-    bool isRouted = message.hasFailedHandover;
+    bool isRouted = message.hasFailedLater;
     for (const DestinationFacts &destination : message.destinations) {
         if (!isNamed(destination, choices))
             continue;

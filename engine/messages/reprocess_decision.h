@@ -35,7 +35,7 @@ struct MessageFacts
 
     State state = State::NeverFailed;
     std::vector<DestinationFacts> destinations = {};
-    bool hasFailedHandover = false; ///< Whether an AS4 transfer or a published document has failed.
+    bool hasFailedLater = false; ///< In another channel, in AS4 or in the publisher.
 };
 
 /// Where a message goes, and what the user should know about that.

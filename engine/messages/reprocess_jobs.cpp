@@ -40,8 +40,52 @@ Result<std::vector<MessageSummary>> loadResults(MessageReader &reader, const Sto
         std::erase_if(message.connectors,
                       [start = message.connectors.front().receivedDate](
                           const ConnectorSummary &row) { return row.receivedDate < start; });
+        std::erase_if(message.continuations, [&message](const Continuation &next) {
+            return next.connector
+                && std::ranges::count(message.connectors, *next.connector,
+                                      &ConnectorSummary::metaDataId)
+                == 0;
+        });
     }
     return std::move(page.messages);
+}
+
+// Returns whether a message has certainly not reached the receiver of a destination.
+bool hasMissed(const MessageSummary &message, MetaDataId destination)
+{
+    const auto row = std::ranges::find(message.connectors, destination,
+                                       &ConnectorSummary::metaDataId);
+    if (row == message.connectors.end())
+        return std::ranges::count(message.connectors, MessageStatus::Error,
+                                  &ConnectorSummary::status)
+            > 0;
+    return row->status == MessageStatus::Error && row->sendResult < SendResult::MayHaveArrived;
+}
+
+// Returns the results of a job that have an error.
+Result<std::map<std::pair<ChannelId, MessageId>, MessageSummary>> loadFailures(
+    MessageReader &reader, const ItemResults &results)
+{
+    constexpr size_t resultsPerQuery = 1000;
+    std::map<ChannelId, std::vector<MessageId>> idsByChannel;
+    for (const auto &[index, result] : results)
+        idsByChannel[result.channelId].push_back(result.messageId);
+    std::map<std::pair<ChannelId, MessageId>, MessageSummary> failures;
+    for (const auto &[channel, ids] : idsByChannel) {
+        MessageQuery query;
+        query.channelId = channel;
+        query.statuses = {MessageStatus::Error};
+        query.limit = resultsPerQuery;
+        for (size_t start = 0; start < ids.size(); start += resultsPerQuery) {
+            const auto page = std::span(ids).subspan(start,
+                                                     std::min(resultsPerQuery, ids.size() - start));
+            query.ids.assign(page.begin(), page.end());
+            ASSIGN_OR_RETURN(const MessagePage found, reader.find(query));
+            for (const MessageSummary &message : found.messages)
+                failures[{channel, message.messageId}] = message;
+        }
+    }
+    return failures;
 }
 
 // A failure counts even if a later job has repaired it.
@@ -85,6 +129,33 @@ QStringList unreachedDestinations(const MessageSummary &message, const ChannelCo
         names += row.connectorName;
     }
     return names;
+}
+
+// Like withRoutedFailures(). A channel that lacks the chosen key column uses its default one.
+Result<std::vector<ReprocessRequest>> followPaths(const std::vector<ReprocessRequest> &chosen,
+                                                  MessageReader &reader,
+                                                  const ChannelRepository &channels,
+                                                  const JobControl &control)
+{
+    ASSIGN_OR_RETURN(auto requests, withRoutedFailures(chosen, reader, control.stop));
+    std::vector<bool> hasColumn;
+    for (const ReprocessRequest &request : requests) {
+        const auto channel = channels.find(request.messages.query.channelId);
+        hasColumn.push_back(
+            channel
+            && std::ranges::any_of(channel->metaDataColumns, [&](const MetaDataColumn &column) {
+                   return column.name.compare(request.keyColumn.value_or(QString()),
+                                              Qt::CaseInsensitive)
+                       == 0;
+               }));
+    }
+    // If no channel has the column, planning reports that.
+    const bool isKnown = std::ranges::count(hasColumn, true) > 0;
+    for (size_t at = 0; isKnown && at < requests.size(); ++at) {
+        if (!hasColumn[at])
+            requests[at].keyColumn.reset();
+    }
+    return requests;
 }
 
 // Merges the lists of several channels by the time of their originals, keeping the order of each.
@@ -217,6 +288,24 @@ private:
                 RETURN_IF_ERROR(planner.findOutdated(first->messageId, m_control.stop));
             m_planners.push_back(std::move(planner));
         }
+        return checkDestinations();
+    }
+
+    // Otherwise the rest of the list would be used up without being sent.
+    Result<void> checkDestinations() const
+    {
+        for (size_t at = size_t(m_job.position); at < m_items.size(); ++at) {
+            const ChannelConfig &channel = m_planners[m_items[at].request].channel();
+            for (const MetaDataId id : m_items[at].destinations) {
+                if (const ConnectorConfig *config = channel.connector(id);
+                    !config || !config->enabled) {
+                    return Error{
+                        ErrorCode::Invalid,
+                        u"Job %1 sends to destination %2 of channel \"%3\", which is now disabled or removed"_s
+                            .arg(QString::number(m_job.id), QString::number(id), channel.name)};
+                }
+            }
+        }
         return {};
     }
 
@@ -313,6 +402,9 @@ private:
         if (!turn)
             return Error{ErrorCode::Stopped, JobControl::reason()};
         ASSIGN_OR_RETURN(ReprocessStep planned, planner.plan(item.messageId, item.destinations));
+        // A channel that was removed and imported again uses the same IDs for other messages.
+        if (m_job.run > 1 && planned.originalReceived > m_job.created)
+            return Error{ErrorCode::NotFound, u"it has been deleted, and its ID was used again"_s};
         if (planned.decision.skip != ReprocessDecision::Skip::No) {
             ++m_outcome.skipped;
             return {};
@@ -322,7 +414,8 @@ private:
                          m_owner.m_router.reprocess(channelId, std::move(planned.input)));
         result.delivered({}); // There is no sender to reply to.
         ++m_outcome.done;
-        m_outcome.lastMessageId = result.messageId;
+        // The caller takes this for a message of the channel that it has named first.
+        m_outcome.lastMessageId = item.request == 0 ? result.messageId : 0;
         m_done.push_back(item);
         const auto stored = loadResults(*m_reader, m_job, channelId, {result.messageId});
         if (stored && !stored->empty())
@@ -441,9 +534,19 @@ Result<SendSet> ReprocessJobs::sendsOfJobs(
         RETURN_IF_ERROR(items);
         ASSIGN_OR_RETURN(const ItemResults results, m_jobs.results(job));
         const qint64 end = std::min(ReprocessJobStore::position(job, results), job.total);
+        ASSIGN_OR_RETURN(const auto failures, loadFailures(*m_messages.openReader(), results));
         for (const auto &[index, result] : results) {
-            if (index < end)
-                sends.add(result.channelId, (*items)[size_t(index)]);
+            if (index >= end)
+                continue;
+            ReprocessItem item = (*items)[size_t(index)];
+            if (const auto failure = failures.find({result.channelId, result.messageId});
+                failure != failures.end()) {
+                std::erase_if(item.destinations,
+                              std::bind_front(hasMissed, std::cref(failure->second)));
+                if (item.destinations.empty())
+                    continue;
+            }
+            sends.add(result.channelId, item);
         }
     }
     return sends;
@@ -499,10 +602,11 @@ Result<void> ReprocessJobs::finishSuperseded(const SendSet &finished)
     return {};
 }
 
-Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(
-    const std::vector<ReprocessRequest> &requests, const JobControl &control)
+Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<ReprocessRequest> &chosen,
+                                                       const JobControl &control)
 {
     const std::unique_ptr<MessageReader> reader = m_messages.openReader();
+    ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
     std::vector<ReprocessPlan> plans;
     for (const ReprocessRequest &request : requests) {
@@ -516,7 +620,7 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(
     return plans;
 }
 
-Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &requests,
+Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &chosen,
                                         const JobControl &control)
 {
     // The event names the messages that were reprocessed, instead of the selected ones.
@@ -527,6 +631,7 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &req
     };
     control.setCount(0);
     std::unique_ptr<MessageReader> reader = m_messages.openReader();
+    ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
     StoredJob job{.requests = requests};
     std::vector<std::deque<ReprocessItem>> lists;

@@ -96,11 +96,14 @@ bool wasDeletedAt(const Message &message, MetaDataId destination)
     return !before || before->status != MessageStatus::Error;
 }
 
-bool hasFailed(const Message &message, Continuation::Kind kind, std::optional<MetaDataId> at = {})
+// Returns whether a path has failed beyond the family's own rows, in a way that is `wanted`.
+bool hasFailedLater(const Family &family, const std::function<bool(const Continuation &)> &wanted)
 {
-    return std::ranges::any_of(message.continuations, [&](const Continuation &next) {
-        return next.kind == kind && next.outcome == MessageOutcome::Failed
-            && (!at || next.connector == at);
+    return std::ranges::any_of(family, [&wanted](const Message &member) {
+        return std::ranges::any_of(member.continuations, [&wanted](const Continuation &next) {
+            return next.kind != Continuation::Kind::Repair && next.outcome == MessageOutcome::Failed
+                && wanted(next);
+        });
     });
 }
 
@@ -179,11 +182,11 @@ MessageFacts::State stateOf(const Family &family, const Message &selected, const
     if (failed)
         return isOpenFailure(failed->connectorMessages.front()) ? FailedAtSource
                                                                 : FailedAtDestination;
-    // A failure later on the path is not among the family's rows.
-    const bool hadFailed = std::ranges::count(selected.connectorMessages, MessageStatus::Error,
-                                              &ConnectorMessage::status)
-        > 0;
-    return hadFailed && selected.outcome() != MessageOutcome::Failed ? Resolved : NeverFailed;
+    const bool hadFailed = std::ranges::any_of(
+        selected.connectorMessages, [](const ConnectorMessage &row) {
+            return row.status == MessageStatus::Error && row.sendResult != SendResult::Routed;
+        });
+    return hadFailed ? Resolved : NeverFailed;
 }
 
 ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
@@ -349,8 +352,19 @@ Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId 
     });
     std::map<MetaDataId, MessageId> outputs;
     for (const MetaDataId destination : requestedDestinations()) {
-        if (const Message *delivery = deliveryTo(family, destination)) {
-            outputs[destination] = delivery->messageId;
+        // The latest that the receiver has or may have. An overwrite keeps its ID, but not its
+        // date.
+        const ConnectorMessage *latest = nullptr;
+        for (const Message &member : family) {
+            const ConnectorMessage *row = connectorAt(member, destination);
+            if (row && row->status != MessageStatus::Filtered
+                && (row->status != MessageStatus::Error
+                    || row->sendResult >= SendResult::MayHaveArrived)
+                && (!latest || row->receivedDate >= latest->receivedDate))
+                latest = row;
+        }
+        if (latest) {
+            outputs[destination] = latest->messageId;
         } else if (!isClosedAtSource && isAwaitedAt(family, destination)) {
             outputs[destination] = family.front().messageId;
             for (const Message &member : family) {
@@ -423,14 +437,17 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Family &family,
     const MetaDataId id = destination.metaDataId;
     DestinationFacts facts{id, Unreached, resultOfFailures(family, id)};
     // The pruner has removed the message that failed, so nothing says who has received it.
-    if (std::ranges::any_of(family, [id](const Message &member) {
-            return hasFailed(member, Continuation::Kind::Removed, id);
+    if (hasFailedLater(family, [id](const Continuation &next) {
+            return next.connector == id && next.kind == Continuation::Kind::Removed;
         }))
         return DestinationFacts{id, Undelivered, SendResult::MayHaveArrived};
     if (const Message *delivery = deliveryTo(family, id)) {
-        facts.state = hasFailedSince(family, *delivery, id)        ? FailedSinceDelivery
-            : hasFailed(*delivery, Continuation::Kind::Routed, id) ? Routed
-                                                                   : Delivered;
+        // Were it Delivered, the repair of another destination would resolve its later failure.
+        const bool hasPassedOn = hasFailedLater(
+            family, [id](const Continuation &next) { return next.connector == id; });
+        facts.state = hasFailedSince(family, *delivery, id) ? FailedSinceDelivery
+            : hasPassedOn                                   ? Routed
+                                                            : Delivered;
         return facts;
     }
     if (std::ranges::any_of(family, [id](const Message &member) {
@@ -472,10 +489,7 @@ Result<ReprocessStep> ReprocessPlanner::plan(
     const Message &message = repairs && failed ? *failed : selected;
 
     MessageFacts facts{stateOf(family, selected, failed)};
-    facts.hasFailedHandover = std::ranges::any_of(family, [](const Message &member) {
-        return hasFailed(member, Continuation::Kind::Transfer)
-            || hasFailed(member, Continuation::Kind::Document);
-    });
+    facts.hasFailedLater = hasFailedLater(family, [](const Continuation &) { return true; });
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (destination.enabled) {
             ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(family, destination));
@@ -487,6 +501,11 @@ Result<ReprocessStep> ReprocessPlanner::plan(
     ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
     step.original = family.front().messageId;
     step.originalReceived = family.front().receivedDate;
+    step.isRepairedLater = repairs && hasFailedLater(family, [this](const Continuation &next) {
+                               const auto &chosen = m_request.destinations;
+                               return next.place.connector
+                                   && (!chosen || std::ranges::count(*chosen, next.connector) > 0);
+                           });
     if (step.decision.skip != ReprocessDecision::Skip::No)
         return step;
 

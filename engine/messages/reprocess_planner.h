@@ -22,6 +22,7 @@ struct ReprocessStep
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
+    bool isRepairedLater = false; ///< Whether withRoutedFailures() adds a failure on its path.
 };
 
 /// Orders the messages of a ReprocessRequest, and reads what decideReprocessing() needs to know.

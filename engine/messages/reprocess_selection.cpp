@@ -127,6 +127,10 @@ void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
         selection.items.push_back({id, id, destinations});
         return;
     }
+    if (step->isRepairedLater && step->decision.skip == ReprocessDecision::Skip::Routed) {
+        --selection.leftOut; // The job includes the message that has failed.
+        return;
+    }
     addToPlan(plan, *step);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
         selection.items.push_back(
@@ -154,6 +158,54 @@ SendSet::Overlap SendSet::subtractFrom(const ChannelId &channel, ReprocessItem &
     if (std::erase_if(item.destinations, contains) == 0)
         return Overlap::None;
     return item.destinations.empty() ? Overlap::All : Overlap::Some;
+}
+
+Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRequest> requests,
+                                                         MessageReader &reader,
+                                                         const std::stop_token &stop)
+{
+    constexpr size_t idsPerQuery = 2000;
+    const auto selected = [&](const ReprocessRequest &request) {
+        Result<std::vector<MessageId>> ids = selectMessages(reader, request.messages, {stop});
+        // A channel that has never been deployed has no messages.
+        return !ids && ids.error().code == ErrorCode::NotFound ? std::vector<MessageId>() : ids;
+    };
+    std::map<ChannelId, std::set<MessageId>> failures;
+    for (const ReprocessRequest &request : requests) {
+        if (request.recipients != ReprocessRequest::Recipients::Undelivered)
+            return requests;
+        ASSIGN_OR_RETURN(const std::vector<MessageId> ids, selected(request));
+        for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += idsPerQuery) {
+            const auto found = reader.routedFailures(
+                request.messages.query.channelId,
+                std::span(ids).subspan(start, std::min(idsPerQuery, ids.size() - start)),
+                request.destinations.value_or(std::vector<MetaDataId>()));
+            if (!found && found.error().code == ErrorCode::NotFound)
+                break;
+            RETURN_IF_ERROR(found);
+            for (const auto &[channel, failed] : *found)
+                failures[channel].insert(failed.begin(), failed.end());
+        }
+    }
+    for (auto &[channel, failed] : failures) {
+        const auto known = std::ranges::find(
+            requests, channel,
+            [](const ReprocessRequest &request) { return request.messages.query.channelId; });
+        if (known != requests.end()) {
+            ASSIGN_OR_RETURN(const std::vector<MessageId> ids, selected(*known));
+            failed.insert(ids.begin(), ids.end());
+            if (failed.size() > ids.size())
+                known->messages.ids.emplace(failed.begin(), failed.end());
+            continue;
+        }
+        // The destinations that the user has chosen are those of another channel.
+        ReprocessRequest request = requests.front();
+        request.messages = {{}, std::vector<MessageId>(failed.begin(), failed.end())};
+        request.messages.query.channelId = channel;
+        request.destinations.reset();
+        requests.push_back(std::move(request));
+    }
+    return requests;
 }
 
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
@@ -189,7 +241,7 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     }
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
-    selection.leftOut = std::ssize(*selected) - std::ssize(selection.items);
+    selection.leftOut += std::ssize(*selected) - std::ssize(selection.items);
     return selection;
 }
 

@@ -39,6 +39,14 @@ struct ReprocessSelection
     qint64 leftOut = 0;
 };
 
+/// Returns `requests`, extended to the channels in which the selected messages have failed later on
+/// their paths. So a repair can start at any point of a path, and happens where the failure is.
+/// Added requests come last. Resends are returned unchanged. Blocks, and fails with the errors of
+/// `reader`.
+Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRequest> requests,
+                                                         MessageReader &reader,
+                                                         const std::stop_token &stop);
+
 /// Plans all messages of `request`, for which `planner` must have been made. `resent` has the sends
 /// of unfinished jobs.
 ///

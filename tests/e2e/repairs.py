@@ -170,10 +170,15 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     peer.answer = b"MSA|AA|1"
     box.serve(tcp_channel(box, peer.port, step=step, settings=nack))
     box.run("start", "--channel", "out")
-    assert "3 messages are left out" in repair(box, "--include", "may-have-arrived", name="in")[1]
-    repair(box, "--overwrite")
-    repair(box, "--include", "may-have-arrived", name="in")
-    expect(peer.received, [b"d", b"a", b"b", b"c"])
+    status = json.loads(box.run("status").stdout)
+    expect(status["attention"]["unresolved"], 4)
+    plan = repair(box, "--dry-run", name="in")[0]
+    expect((plan["messages"], plan["laterChannels"][0]["messages"]), (1, 3))
+    result, warnings = repair(box, name="in")
+    expect((result["done"], result["skipped"], warnings), (4, 0, ""))
+    for name in "in", "out":
+        repair(box, "--include", "may-have-arrived", name=name)
+    expect(peer.received, [b"a", b"b", b"c", b"d"])
 
 
 @check

@@ -25,6 +25,7 @@ class Receiver(Peer):
 
     def __init__(self, box):
         self.held, self.released, self.pause = None, threading.Event(), 0
+        self.refused = None
         super().__init__(box, Http)
         box.callback(self.released.set)
 
@@ -33,7 +34,7 @@ class Receiver(Peer):
         if self.received[-1] == self.held:
             self.released.wait()
         time.sleep(self.pause)
-        return reply(200)
+        return reply(400 if self.received[-1] == self.refused else 200)
 
     @answer.setter
     def answer(self, _):
@@ -129,6 +130,26 @@ def starting_a_canceled_resend_again_sends_only_the_rest(box):
     expect(peer.received, TEXTS)
     expect({job["state"] for job in jobs(box)}, {"finished"})
     expect(reprocess(box, "--resend")[0]["done"], 8)
+
+
+@check
+def what_a_canceled_resend_could_not_deliver_is_sent_again(box):
+    peer = delivered(box)
+    peer.refused = b"m1"
+    cancel(box, peer, resend_until(box, peer, b"m2"))
+    sent, peer.refused = len(peer.received), None
+    reprocess(box, "--resend")
+    expect(peer.received, TEXTS[:sent] + [b"m1"] + TEXTS[sent:])
+
+
+@check
+def a_job_is_not_resumed_without_its_destination(box):
+    peer = delivered(box)
+    cancel(box, peer, resend_until(box, peer, b"m1"))
+    renumbered = {"destinationConnectors/connector/metaDataId": 2, "nextMetaDataId": 3}
+    box.serve(box.channel("out", destination=http_sender(peer), settings=renumbered))
+    assert b"disabled or removed" in box.run("reprocess", "--resume", 1, code=1).stderr
+    expect(jobs(box)[0]["state"], "canceled")
 
 
 @check

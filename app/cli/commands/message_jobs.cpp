@@ -300,7 +300,7 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan)
     }
     warn(
         plan.routed,
-        u"%1 messages are left out because a Channel Writer's target has them; reprocess them in that channel"_s);
+        u"%1 messages are left out because another channel, AS4 or the publisher has taken them over"_s);
     const bool sendsOutdated = request.outdated == ReprocessRequest::Outdated::Send;
     warn(plan.outdated.count,
          u"for %1 messages, a newer one with the same "_s + plan.keyColumn
@@ -383,14 +383,27 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const auto plans, awaitResult(services.messages.planReprocess({request})));
     const ReprocessPlan &plan = plans.front();
     if (onlyPlans) {
-        printJson(reprocessPlanJson(plan));
+        QJsonObject json = reprocessPlanJson(plan);
+        QJsonArray later;
+        for (const ReprocessPlan &other : std::span(plans).subspan(1)) {
+            QJsonObject each = reprocessPlanJson(other);
+            each.insert(u"channelId"_s, other.channelId);
+            later.append(each);
+        }
+        if (!later.isEmpty())
+            json.insert(u"laterChannels"_s, later);
+        printJson(json);
         return ExitCode::Done;
     }
-    if (request.outdated == ReprocessRequest::Outdated::LeaveOut && plan.keyColumn.isEmpty()
-        && plan.messages > 0)
+    const auto lacksKeyColumn = [](const ReprocessPlan &each) {
+        return each.keyColumn.isEmpty() && each.messages > 0;
+    };
+    if (request.outdated == ReprocessRequest::Outdated::LeaveOut
+        && std::ranges::any_of(plans, lacksKeyColumn))
         return misused(
             {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
-    warnOfPlan(request, plan);
+    for (const ReprocessPlan &each : plans)
+        warnOfPlan(request, each);
     return finishReprocessing([&] { return services.messages.reprocess(request); });
 }
 

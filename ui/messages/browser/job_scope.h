@@ -30,6 +30,12 @@ struct JobScope
     /// The failures of one channel that have the same cause as the current one, if that has failed.
     std::optional<MessageQuery> sameCause;
     std::function<JobChannel(const ChannelId &)> channel;
+    std::function<void(const QString &filter)> searchAllChannels;
+
+    bool covers(const ChannelId &id) const
+    {
+        return std::ranges::count(matching, id, &MessageQuery::channelId) > 0;
+    }
 };
 
 } // namespace millrace::ui

@@ -324,7 +324,8 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
     runReprocessing(requests.size() > 1 ? m_messageService.reprocessChannels(requests)
                                         : m_messageService.reprocess(requests.front()),
                     channels, [this, isNew, channels](const JobOutcome &outcome) {
-                        if (isNew && outcome.done == 1 && channels == std::vector{m_channel})
+                        if (isNew && outcome.done == 1 && outcome.lastMessageId > 0
+                            && channels == std::vector{m_channel})
                             Q_EMIT messageCreated(outcome.lastMessageId);
                     });
 }

@@ -670,7 +670,7 @@ void MessageBrowser::updateActions()
                                             : MessageActions::Message::None);
 }
 
-JobScope MessageBrowser::jobScope() const
+JobScope MessageBrowser::jobScope()
 {
     JobScope scope;
     if (view() == View::List)
@@ -682,6 +682,9 @@ JobScope MessageBrowser::jobScope() const
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
+    scope.searchAllChannels = [this](const QString &filter) {
+        Q_EMIT widerSearchRequested(filter);
+    };
     scope.channel = [&service = m_channelService](const ChannelId &id) {
         JobChannel channel;
         channel.config.id = id;

@@ -114,7 +114,7 @@ private:
     void connectSearchBar();
     void connectActions();
     void updateActions();
-    JobScope jobScope() const;
+    JobScope jobScope();
     QWidget *buildTable();
     QWidget *buildViewer();
     void connectTable();

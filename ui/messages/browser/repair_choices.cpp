@@ -4,10 +4,12 @@
 #include "engine/base/literals.h"
 #include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
@@ -67,7 +69,7 @@ QString filterFor(const ChannelId &channel, const PlannedMessages &messages, con
     const bool isRange = ids.size() > 1 && highest - lowest + 1 == ids.size();
     const QString filter = isRange ? u"id:%1..%2"_s.arg(lowest).arg(highest)
                                    : u"id:%1"_s.arg(ids.join(u','));
-    return scope.hasSeveralChannels
+    return scope.hasSeveralChannels || !scope.covers(channel)
         ? u"channel:%1 %2"_s.arg(quotedFilterValue(scope.channel(channel).config.name), filter)
         : filter;
 }
@@ -75,22 +77,21 @@ QString filterFor(const ChannelId &channel, const PlannedMessages &messages, con
 void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobScope &scope,
                   const std::function<void(const QString &)> &apply)
 {
-    MessagesByChannel listed = messages;
-    if (!scope.hasSeveralChannels) { // A job can span more channels than this browser.
-        std::erase_if(listed, [&scope](const auto &entry) {
-            return std::ranges::count(scope.matching, entry.first, &MessageQuery::channelId) == 0;
-        });
-    }
-    if (listed.size() == 1)
-        return apply(filterFor(listed.begin()->first, listed.begin()->second, scope));
-    if (listed.empty())
+    // A job can span more channels than this browser.
+    const auto show = [&](const ChannelId &channel, const PlannedMessages &some) {
+        return std::bind_front(scope.covers(channel) ? apply : scope.searchAllChannels,
+                               filterFor(channel, some, scope));
+    };
+    if (messages.size() == 1)
+        return show(messages.begin()->first, messages.begin()->second)();
+    if (messages.empty())
         return;
     auto *menu = new QMenu(link);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const auto &[channel, some] : listed) {
+    for (const auto &[channel, some] : messages) {
         QString name = scope.channel(channel).config.name;
         menu->addAction(u"%1 (%2)"_s.arg(name.replace(u'&', u"&&"_s), grouped(some.count)), link,
-                        [apply, filter = filterFor(channel, some, scope)] { apply(filter); });
+                        [call = show(channel, some)] { call(); });
     }
     menu->popup(link->mapToGlobal(link->rect().bottomLeft()));
 }
@@ -98,6 +99,7 @@ void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobSco
 RepairChoices::RepairChoices(const JobScope &scope, QWidget *parent)
     : QWidget(parent), m_scope(scope)
 {
+    onMaskChanged(this, [this] { showFields(); });
     enum Column { Box, Count, Explanation, Show, Rest };
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
@@ -249,20 +251,29 @@ void RepairChoices::setPlans(const std::vector<ReprocessPlan> &plans)
 
 void RepairChoices::offerFields(const std::vector<ReprocessPlan> &plans)
 {
-    QMap<QString, qint64> counts;
+    m_fieldCounts.clear();
     for (const ReprocessPlan &plan : plans) {
         for (const auto &[field, count] : plan.differences)
-            counts[field] += count;
+            m_fieldCounts[field] += count;
     }
+    showFields();
+}
+
+void RepairChoices::showFields()
+{
+    const QMap<QString, qint64> &counts = m_fieldCounts;
     m_fieldNames = counts.keys();
     std::ranges::stable_sort(m_fieldNames, std::greater(),
                              [&counts](const QString &field) { return counts.value(field); });
     for (size_t at = 0; at < m_fields.size(); ++at) {
         const QString field = m_fieldNames.value(qsizetype(at));
-        QString label = fontMetrics().elidedText(field, Qt::ElideLeft, scaled(130, this));
+        // The names in XML and JSON can be data, such as a patient's ID.
+        const bool isHidden = isMaskOn() && (field.startsWith(u'/') || field.startsWith(u'$'));
+        const QString name = isHidden ? masked(field) : field;
+        QString label = fontMetrics().elidedText(name, Qt::ElideLeft, scaled(130, this));
         m_fields[at]->setText(
             u"%1 (%2)"_s.arg(label.replace(u'&', u"&&"_s), grouped(counts.value(field))));
-        m_fields[at]->setToolTip(field.toHtmlEscaped());
+        m_fields[at]->setToolTip(name.toHtmlEscaped());
         m_fields[at]->setChecked(!m_ignored.contains(field));
         m_fields[at]->setHidden(field.isEmpty());
     }

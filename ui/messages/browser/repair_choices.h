@@ -71,6 +71,7 @@ private:
     /// If `isLeftOut` is not null, the remark gets a link that toggles it.
     QWidget *createRemark(Remark &remark, const QString &name, bool *isLeftOut);
     LinkButton *createShowLink(const MessagesByChannel &messages);
+    void showFields();
     void offerFields(const std::vector<ReprocessPlan> &plans);
     void offerKeyColumns(const std::vector<ReprocessPlan> &plans);
 
@@ -84,6 +85,7 @@ private:
     bool m_leavesOutOutdated = false;
     bool m_leavesOutResent = true;
     QStringList m_ignored;
+    QMap<QString, qint64> m_fieldCounts; ///< How many messages differ in each field.
     QStringList m_fieldNames; ///< Those of `m_fields`, the most frequent first.
     std::vector<QCheckBox *> m_fields;
     QLabel *m_moreFields = nullptr;

@@ -35,7 +35,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
         for (const auto &[id, count] : plan.sends) {
             QString name = channel.connector(id) ? channel.connector(id)->name
                                                  : QString::number(id);
-            if (scope.hasSeveralChannels)
+            if (scope.hasSeveralChannels || &plan != &plans.front())
                 name.prepend(channel.name + u" / "_s);
             sends += ReprocessPlanTr::tr("%1 to “%2”").arg(grouped(count), name);
         }
@@ -50,7 +50,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
         {&ReprocessPlan::unchanged, ReprocessPlanTr::tr("%1 with the same output")},
         {&ReprocessPlan::notChosen, ReprocessPlanTr::tr("%1 not chosen above")},
         {&ReprocessPlan::routed,
-         ReprocessPlanTr::tr("%1 passed on to another channel (repair them there)")},
+         ReprocessPlanTr::tr("%1 passed on to another channel, AS4 or the publisher")},
         {&ReprocessPlan::copies, ReprocessPlanTr::tr("%1 copies of selected messages")},
         {&ReprocessPlan::resolved, ReprocessPlanTr::tr("%1 resolved")},
         {&ReprocessPlan::inProgress, ReprocessPlanTr::tr("%1 still being processed")},
