@@ -18,6 +18,7 @@ from postgres_server import Server, programs
 
 from .generator import Generator
 from .model import Rule
+from .repair_trial import RepairTrial, RepairWorkspace, repair_scenario
 from .trial import Trial
 from .workspace import Workspace
 
@@ -35,6 +36,15 @@ def parse_options():
     )
     parser.add_argument(
         "--seeds", required=True, type=seed_list, help="such as 7, 1-500 or 3,10-12"
+    )
+    parser.add_argument(
+        "--repairs", action="store_true", help="play operators who repair, instead of faults"
+    )
+    parser.add_argument(
+        "--postgres",
+        action="store_true",
+        dest="only_postgres",
+        help="with --repairs: use PostgreSQL",
     )
     parser.add_argument("--jobs", type=int, default=4, help="how many seeds run at once")
     parser.add_argument(
@@ -66,10 +76,19 @@ def postgres_server():
             server.stop()
 
 
+def scenario_of(options, seed):
+    return (
+        repair_scenario(seed, options.only_postgres)
+        if options.repairs
+        else Generator(seed).scenario()
+    )
+
+
 def run_seed(options, seed):
     """Returns the findings."""
-    with Workspace(Generator(seed).scenario(), options) as workspace:
-        trial = Trial(workspace)
+    kind = RepairWorkspace if options.repairs else Workspace
+    with kind(scenario_of(options, seed), options) as workspace:
+        trial = RepairTrial(workspace, seed) if options.repairs else Trial(workspace)
         try:
             trial.run()
         except (AssertionError, OSError, RuntimeError, subprocess.SubprocessError) as error:
@@ -101,7 +120,7 @@ def main():
     options, tally, by_rule = parse_options(), Tally(), collections.defaultdict(list)
     with contextlib.ExitStack() as stack:
         seeds = options.seeds
-        needing_postgres = [seed for seed in seeds if Generator(seed).scenario().on_postgres]
+        needing_postgres = [seed for seed in seeds if scenario_of(options, seed).on_postgres]
         if needing_postgres and programs():
             options.postgres = stack.enter_context(postgres_server())
         elif needing_postgres:

@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Receivers that misbehave in all the ways that make a repair unsafe, and record what they accept."""
+import contextlib
+import re
+import socketserver
+import threading
+from enum import Enum
+
+from driver import reserve_port
+
+from .scenario import Transport, id_in
+
+# BREAK accepts, with an answer on which the response transformer throws. DROP closes without accepting.
+Behavior = Enum("Behavior", "ACCEPT REFUSE LATE CLOSE BREAK DROP")
+ACCEPTING = (Behavior.ACCEPT, Behavior.LATE, Behavior.CLOSE, Behavior.BREAK)
+BREAKING_TEXT = "BREAK"
+
+
+class Handler(socketserver.BaseRequestHandler):
+    def handle(self):
+        receiver = self.server.receiver
+        is_http = receiver.destination.transport is Transport.HTTP
+        with contextlib.suppress(ConnectionError):
+            if not (content := self.read(is_http)):
+                return
+            message_id = id_in(content)
+            behavior = receiver.receive(message_id)
+            if behavior is Behavior.LATE:
+                self.request.recv(1)  # until the sender gives up
+            if behavior in (Behavior.LATE, Behavior.CLOSE, Behavior.DROP):
+                return
+            refuses = behavior is Behavior.REFUSE
+            text = BREAKING_TEXT if behavior is Behavior.BREAK else ""
+            ack = f"MSH|^~\\&|P|F|A|F|20260102||ACK|1|P|2.5\rMSA|{'AE' if refuses else 'AA'}|{message_id}|{text}\r"
+            head = f"HTTP/1.1 {400 if refuses else 200} X\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: {len(ack)}\r\n\r\n"
+            self.request.sendall((head + ack if is_http else f"\x0b{ack}\x1c\r").encode())
+
+    def read(self, is_http):
+        """Returns the whole request, or None if the connection ends before it."""
+        data = b""
+        while chunk := self.request.recv(65536):
+            data += chunk
+            head, separator, body = data.partition(b"\r\n\r\n")
+            if (
+                is_http
+                and separator
+                and len(body) >= int(re.search(rb"(?i)content-length: (\d+)", head)[1])
+            ):
+                return body
+            if not is_http and data.endswith(b"\x1c\r"):
+                return data
+        return None
+
+
+class Server(socketserver.ThreadingTCPServer):
+    allow_reuse_address = daemon_threads = True
+
+
+class Receiver:
+    """Treats each attempt as the destination's `answers` say, and accepts all after those."""
+
+    def __init__(self, destination, before_answer):
+        self.destination, self.before_answer = destination, before_answer
+        self.port, self.server, self.is_well = reserve_port(), None, False
+        self.url = f"http://127.0.0.1:{self.port}/in"
+        self.attempts = []  # (message ID, Behavior)
+
+    @property
+    def accepted(self):
+        return [message_id for message_id, behavior in self.attempts if behavior in ACCEPTING]
+
+    def receive(self, message_id):
+        planned = [] if self.is_well else self.destination.answers.get(message_id, [])
+        earlier = sum(each == message_id for each, _ in self.attempts)
+        behavior = planned[earlier] if earlier < len(planned) else Behavior.ACCEPT
+        self.attempts.append((message_id, behavior))
+        self.before_answer()
+        return behavior
+
+    def set_up(self, is_up):
+        """While it is down, connections are refused."""
+        if is_up and not self.server:
+            self.server = Server(("127.0.0.1", self.port), Handler)
+            self.server.receiver = self
+            threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
+        elif not is_up and self.server:
+            self.server.shutdown()
+            self.server.server_close()
+            self.server = None
