@@ -444,7 +444,9 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
             components->pruner.start();
-            components->storeMonitor.start();
+            components->storeMonitor.start(components->diskMonitor
+                                               ? std::optional(DiskReserve(options.dataDir))
+                                               : std::nullopt);
             components->as4Handler.msh().start();
         }
     } else {

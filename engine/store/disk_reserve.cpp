@@ -47,6 +47,16 @@ void DiskReserve::restore() const
     ::close(file);
 }
 
+bool DiskReserve::isWritable() const
+{
+    const int file = ::open(QFile::encodeName(m_path).constData(), O_WRONLY | O_CLOEXEC);
+    if (file < 0)
+        return false;
+    const bool isAccepted = ::pwrite64(file, "", 0, 0) == 0;
+    ::close(file);
+    return isAccepted;
+}
+
 bool DiskReserve::releaseIfLow() const
 {
     const std::optional<DiskSpace> space = measure();

@@ -32,6 +32,9 @@ public:
     void restore() const;
     /// Deletes the file if less than the margin is free, and returns whether that was so.
     bool releaseIfLow() const;
+    /// Returns false if the reserve is missing, or the file system refuses writes, as it does after
+    /// a fault has made it read-only. Writes no data.
+    bool isWritable() const;
 
 private:
     const QString m_folder;

@@ -20,6 +20,17 @@ namespace {
 constexpr std::chrono::milliseconds storeProbeInterval{2000};
 constexpr std::chrono::milliseconds storeProbeTimeout{6000};
 constexpr std::chrono::milliseconds storeRecheckInterval{250};
+// Each costs 9 KB, which would be 380 MB a day if every probe made one.
+constexpr std::chrono::minutes trialWriteInterval{5};
+
+// Needs the connection, the lock and the permission that a message's commit needs, but leaves
+// nothing to write to the disk.
+Result<void> commitEmptyUpdate(WriterPool &writers)
+{
+    auto write = std::make_unique<StatementList>(u"trial write"_s);
+    write->add("UPDATE schema_version SET version = version WHERE version < 0");
+    return writers.wait(writers.submit(std::move(write)));
+}
 
 // Takes the path of a message's commit, and leaves the database as it was.
 Result<void> commitTrialWrite(WriterPool &writers)
@@ -42,8 +53,10 @@ Result<void> runTrialTask(WriterPool &writers)
 
 } // namespace
 
-void StoreMonitor::start()
+void StoreMonitor::start(std::optional<DiskReserve> disk)
 {
+    if (disk)
+        m_disk.emplace(*disk);
     m_prober = std::jthread([this](const std::stop_token &token) {
         const ThreadName name(u"Store Probe Thread"_s);
         for (auto pause = storeProbeInterval; sleepUnlessStopped(pause, token);)
@@ -73,7 +86,11 @@ bool StoreMonitor::probe()
     if (!isRecovering)
         m_successDue.setRemainingTime(storeProbeTimeout);
     lock.unlock();
-    Result<void> written = commitTrialWrite(m_writers);
+    const bool writes = isRecovering || m_writeDue.hasExpired()
+        || (m_disk && !m_disk->isWritable());
+    if (writes)
+        m_writeDue.setRemainingTime(trialWriteInterval);
+    Result<void> written = writes ? commitTrialWrite(m_writers) : commitEmptyUpdate(m_writers);
     if (written && isRecovering)
         written = runTrialTask(m_writers);
     lock.lock();

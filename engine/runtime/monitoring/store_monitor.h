@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/store/disk_reserve.h"
 
 #include <QDeadlineTimer>
 
@@ -15,7 +16,7 @@ class DeploymentRegistry;
 class EventBus;
 class WriterPool;
 
-/// Finds out whether the engine can store, by committing a trial write every two seconds, and
+/// Finds out whether the engine can store, by trying it every two seconds, and
 /// reports the beginning and the end of each outage. See docs/reference/operations.md.
 ///
 /// Call start() and stop() from one thread.
@@ -28,8 +29,8 @@ public:
         : m_writers(writers), m_repository(repository), m_deployments(deployments), m_events(events)
     {}
 
-    /// Begins to watch, on threads of its own.
-    void start();
+    /// Begins to watch, on threads of its own. `disk` is that of a SQLite database.
+    void start(std::optional<DiskReserve> disk);
     /// Waits for the trial write in progress, and ends the threads.
     void stop();
     /// Returns why nothing can be stored, or an empty string. Thread-safe and does not block.
@@ -44,6 +45,8 @@ private:
     const ChannelRepository &m_repository;
     const DeploymentRegistry &m_deployments;
     EventBus &m_events;
+    std::optional<DiskReserve> m_disk;
+    QDeadlineTimer m_writeDue; ///< Used only by m_prober.
 
     mutable std::mutex m_mutex; ///< Guards the next three members.
     QDeadlineTimer m_successDue{QDeadlineTimer::Forever};
