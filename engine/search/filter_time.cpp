@@ -83,6 +83,10 @@ std::optional<FilterTimeSpan> readTimeSpan(const QString &written, const QDateTi
         return ago;
     if (const auto date = dateOf(text))
         return date;
+    if (text.endsWith(u'z')) {
+        const QDateTime utc = QDateTime::fromString(text.toUpper(), Qt::ISODateWithMs);
+        return utc.isValid() ? std::optional(between(utc, utc)) : std::nullopt;
+    }
     static const QRegularExpression gap(u"[ t]+"_s);
     const qsizetype at = text.indexOf(gap);
     if (at < 0)

@@ -733,8 +733,13 @@ QString outcomeTerm(MessageOutcome outcome, Wanted wanted)
 
 QString timeTerm(const QString &word, Timestamp time)
 {
-    return u"%1:\"%2\""_s.arg(
-        word, QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s));
+    const auto local = [](Timestamp at) { return QDateTime::fromMSecsSinceEpoch(at); };
+    // When the clocks go back, the local times of an hour occur twice.
+    const bool mayRepeat = local(time - 3'600'000).offsetFromUtc()
+        > local(time + 3'600'000).offsetFromUtc();
+    return u"%1:\"%2\""_s.arg(word,
+                              mayRepeat ? local(time).toUTC().toString(Qt::ISODateWithMs)
+                                        : local(time).toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s));
 }
 
 QString contentTerm(const QString &word, const QString &text, Wanted wanted)
