@@ -70,6 +70,39 @@ QString workPhrase(const ChannelWork &work, const QString &connector)
     return u"%1 to be sent by \"%2\""_s.arg(message, connector);
 }
 
+QString attentionReason(const AttentionItem &item)
+{
+    if (item.kind == AttentionItem::Kind::Silence)
+        return u"No message within the limit of %1 min"_s.arg(item.limitMinutes);
+    if (item.kind == AttentionItem::Kind::Certificate)
+        return u"Valid until %1"_s.arg(timestampToJson(item.until).toString());
+    return item.reason;
+}
+
+// Leaves out what does not apply to the kind.
+QJsonObject attentionItemJson(const AttentionItem &item)
+{
+    QJsonObject json{{u"kind"_s, attentionKindName(item.kind)},
+                     {u"name"_s, item.name},
+                     {u"reason"_s, attentionReason(item)},
+                     {u"since"_s, timestampToJson(item.since)}};
+    const auto add = [&json](bool applies, const char *key, const QJsonValue &value) {
+        if (applies)
+            json.insert(QLatin1String(key), value);
+    };
+    add(!item.channelId.isEmpty(), "channelId", item.channelId);
+    add(item.metaDataId.has_value(), "metaDataId", item.metaDataId.value_or(0));
+    add(item.metaDataId.has_value(), "connectorName", item.connectorName);
+    add(item.store.has_value(), "store",
+        item.store ? undeliveredStoreName(*item.store) : QString());
+    add(item.until > 0, "until", timestampToJson(item.until));
+    add(item.recovered > 0, "recovered", timestampToJson(item.recovered));
+    add(item.waiting > 0, "waiting", item.waiting);
+    add(item.failed > 0, "failed", item.failed);
+    add(item.affected > 0, "messages", item.affected);
+    return json;
+}
+
 } // namespace
 
 QJsonObject queuesJson(const std::vector<QueueState> &queues,
@@ -119,8 +152,12 @@ QJsonObject timingsJson(const std::vector<ChannelTiming> &timings,
     return {{u"timings"_s, rows}};
 }
 
-QJsonObject attentionJson(const UndeliveredWork &work, const std::vector<ChannelSnapshot> &channels)
+QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels)
 {
+    const UndeliveredWork &work = attention.work;
+    QJsonArray items;
+    for (const AttentionItem &item : attention.items)
+        items.append(attentionItemJson(item));
     QJsonArray rows;
     for (const ChannelSnapshot &channel : channels) {
         const auto found = std::ranges::find(work.channels, channel.id,
@@ -132,8 +169,10 @@ QJsonObject attentionJson(const UndeliveredWork &work, const std::vector<Channel
                                     {u"warned"_s, found->warned}});
         }
     }
-    return {
-        {u"unresolved"_s, work.unresolved()}, {u"warned"_s, work.warned()}, {u"channels"_s, rows}};
+    return {{u"unresolved"_s, work.unresolved()},
+            {u"warned"_s, work.warned()},
+            {u"channels"_s, rows},
+            {u"items"_s, items}};
 }
 
 QJsonObject undeliveredJson(const UndeliveredWork &work)
@@ -193,7 +232,7 @@ QJsonArray waitingForJson(const ChannelSnapshot &channel)
     return phrases;
 }
 
-QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
+QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels, const Attention &attention)
 {
     QJsonArray rows;
     for (const ChannelSnapshot &channel : channels) {
@@ -203,13 +242,21 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
                 QJsonObject{{u"metaDataId"_s, connector.metaDataId},
                             {u"name"_s, connector.name},
                             {u"state"_s, channelStateName(connector.state)},
+                            {u"waiting"_s, attention.waitingIn(channel.id, connector.metaDataId)},
+                            {u"failed"_s, attention.failedIn(channel.id, connector.metaDataId)},
                             {u"statistics"_s, countersJson(connector.statistics.lifetime)}});
         }
         QJsonObject row{{u"id"_s, channel.id},
                         {u"name"_s, channel.name},
                         {u"state"_s, channelStateName(channel.state)},
+                        {u"waiting"_s, attention.waitingIn(channel.id)},
+                        {u"failed"_s, attention.failedIn(channel.id)},
                         {u"statistics"_s, countersJson(channel.statistics.lifetime)},
                         {u"connectors"_s, connectors}};
+        const auto counted = std::ranges::find(attention.work.channels, channel.id,
+                                               &ChannelAttention::channelId);
+        if (counted != attention.work.channels.end() && counted->warned > 0)
+            row.insert(u"warned"_s, counted->warned);
         if (!channel.connectors.empty() && channel.connectors.front().isRetrying)
             row.insert(u"sourceFailing"_s, true);
         if (!channel.problem.isEmpty())

@@ -5,10 +5,10 @@
 /// Converts queues, traces and waits to the output of their commands. The functions cannot fail and
 /// are thread-safe.
 
+#include "engine/model/attention.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 #include "engine/model/message_trace.h"
-#include "engine/model/undelivered.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -16,7 +16,7 @@
 namespace millrace {
 
 /// Returns the part of `millrace status` that describes the channels.
-QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels);
+QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels, const Attention &attention);
 /// Returns the output of `millrace queues`. `channels` supplies names and states.
 QJsonObject queuesJson(const std::vector<QueueState> &queues,
                        const std::vector<ChannelSnapshot> &channels);
@@ -25,9 +25,8 @@ QJsonObject timingsJson(const std::vector<ChannelTiming> &timings,
                         const std::vector<ChannelSnapshot> &channels);
 /// Returns the member `undelivered` of `millrace status`.
 QJsonObject undeliveredJson(const UndeliveredWork &work);
-/// Returns the unresolved failures and the messages with warnings, in all and by channel.
-QJsonObject attentionJson(const UndeliveredWork &work,
-                          const std::vector<ChannelSnapshot> &channels);
+/// Returns what needs attention, and the failures and warnings in all and by channel.
+QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels);
 /// Returns the output of `millrace trace`.
 QJsonObject traceJson(const MessageTrace &trace);
 /// Returns a phrase for each item of ChannelSnapshot::waitingFor.

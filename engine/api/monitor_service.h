@@ -3,11 +3,12 @@
 
 #include "engine/base/log.h"
 #include "engine/base/result.h"
+#include "engine/model/attention.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 #include "engine/model/event.h"
 #include "engine/model/message_trace.h"
-#include "engine/model/undelivered.h"
+#include "engine/model/volume.h"
 
 #include <QFuture>
 
@@ -27,6 +28,11 @@ public:
     /// Counts the undelivered messages in all stores. Finishes within seconds even if the database
     /// does not answer; see UndeliveredWork::problem.
     virtual QFuture<Result<UndeliveredWork>> undelivered() = 0;
+    /// Like undelivered(), together with what needs attention.
+    virtual QFuture<Result<Attention>> attention() = 0;
+    /// Returns the stored history of those requested channels that have ever been deployed. Fails
+    /// with Invalid for bad boundaries.
+    virtual QFuture<Result<std::vector<VolumeSeries>>> volume(const VolumeRequest &request) = 0;
     /// Returns why the engine cannot store messages, or an empty string if it can. Does not wait
     /// for the database.
     virtual QFuture<Result<QString>> storageProblem() = 0;

@@ -6,6 +6,8 @@
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
 
+#include <variant>
+
 namespace millrace {
 
 namespace {
@@ -166,6 +168,78 @@ void updateAlertGroup(PropertyTree &tree, const AlertActionGroup &group)
     updateAlertText(tree, "template", group.bodyTemplate);
 }
 
+// A setting that OIE does not have. It is an entry of two strings in the alert's <properties>,
+// because OIE refuses a file with an element that it does not know. Zero is not written.
+struct AlertProperty
+{
+    QString key;
+    int maximum;
+    std::variant<int *, bool *> value;
+};
+
+std::vector<AlertProperty> alertProperties(Alert &alert)
+{
+    constexpr int limit = AlertConditions::maxLimit;
+    constexpr int lastMinute = 24 * 60 - 1;
+    AlertConditions &conditions = alert.conditions;
+    return {{u"millrace.maxWaiting"_s, limit, &conditions.maxWaiting},
+            {u"millrace.maxWaitingMinutes"_s, limit, &conditions.maxWaitingMinutes},
+            {u"millrace.maxFailingMinutes"_s, limit, &conditions.maxFailingMinutes},
+            {u"millrace.maxSilentMinutes"_s, limit, &conditions.maxSilentMinutes},
+            {u"millrace.quietFromMinute"_s, lastMinute, &conditions.quietHours.from},
+            {u"millrace.quietUntilMinute"_s, lastMinute, &conditions.quietHours.until},
+            {u"millrace.quietWeekends"_s, 1, &conditions.quietHours.includesWeekends},
+            {u"millrace.notifyDesktop"_s, 1, &alert.notifiesDesktop}};
+}
+
+bool isAlertEntry(const PropertyTree &entry, const QString &key)
+{
+    return entry.children.size() == 2 && trimmedText(entry.children[0]) == key;
+}
+
+QString alertPropertyText(const PropertyTree &document, const QString &key)
+{
+    for (const PropertyTree &entry : childrenOf(document, "properties")) {
+        if (isAlertEntry(entry, key))
+            return trimmedText(entry.children[1]);
+    }
+    return u"0"_s;
+}
+
+Result<void> readAlertProperties(const PropertyTree &document, Alert &alert)
+{
+    for (const AlertProperty &property : alertProperties(alert)) {
+        bool isNumber = false;
+        const int number = alertPropertyText(document, property.key).toInt(&isNumber);
+        if (!isNumber || number < 0 || number > property.maximum) {
+            return Error{ErrorCode::Invalid,
+                         u"Alert \"%1\": %2 must be a number from 0 to %3"_s.arg(
+                             alert.name, property.key, QString::number(property.maximum))};
+        }
+        std::visit([number](auto *value) { *value = number; }, property.value);
+    }
+    return {};
+}
+
+void updateAlertProperties(Alert &alert)
+{
+    for (const AlertProperty &property : alertProperties(alert)) {
+        const int number = std::visit([](auto *value) { return int(*value); }, property.value);
+        if (alertPropertyText(alert.document, property.key).toInt() == number)
+            continue;
+        std::vector<PropertyTree> &entries = ensureElement(alert.document, "properties").children;
+        std::erase_if(entries,
+                      [&](const auto &entry) { return isAlertEntry(entry, property.key); });
+        if (number != 0) {
+            entries.push_back({"entry",
+                               {},
+                               {},
+                               {element("string", property.key.toUtf8()),
+                                element("string", QByteArray::number(number))}});
+        }
+    }
+}
+
 } // namespace
 
 Result<Alert> readAlert(PropertyTree document)
@@ -186,6 +260,7 @@ Result<Alert> readAlert(PropertyTree document)
             group.actions.push_back({action.trimmed("protocol"), action.trimmed("recipient")});
         alert.actionGroups.push_back(std::move(group));
     }
+    RETURN_IF_ERROR(readAlertProperties(document, alert));
     alert.document = std::move(document);
     return alert;
 }
@@ -227,6 +302,7 @@ void updateDocument(Alert &alert)
     for (size_t at = 0; at < alert.actionGroups.size(); ++at)
         updateAlertGroup(ensureListItem(document, "actionGroups", at, newGroup),
                          alert.actionGroups[at]);
+    updateAlertProperties(alert);
 }
 
 void removeAction(Alert &alert, size_t group, size_t action)

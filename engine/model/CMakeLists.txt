@@ -6,10 +6,13 @@ millrace_add_module(millrace_model
         millrace_xml
     SOURCES
         alert.cpp
+        attention.cpp
+        attention_rules.cpp
         channel_config.cpp
         channel_dependencies.cpp
         channel_state.cpp
         code_template.cpp
+        condition_alerts.cpp
         configuration_file.cpp
         credential_mask.cpp
         credentials.cpp
@@ -39,5 +42,6 @@ millrace_add_module(millrace_model
         storage_settings.cpp
         undelivered.cpp
         value.cpp
+        volume.cpp
         workspace.cpp
 )

@@ -70,4 +70,16 @@ QStringList alertProblems(const Alert &alert)
     return problems;
 }
 
+QStringList alertPortabilityWarnings(const Alert &alert)
+{
+    QStringList warnings;
+    if (alert.conditions.hasLimit()) {
+        warnings << u"Alert \"%1\": OIE ignores its conditions, and fires it only for errors"_s.arg(
+            alert.name);
+    }
+    if (alert.notifiesDesktop)
+        warnings << u"Alert \"%1\": OIE shows no desktop notification"_s.arg(alert.name);
+    return warnings;
+}
+
 } // namespace millrace

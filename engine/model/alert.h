@@ -50,6 +50,35 @@ struct AlertTrigger
     bool matches(const ErrorEvent &event) const;
 };
 
+/// The local times at which no message is expected, and no condition fires an alert.
+struct QuietHours
+{
+    /// Minutes after midnight. `from` may be the later one. If they are equal, no hour is quiet.
+    int from = 0;
+    int until = 0;
+    bool includesWeekends = false; ///< Saturday and Sunday are quiet all day.
+
+    bool operator==(const QuietHours &) const = default;
+};
+
+/// The limits beyond which an alert fires without an error. Zero means no limit.
+struct AlertConditions
+{
+    static constexpr int maxLimit = 100'000'000;
+
+    int maxWaiting = 0; ///< Messages in one queue.
+    int maxWaitingMinutes = 0; ///< The age of the oldest of them.
+    int maxFailingMinutes = 0;
+    int maxSilentMinutes = 0; ///< Quiet hours do not count.
+    QuietHours quietHours = {};
+
+    bool hasLimit() const
+    {
+        return maxWaiting + maxWaitingMinutes + maxFailingMinutes + maxSilentMinutes > 0;
+    }
+    bool operator==(const AlertConditions &) const = default;
+};
+
 /// One recipient of an alert.
 struct AlertAction
 {
@@ -65,7 +94,7 @@ struct AlertActionGroup
     QString bodyTemplate;
 };
 
-/// An alert: the errors it reacts to and the notifications it sends. A plain value.
+/// An alert: the errors and conditions it reacts to, and the notifications it sends. A plain value.
 ///
 /// Only `document` is stored and exported; the other members are parsed from it.
 struct Alert
@@ -76,6 +105,9 @@ struct Alert
     AlertTrigger trigger;
     std::vector<AlertActionGroup> actionGroups;
     PropertyTree document; ///< The complete `<alertModel>` element.
+    /// OIE has neither of these. They are kept among the alert's properties, which it ignores.
+    AlertConditions conditions = {}; ///< They apply to the channels of `trigger`.
+    bool notifiesDesktop = false;
 };
 
 /// Returns whether Millrace can perform `action`. It has no user accounts to send to.
@@ -83,5 +115,7 @@ bool isActionSupported(const AlertAction &action);
 /// Returns one message for each problem of `alert`: an unsupported trigger, an invalid regular
 /// expression or an unsupported action.
 QStringList alertProblems(const Alert &alert);
+/// Returns one message for each part of `alert` that has no effect in OIE.
+QStringList alertPortabilityWarnings(const Alert &alert);
 
 } // namespace millrace

@@ -6,6 +6,7 @@
 /// docs/reference/message_browser.md.
 
 #include "engine/model/message_query.h"
+#include "engine/model/volume.h"
 
 namespace millrace {
 
@@ -30,6 +31,8 @@ struct FieldStatisticsRequest
 {
     std::vector<MessageQuery> queries;
     int maxMessages = 10'000; ///< Only the newest are read.
+    /// If not empty, the messages are compared with as many of the matches of these.
+    std::vector<MessageQuery> baseline = {};
 };
 
 /// A value, and the number of messages that have it.
@@ -67,24 +70,39 @@ struct MessageTypeStatistics
     std::vector<FieldStatistic> fields; ///< In the order of the message.
 };
 
-/// The messages received in [`start`, `end`).
-struct VolumeInterval
+/// A difference between the messages of a baseline and those that are compared with it.
+struct FieldChange
 {
-    Timestamp start = 0;
-    Timestamp end = 0;
-    qint64 messages = 0;
-    qint64 errors = 0; ///< How many of them have a connector with the status ERROR.
+    enum class Kind { New, Missing, MoreFrequent, LessFrequent };
+    /// In XML and JSON, a Segment is an element or object that contains fields.
+    enum class Part { MessageType, Segment, Field, Value };
+
+    Kind kind = Kind::New;
+    Part part = Part::Field;
+    QString path = {}; ///< Such as "ZPD" or "OBR-16". For a type, see MessageTypeStatistics::path.
+    QString value = {}; ///< The value, or the name of the type.
+    /// The field that the counted messages have. For a segment, its most frequent one.
+    QString field = {};
+    /// The name and path of the message type, if the change concerns only one of several.
+    QString type = {};
+    QString typePath = {};
+    qint64 inBaseline = 0; ///< How many of `baselineMessages` have it.
+    qint64 baselineMessages = 0;
+    qint64 inCompared = 0;
+    qint64 comparedMessages = 0;
 };
 
 /// The result of a FieldStatisticsRequest.
 struct FieldStatistics
 {
     qint64 messages = 0; ///< The number that was read.
-    bool hasMore = false; ///< Older messages match too.
+    bool hasMore = false; ///< Older messages match too, possibly in the baseline.
     /// How many have no Raw content in HL7 v2, XML or JSON that could be read completely.
     qint64 unreadable = 0;
     std::vector<MessageTypeStatistics> types; ///< Most frequent first.
-    std::vector<VolumeInterval> volume; ///< Consecutive, oldest first.
+    std::vector<VolumeInterval> volume; ///< Consecutive, oldest first. Includes the baseline.
+    qint64 baselineMessages = 0; ///< The number that was read of the baseline.
+    std::vector<FieldChange> changes = {}; ///< Most important first.
 };
 
 } // namespace millrace

@@ -518,6 +518,11 @@ public:
     explicit RemoteMonitorService(const Backend &backend) : Proxy(backend, "monitor") {}
 
     QFuture<Result<UndeliveredWork>> undelivered() override { return call(__func__); }
+    QFuture<Result<Attention>> attention() override { return call(__func__); }
+    QFuture<Result<std::vector<VolumeSeries>>> volume(const VolumeRequest &request) override
+    {
+        return call(__func__, request);
+    }
     QFuture<Result<QString>> storageProblem() override { return call(__func__); }
     QFuture<Result<InFlightState>> inFlight() override { return call(__func__); }
     QFuture<Result<std::vector<QueueState>>> queues() override { return call(__func__); }

@@ -275,6 +275,8 @@ Methods serviceMethods(const EngineServices &services)
 
     const Table monitor{methods, services.monitor, u"monitor."_s};
     monitor.add("undelivered", &MonitorService::undelivered);
+    monitor.add("attention", &MonitorService::attention);
+    monitor.add("volume", &MonitorService::volume);
     monitor.add("storageProblem", &MonitorService::storageProblem);
     monitor.add("inFlight", &MonitorService::inFlight);
     monitor.add("queues", &MonitorService::queues);

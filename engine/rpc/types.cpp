@@ -181,6 +181,10 @@ ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingF
      Acknowledged, Sent, Failed, Receiving, Joining, WaitingForChannel, Delivered, Duplicate,
      Expired, Rejected);
 ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4);
+ENUM(AttentionItem::Kind, Storage, NotRunning, Failing, Backlog, Failures, Postprocessor, Silence,
+     ChannelProblem, Certificate);
+ENUM(FieldChange::Kind, New, Missing, MoreFrequent, LessFrequent);
+ENUM(FieldChange::Part, MessageType, Segment, Field, Value);
 ENUM(broker::DestinationKind, Queue, Topic);
 ENUM(broker::Disposal, Discard, DeadMessageQueue);
 ENUM(broker::LimitBehavior, FlowControl, RejectNewest, RemoveOldest, RemoveLowPriority);
@@ -385,13 +389,17 @@ STRUCT(SearchGap, kind, channelId, example);
 STRUCT(ResolveRequest, messages, action, note);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
        unresolved, first, last);
-STRUCT(FieldStatisticsRequest, queries, maxMessages);
+STRUCT(FieldStatisticsRequest, queries, maxMessages, baseline);
 STRUCT(ValueCount, value, messages);
 STRUCT(FieldStatistic, path, filled, minLength, maxLength, maxRepetitions, distinctValues,
        hasUncountedValues, frequentValues);
 STRUCT(MessageTypeStatistics, name, path, messages, fields);
-STRUCT(VolumeInterval, start, end, messages, errors);
-STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume);
+STRUCT(VolumeInterval, start, end, messages, errors, waiting, hasOutage, deployments);
+STRUCT(VolumeRequest, boundaries, channels, withConnectors);
+STRUCT(VolumeSeries, channelId, metaDataId, intervals, lastMessage);
+STRUCT(FieldChange, kind, part, path, value, field, type, typePath, inBaseline, baselineMessages,
+       inCompared, comparedMessages);
+STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume, baselineMessages, changes);
 STRUCT(DeleteRequest, messages, connectors);
 STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
 STRUCT(ExportRequest::SingleContent, type, connector, fileName);
@@ -420,7 +428,10 @@ STRUCT(AlertChannels, newChannelSource, newChannelDestination, enabled, disabled
 STRUCT(AlertTrigger, isSupported, types, regex, channels);
 STRUCT(AlertAction, protocol, recipient);
 STRUCT(AlertActionGroup, actions, subject, bodyTemplate);
-STRUCT(Alert, id, name, enabled, trigger, actionGroups, document);
+STRUCT(QuietHours, from, until, includesWeekends);
+STRUCT(AlertConditions, maxWaiting, maxWaitingMinutes, maxFailingMinutes, maxSilentMinutes,
+       quietHours);
+STRUCT(Alert, id, name, enabled, trigger, actionGroups, document, conditions, notifiesDesktop);
 STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
        warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,
        scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, inFlightMegabytes,
@@ -439,6 +450,9 @@ STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned);
 STRUCT(UndeliveredWork, items, problem, channels);
+STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,
+       recovered, isUnreachable, waiting, failed, affected, limitMinutes);
+STRUCT(Attention, work, items);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError,
        nextAttempt);
 STRUCT(InFlightState, limitBytes, usedBytes, waiting, refused);

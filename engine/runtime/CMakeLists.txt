@@ -30,12 +30,14 @@ millrace_add_module(millrace_runtime UNITY_PER_FOLDER
         monitoring/abandoned_scripts.cpp
         monitoring/alert_manager.cpp
         monitoring/alert_queue.cpp
+        monitoring/attention_monitor.cpp
         monitoring/disk_monitor.cpp
         monitoring/heartbeat.cpp
         monitoring/late_failure_reporter.cpp
         monitoring/status_reporter.cpp
         monitoring/store_monitor.cpp
         monitoring/undelivered_account.cpp
+        monitoring/volume_recorder.cpp
         monitoring/workspace_mailer.cpp
         pending_changes.cpp
         portability_check.cpp

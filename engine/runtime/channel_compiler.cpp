@@ -155,6 +155,8 @@ QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
             if (file->libraries.empty()) // Otherwise they include those of the channels.
                 add({}, checkSharedCodePortability(services.codeTemplates, {}));
         }
+        for (const Alert &alert : file->alerts)
+            warnings += alertPortabilityWarnings(alert);
         add({},
             checkSharedCodePortability(codeTemplatesOf(file->libraries),
                                        file->globalScripts.value_or(ChannelScripts())));

@@ -25,6 +25,8 @@ void ConnectionLog::record(const ChannelConfig &channel, MetaDataId connector,
             m_lastNumber = event.time * 1000;
         event.number = ++m_lastNumber;
         m_states[channel.id][connector] = state;
+        if (connector == sourceMetaDataId && state == ConnectionState::Failure)
+            m_sourceErrors[channel.id] = text;
         m_events.push_back(event);
         if (m_events.size() > maxEvents)
             m_events.pop_front();
@@ -46,10 +48,18 @@ ConnectionLog::States ConnectionLog::states(const ChannelId &id) const
     return found == m_states.end() ? States() : found->second;
 }
 
+QString ConnectionLog::sourceError(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_sourceErrors.find(id);
+    return found == m_sourceErrors.end() ? QString() : found->second;
+}
+
 void ConnectionLog::clearStates(const ChannelId &id)
 {
     const std::lock_guard lock(m_mutex);
     m_states.erase(id);
+    m_sourceErrors.erase(id);
 }
 
 } // namespace millrace

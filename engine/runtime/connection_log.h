@@ -30,6 +30,8 @@ public:
 
     /// Returns the states of the channel's connectors that have reported one.
     States states(const ChannelId &id) const;
+    /// Returns the text of the last Failure of the channel's source, or an empty string.
+    QString sourceError(const ChannelId &id) const;
     /// Clears the states of an undeployed channel. Its events are kept.
     void clearStates(const ChannelId &id);
 
@@ -37,6 +39,7 @@ private:
     EventBus &m_bus;
     mutable std::mutex m_mutex; ///< Guards the members below.
     std::map<ChannelId, States> m_states;
+    std::map<ChannelId, QString> m_sourceErrors;
     std::deque<ConnectionEvent> m_events;
     qint64 m_lastNumber = 0;
 };

@@ -6,6 +6,8 @@
 #include "engine/store/message_store.h"
 #include "engine/workspace/channel_repository.h"
 
+#include <QDateTime>
+
 namespace millrace {
 
 namespace {
@@ -73,6 +75,10 @@ std::optional<InitialState> DeploymentRecord::state(const ChannelId &id) const
 void DeploymentRecord::add(const DeployedVersion &version)
 {
     const ChannelId &id = version.channel.id;
+    {
+        const std::lock_guard lock(m_mutex);
+        m_deployments.emplace_back(id, QDateTime::currentMSecsSinceEpoch());
+    }
     if (const Result<void> saved = m_versions.save(version); !saved) {
         Log::error("engine",
                    u"The deployed version was not recorded, so a restart will undo it. "_s
@@ -81,6 +87,12 @@ void DeploymentRecord::add(const DeployedVersion &version)
         return;
     }
     writeOrLog(id, version.channel.initialState);
+}
+
+std::vector<std::pair<ChannelId, Timestamp>> DeploymentRecord::takeDeployments()
+{
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_deployments, {});
 }
 
 void DeploymentRecord::setGlobalDeployCode(const WorkspaceCode &code)
@@ -111,10 +123,11 @@ Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<InitialS
 {
     if (state(id) == wanted)
         return {};
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard writing(m_writeMutex);
     Result<void> saved = wanted
         ? m_store.saveSetting(deploymentsCategory, id, recordedStateNames().at(int(*wanted)))
         : m_store.removeSetting(deploymentsCategory, id);
+    const std::lock_guard lock(m_mutex);
     if (saved && wanted)
         m_states[id] = *wanted;
     else if (saved)

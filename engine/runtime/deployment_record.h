@@ -36,6 +36,8 @@ public:
     const DeployedVersions &versions() const { return m_versions; }
     /// Records a deployment, in the channel's initial state.
     void add(const DeployedVersion &version);
+    /// Returns the channels and times of the calls of add() since the last call of this method.
+    std::vector<std::pair<ChannelId, Timestamp>> takeDeployments();
     /// Records the global deploy script that is about to run.
     void setGlobalDeployCode(const WorkspaceCode &code);
     /// Changes the state of a channel that is in the record.
@@ -54,8 +56,10 @@ private:
     ConfigurationStore &m_store;
     DeployedVersions m_versions;
     std::atomic<bool> m_isFrozen = false;
-    mutable std::mutex m_mutex; ///< Held while writing to the store.
+    std::mutex m_writeMutex; ///< Held while writing to the store; locked before m_mutex.
+    mutable std::mutex m_mutex;
     std::map<ChannelId, InitialState> m_states; ///< As stored. Guarded by m_mutex.
+    std::vector<std::pair<ChannelId, Timestamp>> m_deployments; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

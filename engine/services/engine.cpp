@@ -29,12 +29,14 @@
 #include "engine/runtime/messaging/workspace_publisher.h"
 #include "engine/runtime/monitoring/abandoned_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
+#include "engine/runtime/monitoring/attention_monitor.h"
 #include "engine/runtime/monitoring/disk_monitor.h"
 #include "engine/runtime/monitoring/heartbeat.h"
 #include "engine/runtime/monitoring/late_failure_reporter.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/runtime/monitoring/store_monitor.h"
 #include "engine/runtime/monitoring/undelivered_account.h"
+#include "engine/runtime/monitoring/volume_recorder.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/runtime/pending_changes.h"
 #include "engine/runtime/preview_runner.h"
@@ -312,7 +314,12 @@ struct Engine::Components
     MessageAudit audit{events};
     const MessageTracer tracer{repository, connectors, *store};
     ReaderThread reader{*store};
-    UndeliveredAccount undelivered{status, *store, embeddedBroker};
+    UndeliveredAccount undelivered{status, *store, embeddedBroker, documents};
+    VolumeRecorder volumeRecorder{*store, repository, deployments, deploymentRecord};
+    AttentionMonitor attention{{status, deploymentRecord, undelivered, certificates},
+                               store->configuration(),
+                               alerts,
+                               volumeRecorder};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
     const PendingChanges pendingChanges{repository, deploymentRecord, compiler,
@@ -332,7 +339,7 @@ struct Engine::Components
         runner, store->configuration(), repository, testRepository, workspace, globalScripts};
     LocalMonitorService monitorService{
         runner, reader, status,        deployer,    globalMap, connections, store->eventStore(),
-        alerts, tracer, reservedFiles, undelivered, inFlight};
+        alerts, tracer, reservedFiles, undelivered, inFlight,  attention,   volumeRecorder};
     LocalStorageService storageService{runner, *store, repository, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit, repository,
@@ -447,6 +454,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
             components->storeMonitor.start(components->diskMonitor
                                                ? std::optional(DiskReserve(options.dataDir))
                                                : std::nullopt);
+            components->volumeRecorder.start();
+            components->attention.start();
             components->as4Handler.msh().start();
         }
     } else {
@@ -525,8 +534,10 @@ Engine::~Engine()
     d->mailer.close();
     d->reprocessing.close();
     d->runner.shutDown();
+    d->attention.stop();
     d->folderService.stop();
     deployment().undeployAll().waitForFinished();
+    d->volumeRecorder.stop();
     d->as4Handler.msh().stop();
     d->documents.stop();
     d->lateFailures.stop();

@@ -9,8 +9,10 @@
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/monitoring/alert_manager.h"
+#include "engine/runtime/monitoring/attention_monitor.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/runtime/monitoring/undelivered_account.h"
+#include "engine/runtime/monitoring/volume_recorder.h"
 #include "engine/script/script_context.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
@@ -101,15 +103,27 @@ LocalMonitorService::LocalMonitorService(
     RequestRunner &runner, ReaderThread &reader, const StatusReporter &status,
     const ChannelDeployer &deployer, const SharedMap &globalMap, const ConnectionLog &connections,
     EventStore &events, const AlertManager &alerts, const MessageTracer &tracer,
-    const ReservedFiles &reserved, UndeliveredAccount &undelivered, const InFlightBudget &inFlight)
+    const ReservedFiles &reserved, UndeliveredAccount &undelivered, const InFlightBudget &inFlight,
+    AttentionMonitor &attention, VolumeRecorder &history)
     : m_runner(runner), m_reader(reader), m_status(status), m_deployer(deployer),
       m_globalMap(globalMap), m_connections(connections), m_events(events), m_alerts(alerts),
-      m_tracer(tracer), m_reserved(reserved), m_undelivered(undelivered), m_inFlight(inFlight)
+      m_tracer(tracer), m_reserved(reserved), m_undelivered(undelivered), m_inFlight(inFlight),
+      m_attention(attention), m_history(history)
 {}
 
 QFuture<Result<UndeliveredWork>> LocalMonitorService::undelivered()
 {
     return m_undelivered.read();
+}
+
+QFuture<Result<Attention>> LocalMonitorService::attention()
+{
+    return m_runner.run([this] { return Result(m_attention.check()); });
+}
+
+QFuture<Result<std::vector<VolumeSeries>>> LocalMonitorService::volume(const VolumeRequest &request)
+{
+    return m_history.read(request);
 }
 
 QFuture<Result<InFlightState>> LocalMonitorService::inFlight()

@@ -6,6 +6,7 @@
 namespace millrace {
 
 class AlertManager;
+class AttentionMonitor;
 class ChannelDeployer;
 class ConnectionLog;
 class EventStore;
@@ -17,6 +18,7 @@ class ReservedFiles;
 class SharedMap;
 class StatusReporter;
 class UndeliveredAccount;
+class VolumeRecorder;
 
 /// Implements MonitorService for the engine in this process.
 ///
@@ -30,9 +32,12 @@ public:
                         const ConnectionLog &connections, EventStore &events,
                         const AlertManager &alerts, const MessageTracer &tracer,
                         const ReservedFiles &reserved, UndeliveredAccount &undelivered,
-                        const InFlightBudget &inFlight);
+                        const InFlightBudget &inFlight, AttentionMonitor &attention,
+                        VolumeRecorder &history);
 
     QFuture<Result<UndeliveredWork>> undelivered() override;
+    QFuture<Result<Attention>> attention() override;
+    QFuture<Result<std::vector<VolumeSeries>>> volume(const VolumeRequest &request) override;
     QFuture<Result<QString>> storageProblem() override;
     QFuture<Result<InFlightState>> inFlight() override;
     QFuture<Result<std::vector<QueueState>>> queues() override;
@@ -62,6 +67,8 @@ private:
     const ReservedFiles &m_reserved;
     UndeliveredAccount &m_undelivered;
     const InFlightBudget &m_inFlight;
+    AttentionMonitor &m_attention;
+    VolumeRecorder &m_history;
 };
 
 } // namespace millrace

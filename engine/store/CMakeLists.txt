@@ -55,7 +55,9 @@ millrace_add_module(millrace_store UNITY_PER_FOLDER
         sql_message_store.cpp
         statistics.cpp
         stored_rows.cpp
+        trouble_queries.cpp
         upgrade.cpp
+        volume_history.cpp
         workspace_database.cpp
         write_batch.cpp
 )

@@ -14,13 +14,7 @@ namespace millrace {
 
 namespace {
 
-// The conditions for a failure, whether or not it is resolved. The first is that of a partial
-// index.
-QString isFailedConnector()
-{
-    return u"status = 'E' AND coalesce(send_result, 0) <> %1"_s.arg(int(SendResult::Routed));
-}
-
+// The condition for a failed path entry, whether or not it is resolved.
 QString isFailedEntry()
 {
     return u"outcome = %1"_s.arg(int(MessageOutcome::Failed));
@@ -145,6 +139,11 @@ Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const Message
         count += changed;
     }
     return count;
+}
+
+QString isFailedConnector()
+{
+    return u"status = 'E' AND coalesce(send_result, 0) <> %1"_s.arg(int(SendResult::Routed));
 }
 
 QString failedConnectorMessages(LocalChannelId local)

@@ -23,6 +23,9 @@ Result<void> resolveByMessage(SqlConnection &connection, LocalChannelId local,
 Result<qint64> resolveByUser(const ChannelRows &channel, std::span<const MessageId> ids,
                              const UserResolution &resolution);
 
+/// Returns the condition that a connector message has failed, whether or not that is resolved. It
+/// is part of that of an index.
+QString isFailedConnector();
 /// Returns a query for the IDs of the messages that have a connector with isOpenFailure().
 QString failedConnectorMessages(LocalChannelId local);
 /// Returns a query for the IDs of the messages that have a path entry, aliased t, with `condition`.

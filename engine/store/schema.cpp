@@ -194,6 +194,15 @@ INSERT INTO channel_route (sender_id, target_id) SELECT DISTINCT m.origin_channe
     WHERE m.origin_message_id IS NOT NULL AND m.origin_channel_id IS NOT NULL AND c.local_channel_id = @ ON CONFLICT DO NOTHING;
 )sql";
 
+// Added in version 10; see VolumeHistory. A metadata_id of -1 marks the channel as a whole.
+constexpr const char *volumeTables = R"sql(
+CREATE TABLE IF NOT EXISTS volume_history (channel_id VARCHAR(36) NOT NULL, metadata_id INT NOT NULL, start_time BIGINT NOT NULL,
+    messages BIGINT NOT NULL, errors BIGINT NOT NULL, waiting BIGINT NOT NULL, has_outage INT NOT NULL, deployments INT NOT NULL,
+    PRIMARY KEY (channel_id, metadata_id, start_time)) CLUSTERED;
+CREATE TABLE IF NOT EXISTS volume_position (channel_id VARCHAR(36) NOT NULL PRIMARY KEY, messages_through BIGINT NOT NULL,
+    errors_through BIGINT NOT NULL) CLUSTERED;
+)sql";
+
 // A copy has taken over a failure if it reached that connector, or failed at its own source.
 constexpr const char *earlierRepairs = R"sql(
 UPDATE d_mm@ SET resolved_by = (SELECT max(m.id) FROM d_m@ m JOIN d_mm@ x ON x.message_id = m.id
@@ -365,7 +374,8 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
     RETURN_IF_ERROR(
         connection.execute(withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)
                            + withTypes(messagingTables, dialect) + withTypes(as4Tables, dialect)
-                           + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)));
+                           + withTypes(version6Tables, dialect) + withTypes(pathTables, dialect)
+                           + withTypes(volumeTables, dialect)));
     const auto inserted = connection.query(u"INSERT INTO schema_version VALUES (?, ?)"_s,
                                            {currentVersion, keyId});
     return inserted ? Result<void>() : inserted.error();
@@ -443,7 +453,8 @@ Result<void> alterToVersion9(SqlConnection &connection)
 Result<void> alterToVersion10(SqlConnection &connection)
 {
     ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql = withTypes(pathTables, connection.dialect());
+    QByteArray sql = withTypes(pathTables, connection.dialect())
+        + withTypes(volumeTables, connection.dialect());
     for (const auto &[id, local] : channels) {
         sql += QByteArray("DROP INDEX IF EXISTS d_mm@_failed;")
                    .append(failureIndex)
@@ -487,7 +498,8 @@ QStringList workspaceTableNames(int version)
         + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList())
         + (version >= 6 ? tablesCreatedBy(version6Tables) : QStringList())
         + (version >= 7 && version < 10 ? tablesCreatedBy(version7Tables) : QStringList())
-        + (version >= 10 ? tablesCreatedBy(pathTables) : QStringList());
+        + (version >= 10 ? tablesCreatedBy(pathTables) + tablesCreatedBy(volumeTables)
+                         : QStringList());
 }
 
 QStringList channelTableNames(LocalChannelId local)

@@ -493,10 +493,11 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
             RETURN_IF_ERROR(
                 MessagePaths::prepareRemovalOfAll({connection, m_codec, channelId, *local, {}}));
         RETURN_IF_ERROR(Schema::removeChannelNumber(connection, channelId));
-        RETURN_IF_ERROR(
-            connection.query(u"DELETE FROM batch_position WHERE channel_id = ?"_s, {channelId}));
-        RETURN_IF_ERROR(
-            connection.query(u"DELETE FROM path_entry WHERE channel_id = ?"_s, {channelId}));
+        for (const char *table :
+             {"batch_position", "path_entry", "volume_history", "volume_position"}) {
+            RETURN_IF_ERROR(connection.query(
+                u"DELETE FROM %1 WHERE channel_id = ?"_s.arg(QLatin1String(table)), {channelId}));
+        }
         const Result<void> committed = transaction.commit();
         m_writers->requestIdleWork();
         m_attachments->reviewChannel(channelId);

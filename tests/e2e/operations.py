@@ -446,12 +446,14 @@ def prints_tables(binary, folder):
     )
     try:
         assert accepted(Mllp(port).send(adt(b"1").replace(b"LOADAPP", CONTROLS.encode())), b"1")
-        assert table("status") == [
-            "NAME                STATE    RECEIVED  FILTERED  QUEUED  SENT  ERRORED",
-            "load_development_8  STARTED         1         0       1     1        0",
-            "  Source            STARTED         1         0       0     0        0",
-            "  append            STARTED         1         0       1     0        0",
-            "  検査              STARTED         1         0       0     1        0",
+        until(lambda: table("status")[0].startswith("NEEDS ATTENTION"), "the failed attempt")
+        assert cells(table("status")[1])[:3] == [NAME, "append", "failing"]
+        assert table("status")[-5:] == [
+            "NAME                STATE    WAITING  FAILED  RECEIVED  FILTERED  SENT",
+            "load_development_8  STARTED        1       0         1         0     1",
+            "  Source            STARTED        0       0         1         0     0",
+            "  append            STARTED        1       0         1         0     0",
+            "  検査              STARTED        0       0         1         0     1",
         ], table("status")
         assert cells(table("queues")[1])[:5] == [NAME, "1", "append", "STARTED", "1"]
         assert (

@@ -78,12 +78,12 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         json.insert(u"threads"_s,
                     QJsonArray::fromStringList(QStringList(names.begin(), names.end())));
     } else {
-        ASSIGN_OR_RETURN(const auto work, awaitResult(services.monitor.undelivered()));
+        ASSIGN_OR_RETURN(const Attention attention, awaitResult(services.monitor.attention()));
         engine.refresh(); // Counting can take seconds.
         ASSIGN_OR_RETURN(const auto problem, awaitResult(services.monitor.storageProblem()));
-        json = statusJson(services.channels.snapshots());
-        json.insert(u"undelivered"_s, undeliveredJson(work));
-        json.insert(u"attention"_s, attentionJson(work, services.channels.snapshots()));
+        json = statusJson(services.channels.snapshots(), attention);
+        json.insert(u"undelivered"_s, undeliveredJson(attention.work));
+        json.insert(u"attention"_s, attentionJson(attention, services.channels.snapshots()));
         if (!problem.isEmpty())
             json.insert(u"storageProblem"_s, problem);
     }
@@ -201,7 +201,8 @@ Result<ExitCode> retry(const CommandLine &line, EngineAccess &engine)
 
 void addChannelControlCommands(CommandList &list)
 {
-    list.add(Topic::Channel, "status", status, "Print channel states and lifetime statistics")
+    list.add(Topic::Channel, "status", status,
+             "Print what needs attention, and the channels' states")
         .flag("--threads", "Print the engine's threads instead");
     list.add(Topic::Channel, "deploy", deploy, "Deploy a channel").channel().ignoreFiles();
     list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy a channel")

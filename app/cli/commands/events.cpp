@@ -26,12 +26,34 @@ QJsonObject settingsJson(const WorkspaceSettings &settings)
     return values;
 }
 
+QJsonObject alertConditionsJson(const AlertConditions &conditions)
+{
+    QJsonObject json;
+    for (const auto &[key, limit] : {std::pair(u"maxWaiting"_s, conditions.maxWaiting),
+                                     {u"maxWaitingMinutes"_s, conditions.maxWaitingMinutes},
+                                     {u"maxFailingMinutes"_s, conditions.maxFailingMinutes},
+                                     {u"maxSilentMinutes"_s, conditions.maxSilentMinutes}}) {
+        if (limit > 0)
+            json.insert(key, limit);
+    }
+    const QuietHours &quiet = conditions.quietHours;
+    const auto time = [](int minute) { return QTime(minute / 60, minute % 60).toString(u"HH:mm"); };
+    if (quiet.from != quiet.until)
+        json.insert(u"quietHours"_s, QString(time(quiet.from) + u'-' + time(quiet.until)));
+    if (quiet.includesWeekends)
+        json.insert(u"quietWeekends"_s, true);
+    return json;
+}
+
 QJsonObject alertJson(const Alert &alert)
 {
-    return {{u"id"_s, alert.id},
-            {u"name"_s, alert.name},
-            {u"enabled"_s, alert.enabled},
-            {u"problems"_s, QJsonArray::fromStringList(alertProblems(alert))}};
+    QJsonObject json{{u"id"_s, alert.id},
+                     {u"name"_s, alert.name},
+                     {u"enabled"_s, alert.enabled},
+                     {u"problems"_s, QJsonArray::fromStringList(alertProblems(alert))}};
+    if (alert.conditions.hasLimit())
+        json.insert(u"conditions"_s, alertConditionsJson(alert.conditions));
+    return json;
 }
 
 QJsonObject serverEventJson(const ServerEvent &event)
@@ -169,6 +191,9 @@ Result<ExitCode> alerts(const CommandLine &line, EngineAccess &engine)
         ASSIGN_OR_RETURN(const QString id, namedAlert(service, line.value(u"--export"_s)));
         ASSIGN_OR_RETURN(const auto xml, awaitResult(service.exportAlert(id)));
         printOut(xml);
+        const QStringList warnings = service.checkPortability({xml}).result();
+        for (const QString &warning : warnings)
+            printError(u"warning: "_s + warning);
         return ExitCode::Done;
     }
     Listing listing(line, printJson);

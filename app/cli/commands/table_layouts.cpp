@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/table_layouts.h"
 
-#include "engine/model/undelivered.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -11,9 +9,9 @@ namespace millrace::commands {
 namespace {
 
 // The table of channels shows these already.
-bool isDestinationQueue(const QJsonValue &item)
+bool isOfChannel(const QJsonValue &item)
 {
-    return item[u"store"].toString() == undeliveredStoreName(UndeliveredStore::DestinationQueue);
+    return item[u"channelId"].isString();
 }
 
 struct CommandTables
@@ -33,16 +31,21 @@ const std::vector<CommandTables> &commandTables()
     static const std::vector<CommandTables> all{
         {"status", "--threads", {{{{"THREAD", ""}}, "threads"}}},
         {"status", "", {{{
-            {"NAME", "name"}, {"STATE", "state"}, {"RECEIVED", "statistics.received", Number},
-            {"FILTERED", "statistics.filtered", Number}, {"QUEUED", "statistics.queued", Number},
-            {"SENT", "statistics.sent", Number}, {"ERRORED", "statistics.error", Number},
-            {"SOURCE FAILING", "sourceFailing"}, {"WAITING FOR", "waitingFor"},
-            {"STORAGE PROBLEM", "storageProblem"}},
-            "channels", "connectors"}, {{
+            {"NEEDS ATTENTION", "name"}, {"CONNECTOR", "connectorName"}, {"PROBLEM", "kind"},
+            {"SINCE", "since", Time}, {"WAITING", "waiting", Number}, {"FAILED", "failed", Number},
+            {"REASON", "reason"}}, "attention.items"}, {{
+            {"NAME", "name"}, {"STATE", "state"}, {"WAITING", "waiting", Number},
+            {"FAILED", "failed", Number}, {"WITH WARNINGS", "warned", Number},
+            {"RECEIVED", "statistics.received", Number},
+            {"FILTERED", "statistics.filtered", Number}, {"SENT", "statistics.sent", Number},
+            {"WAITING FOR", "waitingFor"}}, "channels", "connectors"}, {{
             {"UNDELIVERED", "name"}, {"STORE", "store"}, {"WAITING", "waiting", Number},
-            {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isDestinationQueue}, {{
-            {"NEEDS ATTENTION", "name"}, {"FAILED", "failed", Number},
-            {"WITH WARNINGS", "warned", Number}}, "attention.channels"}}},
+            {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isOfChannel}}},
+        {"volume", "", {{{
+            {"CHANNEL", "channel"}, {"CONNECTOR", "metaDataId", Number}, {"START", "start", Time},
+            {"MESSAGES", "messages", Number}, {"ERRORS", "errors", Number},
+            {"WAITING", "waiting", Number}, {"OUTAGE", "outage"},
+            {"DEPLOYMENTS", "deployments", Number}}}}},
         {"queues", "", {{{
             {"CHANNEL", "channel"}, {"ID", "metaDataId", Number}, {"CONNECTOR", "connectorName"},
             {"STATE", "state"}, {"QUEUED", "queued", Number},
@@ -65,6 +68,11 @@ const std::vector<CommandTables> &commandTables()
             {"COUNT", "count", Number}, {"UNRESOLVED", "unresolved", Number}, {"CAUSE", "cause"},
             {"CHANNEL", "channel"}, {"CONNECTOR", "connectorName"}, {"WHERE", "location"},
             {"LAST", "last", Time}, {"ERROR", "error"}}}}},
+        {"fields", "--baseline", {{{
+            {"CHANGE", "change"}, {"PART", "part"}, {"FIELD", "path"}, {"TYPE", "type"},
+            {"BASELINE", "inBaseline", Number}, {"OF", "baselineMessages", Number},
+            {"COMPARED", "inCompared", Number}, {"OF", "comparedMessages", Number},
+            {"VALUE", "value"}}, "changes"}}},
         {"fields", "", {{{
             {"TYPE", "type"}, {"FIELD", "path"}, {"MESSAGES", "messages", Number},
             {"FILLED", "filled", Number}, {"MIN", "minLength", Number},
@@ -82,7 +90,8 @@ const std::vector<CommandTables> &commandTables()
             {"REVERTED TO", "revertedTo", Number}, {"NAME", "name"}}}}},
         {"history", "", {{{
             {"KIND", "kind"}, {"ID", "id"}, {"DELETED", "deleted"}, {"NAME", "name"}}}}},
-        {"alerts", "", {{{{"NAME", "name"}, {"ENABLED", "enabled"}, {"PROBLEMS", "problems"}}}}},
+        {"alerts", "", {{{{"NAME", "name"}, {"ENABLED", "enabled"},
+            {"CONDITIONS", "conditions"}, {"PROBLEMS", "problems"}}}}},
         {"certificates", "", {{{
             {"ALIAS", "alias"}, {"STATUS", "status"}, {"VALID UNTIL", "validUntil", Time},
             {"KEY", "hasPrivateKey"}, {"SUBJECT", "subject"}, {"HOSTS", "hosts"}}}}},

@@ -52,7 +52,7 @@ PollingSource::~PollingSource()
 
 Result<void> PollingSource::start()
 {
-    setFailing(false);
+    resetFailing();
     report(ConnectionState::Idle, endpoint());
     m_thread = std::jthread([this](const std::stop_token &stop) {
         const ThreadName name(m_threadName);

@@ -16,13 +16,22 @@ public:
 
     /// Returns whether the last attempt to get input failed. Thread-safe.
     bool isFailing() const { return m_isFailing; }
+    /// Returns whether it has made an attempt since it was started. Thread-safe.
+    bool hasTried() const { return m_hasTried; }
 
 protected:
     /// Records the outcome of an attempt. Thread-safe.
-    void setFailing(bool isFailing) { m_isFailing = isFailing; }
+    void setFailing(bool isFailing)
+    {
+        m_isFailing = isFailing;
+        m_hasTried = true;
+    }
+    /// Forgets the earlier attempts, for a start. Thread-safe.
+    void resetFailing() { m_isFailing = m_hasTried = false; }
 
 private:
     std::atomic<bool> m_isFailing = false;
+    std::atomic<bool> m_hasTried = false;
 };
 
 } // namespace millrace

@@ -100,7 +100,7 @@ Result<void> JmsListener::start()
     ASSIGN_OR_RETURN(const auto options,
                      jmsClientOptions(m_settings.provider, context(), m_settings.connectLocally));
     m_options = options;
-    setFailing(false);
+    resetFailing();
     m_lastError.clear();
     // The embedded broker answers at once, so a started channel can already have its subscription.
     if (m_options.url.isEmpty()) {

@@ -356,8 +356,11 @@ Result<void> TcpListener::start()
     const std::lock_guard lock(m_lifecycle);
     m_stop.reset();
     m_abort.reset();
-    setFailing(false);
     const bool isClient = m_settings.mode == TcpListenerSettings::Mode::Client;
+    if (isClient)
+        resetFailing();
+    else
+        setFailing(false); // A server makes no attempts.
     const Result<SharedTls> tls = loadTls(context(), isClient ? TlsRole::Client : TlsRole::Server);
     if (!tls)
         return tls.error();

@@ -6,6 +6,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/model/alert_event.h"
+#include "engine/model/condition_alerts.h"
 #include "engine/runtime/message_router.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/store/separate_settings.h"
@@ -42,6 +43,11 @@ void sortByName(std::vector<Alert> &alerts)
               [](const Alert &a, const Alert &b) { return a.name.localeAwareCompare(b.name) < 0; });
 }
 
+QString firedType(const FiredAlert &fired)
+{
+    return fired.condition.isEmpty() ? errorEventTypeName(fired.error.type) : fired.condition;
+}
+
 // Returns the variables for the subject and body templates, as a channel map.
 ConnectorMessage variables(const FiredAlert &fired, const QString &serverId)
 {
@@ -59,7 +65,7 @@ ConnectorMessage variables(const FiredAlert &fired, const QString &serverId)
         {u"connectorType"_s, error.connectorType},
         {u"error"_s, error.error},
         {u"errorMessage"_s, errorMessageLine(error.error)},
-        {u"errorType"_s, errorEventTypeName(error.type)},
+        {u"errorType"_s, firedType(fired)},
         {u"messageId"_s, error.messageId ? QString::number(*error.messageId) : QString()},
     };
     scope.channelMap.insert(errorCountKey, fired.errorCount);
@@ -263,12 +269,32 @@ void AlertManager::fireMatching(const ErrorEvent &error)
         if (!alert.enabled
             || !(alert.trigger.matches(error) || alert.trigger.matches(withJavaWording(error))))
             continue;
-        {
-            const std::lock_guard lock(m_mutex);
-            ++m_counts[alert.id];
-        }
-        m_queue->add({{alerts, &alert}, error});
+        enqueue({{alerts, &alert}, error});
     }
+}
+
+void AlertManager::fire(const ConditionNotice &notice)
+{
+    const auto alerts = current();
+    const Alert *alert = find(*alerts, notice.alertId);
+    if (!alert)
+        return;
+    ErrorEvent event;
+    event.channelId = notice.item.channelId;
+    event.channelName = notice.item.name;
+    event.metaDataId = notice.item.metaDataId;
+    event.connectorName = notice.item.connectorName;
+    event.error = notice.text;
+    enqueue({{alerts, alert}, event, 1, notice.type});
+}
+
+void AlertManager::enqueue(FiredAlert fired)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        ++m_counts[fired.alert->id];
+    }
+    m_queue->add(std::move(fired));
 }
 
 void AlertManager::dispatch(const FiredAlert &fired)
@@ -281,13 +307,33 @@ void AlertManager::dispatch(const FiredAlert &fired)
     ConnectorMessage eventScope = scope;
     for (const QString &name : {u"error"_s, u"errorMessage"_s})
         eventScope.channelMap.insert(name, QString(u"${"_s + name + u'}'));
-    for (const AlertActionGroup &group : alert.actionGroups) {
+    // A subject that was written for errors could not tell the end of a condition from its start.
+    const auto subjectOf = [&](const AlertActionGroup &group, const ConnectorMessage &values) {
+        if (!fired.condition.isEmpty())
+            return u"%1: %2"_s.arg(alert.name, error.error).simplified();
         const QString subject = group.subject.trimmed().isEmpty() ? u"Millrace Alert"_s
                                                                   : group.subject;
-        const QString subjectLine =
-            QString::fromUtf8(renderTemplate(subject, scope, maps)).simplified();
-        const QString eventSubject =
-            QString::fromUtf8(renderTemplate(subject, eventScope, maps)).simplified();
+        return QString::fromUtf8(renderTemplate(subject, values, maps)).simplified();
+    };
+    const auto record = [&](const AlertAction &action, const QString &subject,
+                            const Result<void> &sent) {
+        m_events.publish(auditEvent(u"Alert Dispatched"_s, sent,
+                                    {{u"alertId"_s, alert.id},
+                                     {AlertAttribute::name, alert.name},
+                                     {AlertAttribute::protocol, action.protocol},
+                                     {u"recipient"_s, action.recipient},
+                                     {AlertAttribute::subject, subject},
+                                     {u"channelId"_s, error.channelId},
+                                     {u"errorType"_s, firedType(fired)}}));
+    };
+    if (alert.notifiesDesktop) {
+        const AlertActionGroup first = alert.actionGroups.empty() ? AlertActionGroup()
+                                                                  : alert.actionGroups.front();
+        record({AlertAttribute::desktopProtocol, {}}, subjectOf(first, eventScope), {});
+    }
+    for (const AlertActionGroup &group : alert.actionGroups) {
+        const QString subjectLine = subjectOf(group, scope);
+        const QString eventSubject = subjectOf(group, eventScope);
         const QByteArray text = renderTemplate(group.bodyTemplate, scope, maps);
         for (AlertAction action : group.actions) {
             action.recipient = QString::fromUtf8(
@@ -296,14 +342,7 @@ void AlertManager::dispatch(const FiredAlert &fired)
             if (!sent)
                 Log::warning("alerts", sent.error().message,
                              {{"alert", alert.name}, {"recipient", action.recipient}});
-            m_events.publish(auditEvent(u"Alert Dispatched"_s, sent,
-                                        {{u"alertId"_s, alert.id},
-                                         {AlertAttribute::name, alert.name},
-                                         {u"protocol"_s, action.protocol},
-                                         {u"recipient"_s, action.recipient},
-                                         {AlertAttribute::subject, eventSubject},
-                                         {u"channelId"_s, error.channelId},
-                                         {u"errorType"_s, errorEventTypeName(error.type)}}));
+            record(action, eventSubject, sent);
         }
     }
 }
@@ -324,6 +363,8 @@ Result<void> AlertManager::send(const FiredAlert &fired, const AlertAction &acti
     RawMessage message;
     message.content = text;
     message.sourceMap.insert(MapKey::alertId, fired.alert->id);
+    if (!fired.condition.isEmpty())
+        message.sourceMap.insert(u"alertCondition"_s, fired.condition);
     if (fired.errorCount > 1)
         message.sourceMap.insert(errorCountKey, fired.errorCount);
     const auto sent = m_router.routeMessage(named.isEmpty() ? action.recipient : named,

@@ -18,8 +18,10 @@ namespace millrace {
 
 class MessageRouter;
 class WorkspaceMailer;
+struct ConditionNotice;
 
-/// Stores the workspace's alerts and sends them when an error event matches.
+/// Stores the workspace's alerts and sends them when an error event matches, or a condition
+/// begins or ends.
 ///
 /// One thread matches errors and another sends, so that a slow recipient loses no alert.
 /// A failed notification is logged and recorded in the
@@ -40,6 +42,8 @@ public:
     Result<void> load();
     /// Starts listening for errors.
     void start();
+    /// Queues the notifications for a condition. Requires start().
+    void fire(const ConditionNotice &notice);
     /// Blocks until the alerts that have fired are sent.
     void flush();
 
@@ -64,6 +68,7 @@ private:
     std::shared_ptr<const Alerts> current() const;
     Result<void> store(Alert alert); ///< Requires m_saveMutex.
     void fireMatching(const ErrorEvent &error);
+    void enqueue(FiredAlert fired);
     void dispatch(const FiredAlert &fired);
     Result<void> send(const FiredAlert &fired, const AlertAction &action, const QString &subject,
                       const QByteArray &text);

@@ -20,6 +20,8 @@ struct FiredAlert
     std::shared_ptr<const Alert> alert;
     ErrorEvent error;
     qint64 errorCount = 1; ///< Includes the later errors that it stands for.
+    /// The ConditionNotice::type, if `error` describes a condition instead of an error.
+    QString condition = {};
 };
 
 /// Sends fired alerts in order on its own thread, and drops none. While `capacity` are waiting, a

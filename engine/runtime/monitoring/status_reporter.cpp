@@ -4,7 +4,9 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/spi/retrying_source.h"
+#include "engine/model/attention_rules.h"
 #include "engine/runtime/connection_log.h"
+#include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/monitoring/abandoned_scripts.h"
 #include "engine/runtime/monitoring/store_monitor.h"
@@ -137,6 +139,29 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     if (channel && result.storageProblem.isEmpty())
         result.storageProblem = m_storeMonitor.problem();
     return result;
+}
+
+std::vector<ObservedChannel> StatusReporter::observe(const DeploymentRecord &record) const
+{
+    std::vector<ObservedChannel> channels;
+    for (ChannelSnapshot &snapshot : snapshots()) {
+        const ChannelId id = snapshot.id;
+        ObservedChannel observed{std::move(snapshot)};
+        if (const std::optional<InitialState> wanted = record.state(id)) {
+            observed.wanted = wanted == InitialState::Started ? ChannelState::Started
+                : wanted == InitialState::Paused              ? ChannelState::Paused
+                                                              : ChannelState::Stopped;
+        }
+        if (const auto channel = m_deployments.channel(id)) {
+            const auto *source = dynamic_cast<const RetryingSource *>(
+                channel->compiled().source.get());
+            // The attempt may have failed since the snapshot was taken.
+            observed.isSourceUntried = source && (!source->hasTried() || source->isFailing());
+        }
+        observed.sourceError = m_connections.sourceError(id);
+        channels.push_back(std::move(observed));
+    }
+    return channels;
 }
 
 QString StatusReporter::storageProblem() const

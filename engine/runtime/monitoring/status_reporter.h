@@ -9,9 +9,11 @@ namespace millrace {
 class ChannelRepository;
 class ConnectionLog;
 class ConnectorRegistry;
+class DeploymentRecord;
 class DeploymentRegistry;
 class MessageStore;
 class StoreMonitor;
+struct ObservedChannel;
 
 /// Combines the saved configuration, deployment state, connection states and statistics of
 /// channels into snapshots. Reads only from memory and cannot fail. Thread-safe.
@@ -28,6 +30,8 @@ public:
 
     /// Returns a snapshot of each channel, sorted by name.
     std::vector<ChannelSnapshot> snapshots() const;
+    /// Like snapshots(), with what else the rules of attention need to know.
+    std::vector<ObservedChannel> observe(const DeploymentRecord &record) const;
     /// Returns why the engine or one of its channels cannot store, or an empty string.
     QString storageProblem() const;
     /// Returns when a destination's queue will next retry a message, or zero if it is not waiting.

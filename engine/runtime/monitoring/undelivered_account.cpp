@@ -8,10 +8,12 @@
 #include "engine/broker/administration.h"
 #include "engine/db/sql_connection.h"
 #include "engine/publisher/document_store.h"
+#include "engine/publisher/publisher.h"
 #include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/store/failures.h"
 #include "engine/store/sql_message_store.h"
+#include "engine/store/trouble_queries.h"
 
 #include <algorithm>
 #include <future>
@@ -37,7 +39,11 @@ QString connectorQueueName(const ChannelSnapshot &channel, MetaDataId id)
 class UndeliveredAccount::Counter
 {
 public:
-    Counter(SqlMessageStore &store, EmbeddedBroker &broker) : m_store(store), m_broker(broker) {}
+    Counter(SqlMessageStore &store, EmbeddedBroker &broker, publisher::Publisher &publisher)
+        : m_store(store), m_broker(broker), m_publisher(publisher)
+    {}
+
+    const StoredTrouble &trouble() const { return m_trouble; }
 
     UndeliveredWork count(const std::vector<ChannelSnapshot> &channels)
     {
@@ -64,6 +70,8 @@ public:
             connected ? as4::TransferStore::undelivered(*m_connection) : connected.error());
         if (const Result<void> counted = connected ? updateAttention() : connected; !counted)
             work.problem = counted.error().message;
+        else if (const Result<void> read = updateQueueHeads(work.items); !read)
+            work.problem = read.error().message;
         work.channels = m_attention;
         return work;
     }
@@ -95,7 +103,66 @@ private:
         if (version && version == m_countedVersion)
             return {};
         ASSIGN_OR_RETURN(m_attention, countAttention(*m_connection));
+        ASSIGN_OR_RETURN(m_trouble, readTrouble());
         m_countedVersion = version;
+        return {};
+    }
+
+    // The result is empty if the message is gone or damaged, which must not hide the incident.
+    ConnectorSummary summaryAt(const ChannelId &id, MessageId messageId, MetaDataId connector)
+    {
+        if (!m_reader)
+            m_reader = m_store.openReader();
+        MessageQuery query;
+        query.channelId = id;
+        query.ids = {messageId};
+        const Result<MessagePage> page = m_reader->find(query);
+        if (!page || page->messages.empty())
+            return {};
+        const std::vector<ConnectorSummary> &all = page->messages.front().connectors;
+        const auto found = std::ranges::find(all, connector, &ConnectorSummary::metaDataId);
+        return found == all.end() ? ConnectorSummary() : *found;
+    }
+
+    Result<StoredTrouble> readTrouble()
+    {
+        ASSIGN_OR_RETURN(StoredTrouble trouble, readStoredTrouble(*m_connection, m_attention));
+        for (ConnectorFailures &each : trouble.failures) {
+            const ConnectorSummary newest = summaryAt(each.channelId, each.newestId,
+                                                      each.metaDataId);
+            each.error = newest.error;
+            each.isUnreachable = each.metaDataId != sourceMetaDataId && newest.sendAttempts > 0
+                && (newest.sendResult == SendResult::NotSent
+                    || newest.sendResult == SendResult::MayHaveArrived);
+        }
+        for (PostprocessorFailures &each : trouble.postprocessors)
+            each.error = summaryAt(each.channelId, each.newestId, sourceMetaDataId).error;
+        trouble.queues = m_trouble.queues;
+        return trouble;
+    }
+
+    Result<void> updateQueueHeads(const Items &items)
+    {
+        decltype(m_trouble.queues) queues;
+        for (const UndeliveredItem &item : items) {
+            if (item.waiting == 0)
+                continue;
+            ASSIGN_OR_RETURN(std::optional<QueueHead> head, readQueueHead(*m_connection, item));
+            if (!head)
+                continue;
+            if (item.store == UndeliveredStore::DestinationQueue && head->hasFailed)
+                head->error = summaryAt(item.channelId, head->id, item.metaDataId).error;
+            if (item.store == UndeliveredStore::OutboundStore) {
+                ASSIGN_OR_RETURN(const auto connections, m_publisher.status());
+                const auto found = std::ranges::find(connections, item.name,
+                                                     &publisher::ConnectionStatus::name);
+                head->hasFailed = found != connections.end()
+                    && found->state == publisher::DispatcherState::Offline;
+                head->error = head->hasFailed ? found->lastError : QString();
+            }
+            queues.emplace_back(item, *head);
+        }
+        m_trouble.queues = std::move(queues);
         return {};
     }
 
@@ -172,10 +239,12 @@ private:
 
     SqlMessageStore &m_store;
     EmbeddedBroker &m_broker;
+    publisher::Publisher &m_publisher;
     std::unique_ptr<SqlConnection> m_connection;
     std::unique_ptr<MessageReader> m_reader;
     std::map<QString, Items> m_lastKnown;
     std::vector<ChannelAttention> m_attention;
+    StoredTrouble m_trouble;
     std::optional<qint64> m_countedVersion; // Of the SQLite database, when m_attention was read.
 };
 
@@ -206,10 +275,16 @@ QFuture<Result<UndeliveredWork>> UndeliveredAccount::read()
     return promise.future();
 }
 
+std::pair<UndeliveredWork, StoredTrouble> UndeliveredAccount::latest()
+{
+    const std::lock_guard lock(m_mutex);
+    return {m_work, m_trouble};
+}
+
 void UndeliveredAccount::countOnRequest(const std::stop_token &stop)
 {
     const ThreadName name(u"Undelivered Count Thread"_s);
-    Counter counter(m_store, m_broker);
+    Counter counter(m_store, m_broker, m_publisher);
     std::unique_lock lock(m_mutex);
     while (m_changed.wait(lock, stop, [this] { return m_lastRequest > m_lastAnswered; })) {
         const qint64 request = m_lastRequest;
@@ -217,6 +292,7 @@ void UndeliveredAccount::countOnRequest(const std::stop_token &stop)
         UndeliveredWork work = counter.count(m_status.snapshots());
         lock.lock();
         m_work = std::move(work);
+        m_trouble = counter.trouble();
         m_lastAnswered = request;
         m_changed.notify_all();
     }

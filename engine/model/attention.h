@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// What needs attention in a workspace, as plain values. See docs/reference/dashboard.md.
+
+#include "engine/model/undelivered.h"
+
+#include <optional>
+
+namespace millrace {
+
+/// One thing that is wrong.
+struct AttentionItem
+{
+    /// The most urgent comes first.
+    enum class Kind {
+        Storage, ///< The database cannot be written or read, or the disk is full.
+        NotRunning, ///< A channel should run, and does not.
+        Failing, ///< A source cannot get its input, or a destination cannot deliver.
+        Backlog, ///< Messages are waiting, although no attempt has failed.
+        Failures, ///< Unresolved failures, at a place that is not failing now.
+        Postprocessor, ///< It has failed for the newest messages.
+        Silence, ///< No message has arrived within the limit of an alert.
+        ChannelProblem, ///< A running channel has a ChannelSnapshot::problem.
+        Certificate, ///< It has expired, or soon will.
+    };
+
+    Kind kind = Kind::Storage;
+    ChannelId channelId = {}; ///< Empty unless it concerns a channel.
+    std::optional<MetaDataId> metaDataId = {}; ///< Unset unless it concerns a connector.
+    /// Where the messages are. Unset for the failures of a connector.
+    std::optional<UndeliveredStore> store = {};
+    /// The name of the channel, the alias of the certificate, or an UndeliveredItem::name.
+    QString name = {};
+    QString connectorName = {};
+    QString reason = {}; ///< The latest error, if one is known. May quote a message.
+    Timestamp since = 0;
+    /// For Failures, the time of the last one if it is known. For a certificate, its expiry.
+    Timestamp until = 0;
+    /// For failures because the receiver was down: when it took a message again, if it has.
+    Timestamp recovered = 0;
+    bool isUnreachable = false; ///< The last failure was for lack of a connection or an answer.
+    qint64 waiting = 0;
+    qint64 failed = 0; ///< Unresolved failures.
+    qint64 affected = 0; ///< For Postprocessor, the number of messages. They are not Failed.
+    int limitMinutes = 0; ///< For Silence.
+
+    bool operator==(const AttentionItem &) const = default;
+};
+
+/// Returns the name that `millrace status` uses, such as "not_running".
+QString attentionKindName(AttentionItem::Kind kind);
+
+/// The undelivered messages and what needs attention, as of the same count.
+struct Attention
+{
+    UndeliveredWork work = {};
+    std::vector<AttentionItem> items = {}; ///< Most urgent first. Empty if all is well.
+
+    /// These return the columns Waiting and Failed of a channel, or of one of its connectors.
+    qint64 waitingIn(const ChannelId &id, std::optional<MetaDataId> connector = {}) const;
+    qint64 failedIn(const ChannelId &id, std::optional<MetaDataId> connector = {}) const;
+    bool operator==(const Attention &) const = default;
+};
+
+} // namespace millrace

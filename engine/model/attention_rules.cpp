@@ -1,0 +1,328 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/model/attention_rules.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/condition_alerts.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+using IncidentKind = AttentionItem::Kind;
+
+constexpr qint64 backlogPatience = 10 * 60'000;
+constexpr qint64 transferPatience = 60 * 60'000; // A large AS4 transfer takes long by nature.
+// A channel waits for its turn when the engine starts, and a count can be slow once.
+constexpr qint64 transitionPatience = 60'000;
+// Fewer may be the fault of the messages rather than of the connector.
+constexpr qint64 errorsThatMeanFailing = 3;
+
+class IncidentFinder
+{
+public:
+    IncidentFinder(const Observation &seen, IncidentStarts &starts)
+        : m_seen(seen), m_earlier(std::exchange(starts, {})), m_starts(starts)
+    {
+        for (const ObservedChannel &channel : seen.channels)
+            m_channels[channel.snapshot.id] = &channel.snapshot;
+    }
+
+    std::vector<AttentionItem> run()
+    {
+        addStorage();
+        for (const ObservedChannel &channel : m_seen.channels) {
+            addChannelState(channel);
+            addSource(channel);
+            addSilence(channel);
+        }
+        addQueues();
+        addConnectorFailures();
+        addStoreFailures();
+        addPostprocessors();
+        addCertificates();
+        // An incident that could not be looked for is not over.
+        if (!m_seen.work.problem.isEmpty()) {
+            for (const auto &[key, since] : m_earlier) {
+                if (key.startsWith(attentionKindName(IncidentKind::Failures)))
+                    m_starts.emplace(key, since);
+            }
+        }
+        std::ranges::stable_sort(m_items, {}, &AttentionItem::kind);
+        return m_items;
+    }
+
+private:
+    // Uses the channel's ID, since it can be renamed during an incident.
+    static QString keyOf(const AttentionItem &item)
+    {
+        return u"%1/%2/%3"_s.arg(attentionKindName(item.kind),
+                                 item.store ? undeliveredStoreName(*item.store) : QString(),
+                                 item.channelId.isEmpty() ? item.name : item.channelId);
+    }
+
+    bool isKnown(const AttentionItem &item) const { return m_earlier.contains(keyOf(item)); }
+
+    // Adds an item that began when it was first seen.
+    void addRemembered(AttentionItem item)
+    {
+        const auto earlier = m_earlier.find(keyOf(item));
+        // The earlier time is in the future if the clock was set back.
+        item.since = earlier == m_earlier.end() ? m_seen.now
+                                                : std::min(earlier->second, m_seen.now);
+        m_starts[keyOf(item)] = item.since;
+        m_items.push_back(std::move(item));
+    }
+
+    // Returns nothing for a channel that was removed after the count.
+    std::optional<AttentionItem> itemAt(IncidentKind kind, const ChannelId &id,
+                                        std::optional<MetaDataId> connector = {}) const
+    {
+        const auto channel = m_channels.find(id);
+        if (channel == m_channels.end())
+            return std::nullopt;
+        AttentionItem item{kind, id, connector, {}, channel->second->name};
+        if (connector) { // A destination that was deleted can leave messages behind.
+            const ConnectorSnapshot *found = connectorOf(id, *connector);
+            item.connectorName = found ? found->name : u"#%1"_s.arg(*connector);
+        }
+        return item;
+    }
+
+    const ConnectorSnapshot *connectorOf(const ChannelId &id, MetaDataId connector) const
+    {
+        const std::vector<ConnectorSnapshot> &all = m_channels.at(id)->connectors;
+        const auto found = std::ranges::find(all, connector, &ConnectorSnapshot::metaDataId);
+        return found == all.end() ? nullptr : &*found;
+    }
+
+    void addStorage()
+    {
+        const QString &reason = m_seen.storageProblem.isEmpty() ? m_seen.work.problem
+                                                                : m_seen.storageProblem;
+        if (!reason.isEmpty())
+            addRemembered({.kind = IncidentKind::Storage, .reason = reason});
+    }
+
+    void addChannelState(const ObservedChannel &channel)
+    {
+        using enum ChannelState;
+        const ChannelSnapshot &now = channel.snapshot;
+        AttentionItem item = *itemAt(IncidentKind::NotRunning, now.id);
+        item.reason = now.problem;
+        const bool shouldRun = channel.wanted == Started || channel.wanted == Paused;
+        if (now.state == Undeployed || now.state == Stopped) {
+            if (now.enabled && (shouldRun || !now.problem.isEmpty()))
+                addRemembered(item);
+        } else if (now.state == Deploying || now.state == Starting) {
+            // It is too early to tell whether this attempt succeeds.
+            if (isKnown(item) || !now.problem.isEmpty())
+                addRemembered(item);
+        } else if (!now.problem.isEmpty()) {
+            item.kind = IncidentKind::ChannelProblem;
+            addRemembered(item);
+        }
+    }
+
+    void addSource(const ObservedChannel &channel)
+    {
+        const ChannelSnapshot &now = channel.snapshot;
+        AttentionItem item = *itemAt(IncidentKind::Failing, now.id, sourceMetaDataId);
+        item.reason = channel.sourceError;
+        // A restart does not end an outage. Only an attempt that succeeds does.
+        const bool isUndecided = channel.wanted == ChannelState::Started
+            && (now.state == ChannelState::Started ? channel.isSourceUntried
+                                                   : now.problem.isEmpty());
+        if (now.connectors.front().isRetrying || (isUndecided && isKnown(item)))
+            addRemembered(item);
+    }
+
+    void addSilence(const ObservedChannel &channel)
+    {
+        const ChannelSnapshot &now = channel.snapshot;
+        AttentionItem item = *itemAt(IncidentKind::Silence, now.id);
+        const auto hasLimit = [&item](const Alert &alert) {
+            return alert.conditions.maxSilentMinutes > 0 && isWatchedBy(item, alert);
+        };
+        if (channel.wanted == ChannelState::Undeployed
+            || std::ranges::none_of(m_seen.alerts, hasLimit))
+            return;
+        item.since = now.lastMessageDate;
+        if (const auto stored = m_seen.stored.lastMessages.find(now.id); item.since == 0
+            && stored != m_seen.stored.lastMessages.end()
+            && now.storageMode != StorageMode::Disabled)
+            item.since = stored->second;
+        if (item.since == 0)
+            return addRemembered(item);
+        m_items.push_back(item);
+        // After a restart, the last message may not be stored any more.
+        if (std::ranges::any_of(m_seen.alerts, [&](const Alert &alert) {
+                return exceedsLimit(item, alert, AlertCondition::Silence, m_seen.now);
+            }))
+            m_starts[keyOf(item)] = item.since;
+    }
+
+    void addQueues()
+    {
+        for (const auto &[queue, head] : m_seen.stored.queues) {
+            std::optional item = queue.channelId.isEmpty()
+                ? AttentionItem{.name = queue.name}
+                : itemAt({}, queue.channelId, queue.metaDataId);
+            if (!item)
+                continue;
+            const ConnectorSnapshot *connector = queue.store == UndeliveredStore::DestinationQueue
+                ? connectorOf(queue.channelId, queue.metaDataId)
+                : nullptr;
+            const bool isFailing = head.hasFailed || (connector && connector->isRetrying);
+            item->kind = isFailing ? IncidentKind::Failing : IncidentKind::Backlog;
+            item->store = queue.store;
+            item->reason = head.error;
+            item->since = head.received;
+            item->waiting = queue.waiting;
+            m_items.push_back(*item);
+        }
+    }
+
+    void addConnectorFailures()
+    {
+        for (const ConnectorFailures &failures : m_seen.stored.failures) {
+            std::optional item = itemAt(IncidentKind::Failures, failures.channelId,
+                                        failures.metaDataId);
+            if (!item)
+                continue;
+            item->reason = failures.error;
+            item->failed = failures.count;
+            item->isUnreachable = failures.isUnreachable;
+            const bool isReported = std::ranges::any_of(m_items, [&item](const auto &other) {
+                return other.kind == IncidentKind::Failing && other.channelId == item->channelId
+                    && other.metaDataId == item->metaDataId;
+            });
+            if (!isReported && connectorOf(failures.channelId, failures.metaDataId)
+                && failures.errorsInARow >= (failures.isUnreachable ? 1 : errorsThatMeanFailing)) {
+                item->kind = IncidentKind::Failing;
+                item->since = failures.firstInARow;
+            } else {
+                item->since = failures.first;
+                item->until = failures.last;
+                item->recovered = failures.isUnreachable ? failures.recovered : 0;
+            }
+            m_items.push_back(*item);
+        }
+    }
+
+    void addStoreFailures()
+    {
+        // These have failed further along their path, in a message that has been deleted.
+        for (const ChannelAttention &counts : m_seen.work.channels) {
+            std::optional item = itemAt(IncidentKind::Failures, counts.channelId);
+            if (!item
+                || std::ranges::count(m_seen.stored.failures, counts.channelId,
+                                      &ConnectorFailures::channelId)
+                    > 0)
+                continue;
+            item->failed = counts.failed - counts.failedInTransfer;
+            if (item->failed > 0)
+                addRemembered(*item);
+        }
+        for (const UndeliveredItem &each : m_seen.work.items) {
+            if (each.failed > 0 && each.channelId.isEmpty()) {
+                addRemembered({.kind = IncidentKind::Failures,
+                               .store = each.store,
+                               .name = each.name,
+                               .failed = each.failed});
+            }
+        }
+    }
+
+    void addPostprocessors()
+    {
+        for (const PostprocessorFailures &failures : m_seen.stored.postprocessors) {
+            std::optional item = itemAt(IncidentKind::Postprocessor, failures.channelId);
+            // Only a later message can end it, which a retired channel never gets.
+            const auto channel = std::ranges::find(
+                m_seen.channels, failures.channelId,
+                [](const ObservedChannel &each) { return each.snapshot.id; });
+            if (!item || channel->wanted == ChannelState::Undeployed)
+                continue;
+            item->reason = failures.error;
+            item->since = failures.first;
+            item->affected = failures.count;
+            m_items.push_back(*item);
+        }
+    }
+
+    void addCertificates()
+    {
+        using enum CertificateInfo::Validity;
+        for (const CertificateInfo &certificate : m_seen.certificates) {
+            const auto validity = certificate.validityAt(
+                QDateTime::fromMSecsSinceEpoch(m_seen.now));
+            if (!certificate.validUntil.isValid()
+                || (validity != ExpiresSoon && validity != Expired))
+                continue;
+            const int days = validity == Expired ? 0 : CertificateInfo::warningDays;
+            m_items.push_back({.kind = IncidentKind::Certificate,
+                               .name = certificate.alias,
+                               .since = certificate.validUntil.addDays(-days).toMSecsSinceEpoch(),
+                               .until = certificate.validUntil.toMSecsSinceEpoch()});
+        }
+    }
+
+    const Observation &m_seen;
+    const IncidentStarts m_earlier;
+    IncidentStarts &m_starts;
+    std::map<ChannelId, const ChannelSnapshot *> m_channels;
+    std::vector<AttentionItem> m_items;
+};
+
+bool mayBeWaitingForItsTurn(const AttentionItem &item, Timestamp now)
+{
+    return item.kind == IncidentKind::NotRunning && item.reason.isEmpty()
+        && now - item.since < transitionPatience;
+}
+
+} // namespace
+
+std::vector<AttentionItem> findIncidents(const Observation &seen, IncidentStarts &starts)
+{
+    return IncidentFinder(seen, starts).run();
+}
+
+std::vector<AttentionItem> needingAttention(const std::vector<AttentionItem> &incidents,
+                                            const Observation &seen)
+{
+    std::vector<AttentionItem> items;
+    for (AttentionItem item : incidents) {
+        const qint64 age = seen.now - item.since;
+        bool isListed = !mayBeWaitingForItsTurn(item, seen.now);
+        if (item.kind == IncidentKind::Storage) {
+            isListed = !seen.storageProblem.isEmpty() || age >= transitionPatience;
+        } else if (item.kind == IncidentKind::Backlog) {
+            isListed = age
+                    >= (item.store == UndeliveredStore::As4 ? transferPatience : backlogPatience)
+                || std::ranges::any_of(seen.alerts, [&](const Alert &alert) {
+                           return exceedsLimit(item, alert, AlertCondition::Backlog, seen.now);
+                       });
+        } else if (item.kind == IncidentKind::Silence) {
+            for (const Alert &alert : seen.alerts) {
+                const int limit = alert.conditions.maxSilentMinutes;
+                if ((item.limitMinutes == 0 || limit < item.limitMinutes)
+                    && exceedsLimit(item, alert, AlertCondition::Silence, seen.now))
+                    item.limitMinutes = limit;
+            }
+            isListed = item.limitMinutes > 0;
+        }
+        if (isListed)
+            items.push_back(std::move(item));
+    }
+    return items;
+}
+
+bool isEngineInTransition(const std::vector<AttentionItem> &incidents, Timestamp now)
+{
+    return std::ranges::any_of(
+        incidents, [now](const AttentionItem &item) { return mayBeWaitingForItsTurn(item, now); });
+}
+
+} // namespace millrace

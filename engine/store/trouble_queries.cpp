@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/trouble_queries.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/message.h"
+#include "engine/store/failures.h"
+#include "engine/store/schema.h"
+
+namespace millrace {
+
+namespace {
+
+// No index finds successes, so the search for one ends after this many messages.
+constexpr qint64 successSearchLength = 10'000;
+
+// Returns the numbers in the first row, or zeros if there is none.
+template<size_t count>
+Result<std::array<qint64, count>> firstRowNumbers(SqlConnection &connection, const QString &sql,
+                                                  const QVariantList &values = {})
+{
+    ASSIGN_OR_RETURN(QSqlQuery row, connection.query(sql, values));
+    std::array<qint64, count> numbers{};
+    if (row.next()) {
+        for (size_t at = 0; at < count; ++at)
+            numbers[at] = row.value(int(at)).toLongLong();
+    }
+    return numbers;
+}
+
+Result<void> readRecovery(SqlConnection &connection, LocalChannelId local, MessageId highest,
+                          ConnectorFailures &failures)
+{
+    const QString rows = u"FROM d_mm%1 WHERE id = %2"_s.arg(local).arg(failures.metaDataId);
+    // A Channel Writer has done its work even if its target then fails.
+    const QString successes = rows
+        + (failures.metaDataId == sourceMetaDataId
+               ? u" AND status NOT IN ('E', 'R')"_s
+               : u" AND status IN ('S', 'E') AND NOT (%1)"_s.arg(isFailedConnector()));
+    ASSIGN_OR_RETURN(const auto lastSuccess,
+                     firstRowNumbers<2>(connection,
+                                        u"SELECT message_id, received_date %1 AND message_id > %2"
+                                        " ORDER BY message_id DESC LIMIT 1"_s.arg(successes)
+                                            .arg(highest - successSearchLength)));
+    if (lastSuccess[0] > failures.newestId) {
+        ASSIGN_OR_RETURN(const auto next,
+                         firstRowNumbers<1>(connection,
+                                            u"SELECT received_date %1 AND message_id > %2"
+                                            " ORDER BY message_id LIMIT 1"_s.arg(successes)
+                                                .arg(failures.newestId)));
+        failures.recovered = next[0];
+        return {};
+    }
+    ASSIGN_OR_RETURN(
+        const auto errors,
+        firstRowNumbers<2>(connection,
+                           u"SELECT count(*), min(received_date) %1 AND status = 'E' AND status IN"
+                           " ('E', 'F', 'P', 'Q') AND message_id > %2"_s.arg(rows)
+                               .arg(std::max(lastSuccess[0], highest - successSearchLength))));
+    failures.errorsInARow = errors[0];
+    const bool beganEarlier = lastSuccess[0] == 0 && highest > successSearchLength;
+    failures.firstInARow = beganEarlier ? std::min(errors[1], failures.first) : errors[1];
+    return {};
+}
+
+Result<void> addFailureGroups(SqlConnection &connection, const ChannelId &id, LocalChannelId local,
+                              MessageId highest, StoredTrouble &trouble)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT id, count(*), min(received_date), max(received_date),"
+            " max(message_id) FROM d_mm%1 WHERE %2 AND resolved_by IS NULL"
+            " GROUP BY id ORDER BY id"_s.arg(QString::number(local), isFailedConnector())));
+    while (rows.next()) {
+        ConnectorFailures failures{id,
+                                   rows.value(0).toInt(),
+                                   rows.value(1).toLongLong(),
+                                   rows.value(2).toLongLong(),
+                                   rows.value(3).toLongLong(),
+                                   rows.value(4).toLongLong()};
+        RETURN_IF_ERROR(readRecovery(connection, local, highest, failures));
+        trouble.failures.push_back(failures);
+    }
+    return {};
+}
+
+Result<void> addPostprocessorFailures(SqlConnection &connection, const ChannelId &id,
+                                      LocalChannelId local, MessageId highest,
+                                      StoredTrouble &trouble)
+{
+    // A message that the source has filtered or failed does not show that the postprocessor works.
+    const QString finished =
+        u"FROM d_m%1 m CROSS JOIN d_mm%1 c WHERE c.message_id = m.id AND c.id = 0 AND m.id > %2"
+        " AND m.processed AND m.import_id IS NULL"_s.arg(local)
+            .arg(highest - successSearchLength);
+    const QString hasFailed = u"(c.error_code & %1) <> 0"_s.arg(int(ErrorKind::Postprocessor));
+    ASSIGN_OR_RETURN(const auto lastSuccess,
+                     firstRowNumbers<1>(connection,
+                                        u"SELECT m.id %1 AND c.status NOT IN ('E', 'F') AND NOT %2"
+                                        " ORDER BY m.id DESC LIMIT 1"_s.arg(finished, hasFailed)));
+    if (lastSuccess[0] == highest)
+        return {};
+    ASSIGN_OR_RETURN(
+        const auto failed,
+        firstRowNumbers<3>(
+            connection,
+            u"SELECT count(*), min(m.received_date), max(m.id) %1 AND %2 AND m.id > %3"_s
+                .arg(finished, hasFailed)
+                .arg(lastSuccess[0])));
+    if (failed[0] > 0)
+        trouble.postprocessors.push_back({id, failed[0], failed[1], failed[2]});
+    return {};
+}
+
+// Selects the time, whether the last attempt failed, and the ID.
+QString queueHeadQuery(const UndeliveredItem &item, LocalChannelId local)
+{
+    switch (item.store) {
+    case UndeliveredStore::SourceQueue:
+        return u"SELECT m.received_date, 0, m.id FROM d_m%1 m CROSS JOIN d_mm%1 c WHERE "
+               u"m.processed ="
+               " FALSE AND c.message_id = m.id AND c.id = 0 AND c.status = 'R' ORDER BY m.id LIMIT 1"_s
+                   .arg(local);
+    case UndeliveredStore::DestinationQueue: // The order is that of the index.
+        return u"SELECT received_date, error_code, message_id FROM d_mm%1 WHERE id = %2 AND status "
+               u"="
+               " 'Q' AND status IN ('P', 'Q') ORDER BY server_id, message_id LIMIT 1"_s.arg(local)
+                   .arg(item.metaDataId);
+    case UndeliveredStore::OutboundStore:
+        return u"SELECT published, 0, 0 FROM outbound_document WHERE connection_name = ?"
+               " ORDER BY number LIMIT 1"_s;
+    case UndeliveredStore::As4:
+        return u"SELECT (SELECT e.time FROM as4_event e WHERE e.transfer = t.id ORDER BY e.id LIMIT"
+               " 1), (SELECT e.is_error FROM as4_event e WHERE e.transfer = t.id ORDER BY e.id DESC"
+               " LIMIT 1), 0 FROM as4_transfer t WHERE t.expires = 0 AND t.profile = ? ORDER BY "
+               "t.id"
+               " LIMIT 1"_s;
+    case UndeliveredStore::Broker:
+    case UndeliveredStore::DeadMessageQueue: break;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
+                                        const std::vector<ChannelAttention> &counts)
+{
+    SqlTransaction snapshot(connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
+    StoredTrouble trouble;
+    for (const auto &[id, local] : channels) {
+        ASSIGN_OR_RETURN(
+            const auto newest,
+            firstRowNumbers<2>(
+                connection,
+                u"SELECT id, received_date FROM d_m%1 ORDER BY id DESC LIMIT 1"_s.arg(local)));
+        if (newest[0] == 0)
+            continue;
+        trouble.lastMessages[id] = newest[1];
+        const auto counted = std::ranges::find(counts, id, &ChannelAttention::channelId);
+        if (counted != counts.end() && counted->failed > 0)
+            RETURN_IF_ERROR(addFailureGroups(connection, id, local, newest[0], trouble));
+        RETURN_IF_ERROR(addPostprocessorFailures(connection, id, local, newest[0], trouble));
+    }
+    return trouble;
+}
+
+Result<std::optional<QueueHead>> readQueueHead(SqlConnection &connection,
+                                               const UndeliveredItem &item)
+{
+    SqlTransaction snapshot(connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    const bool isOfChannel = !item.channelId.isEmpty();
+    ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, item.channelId));
+    const QString sql = queueHeadQuery(item, local.value_or(0));
+    if (sql.isEmpty() || (isOfChannel && !local))
+        return std::optional<QueueHead>();
+    ASSIGN_OR_RETURN(const auto head,
+                     firstRowNumbers<3>(connection, sql,
+                                        isOfChannel ? QVariantList() : QVariantList{item.name}));
+    return head[0] == 0 ? std::nullopt
+                        : std::optional(QueueHead{head[0], head[1] != 0, {}, head[2]});
+}
+
+} // namespace millrace

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Reads what the stored messages say about trouble, except for the texts of errors.
+///
+/// Call these functions on the connection's thread. They can fail with Io, Busy or Corrupt.
+
+#include "engine/db/sql_connection.h"
+#include "engine/model/attention_rules.h"
+
+namespace millrace {
+
+/// Returns all but StoredTrouble::queues. `counts` is the result of countAttention().
+Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
+                                        const std::vector<ChannelAttention> &counts);
+/// Returns the oldest waiting message of `item`. Returns nothing if there is none any more, and for
+/// the broker, whose messages wait until a consumer wants them.
+Result<std::optional<QueueHead>> readQueueHead(SqlConnection &connection,
+                                               const UndeliveredItem &item);
+
+} // namespace millrace
