@@ -3,6 +3,7 @@ millrace_add_module(millrace_search
     DEPENDS
         millrace_model
     SOURCES
+        field_change_terms.cpp
         field_search.cpp
         filter_time.cpp
         filter_words.cpp

@@ -4,7 +4,8 @@
 // stalls under load and in a workspace of 200 channels.
 //
 // bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM]
-// [start | open | search | select | editor | stalls | pages | saves | all-channels]…
+// [start | open | search | select | editor | stalls | pages | saves | dashboard |
+// all-channels]…
 //
 // FOLDER is a store prepared by fill_store with the channel IDs below, or for all-channels a
 // folder that the first run fills with 100 channels of 10,000 messages. PROGRAM is the mllp_load
@@ -16,6 +17,7 @@
 #include "engine/store/sql_message_store.h"
 #include "tests/bench/stall_meter.h"
 #include "tests/support/free_port.h"
+#include "tests/support/relay_channel.h"
 #include "tests/support/store_filler.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
@@ -37,9 +39,11 @@
 #include <QAbstractButton>
 #include <QCommandLineParser>
 #include <QLineEdit>
+#include <QMenu>
 #include <QProcess>
 #include <QScrollBar>
 #include <QTimer>
+#include <QToolButton>
 #include <QTreeView>
 
 #include <cstdio>
@@ -858,6 +862,42 @@ void benchAllChannels(StallMeter &meter, const QString &folder)
                 qPrintable(memoryText(QCoreApplication::applicationPid())));
 }
 
+// Opens the Dashboard on 500 channels that have messages. A fifth of them need attention.
+void benchDashboard(StallMeter &meter)
+{
+    QTemporaryDir folder;
+    const auto engine = openEngine(folder.path());
+    std::vector<ChannelId> ids;
+    for (int number = 0; number < 500; ++number) {
+        millrace::test::RelayChannel channel{"Channel " + QByteArray::number(number)};
+        if (number % 5 == 0)
+            channel.step = "throw new Error('No ward');";
+        awaited(engine->channels().saveChannel(channel.config()));
+        ids.push_back(QString::fromUtf8(channel.name));
+    }
+    engine->deployment().applyToSet(ChannelAction::Deploy, ids).waitForFinished();
+    for (const ChannelId &id : ids)
+        awaited(engine->messages().send(id, ui::test::someMessage()));
+    const auto window = openWindow(*engine);
+    const auto measure = [&](const QString &what, const std::function<void()> &step) {
+        meter.setPhase(what);
+        QTimer::singleShot(0, window.get(), step);
+        if (!millrace::test::waitForIdle())
+            qFatal("never idle: %s", qPrintable(what));
+        meter.setPhase({});
+        const StallMeter::Stall &longest = meter.figures().at(what).longestOwn;
+        std::printf("  %-32s longest own %6.1f ms  %s\n", qPrintable(what), longest.ownMillis,
+                    qPrintable(longest.what));
+    };
+    for (const QString &round : {u", first"_s, u", again"_s}) {
+        measure(u"another page"_s + round, [&] { window->navigateTo({PageId::Threads}); });
+        measure(u"dashboard"_s + round, [&] { window->navigateTo({PageId::Dashboard}); });
+    }
+    measure(u"30 days"_s, [&] {
+        window->findChild<QToolButton *>(u"dashboardPeriod"_s)->menu()->actions().last()->toggle();
+    });
+}
+
 void benchPages(StallMeter &meter)
 {
     QTemporaryDir folder;
@@ -947,8 +987,8 @@ int main(int argc, char **argv)
     if (parts.contains(u"as-program"_s))
         return runAsProgram(store);
     if (parts.isEmpty())
-        parts = QStringList{u"start"_s,  u"open"_s,   u"search"_s, u"select"_s,
-                            u"editor"_s, u"stalls"_s, u"pages"_s,  u"saves"_s};
+        parts = QStringList{u"start"_s,  u"open"_s,  u"search"_s, u"select"_s,   u"editor"_s,
+                            u"stalls"_s, u"pages"_s, u"saves"_s,  u"dashboard"_s};
     if (parts.contains(u"start"_s)) {
         QTemporaryDir empty, hundred;
         fillWithChannels(hundred.path(), 100);
@@ -971,6 +1011,8 @@ int main(int argc, char **argv)
         benchStalls(app, store, parser.value(u"load"_s), parser.value(u"seconds"_s).toInt());
     if (parts.contains(u"pages"_s))
         benchPages(app);
+    if (parts.contains(u"dashboard"_s))
+        benchDashboard(app);
     if (parts.contains(u"saves"_s)) {
         for (const int count : {5, 500})
             benchSaves(app, count);

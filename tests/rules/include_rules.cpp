@@ -124,7 +124,7 @@ const std::vector<Module> modules = {
     uiModule("channel",
              "theme widgets core review document commands code forms problems messages/viewer "
              "preview scripts"),
-    uiModule("dashboard", "theme widgets core commands"),
+    uiModule("dashboard", "theme widgets core commands messages/viewer"),
     uiModule("settings", "theme widgets core code forms"),
     uiModule("alerts", "theme widgets core forms settings"),
     uiModule(

@@ -192,7 +192,7 @@ void tst_CrashRecovery::findAllMessages()
         QVERIFY2(stored.contains(number), qPrintable(QString::number(number)));
     QVERIFY(int(stored.size()) <= m_acknowledged + 1); // one may have been on its way
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
-    QVERIFY(m_person->clickSegment("dashboardPeriod", u"Lifetime"_s));
+    QVERIFY(m_person->see("dashboardTree"));
     m_person->keepScreen("crash-4-dashboard");
 }
 

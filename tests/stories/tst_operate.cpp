@@ -276,11 +276,11 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(cell(u"Connector"_s), u"D2 To Billing"_s, pollTimeoutMs);
         QCOMPARE(cell(u"Queued"_s), u"3"_s);
         QVERIFY(!m_user->find("tool.queue.startOrStop")->isEnabled()); // D1 was selected.
-        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 failing"_s, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"To Billing failing"_s, pollTimeoutMs);
         auto *queues = m_user->see<QAbstractItemView>("queuesTable");
         QVERIFY(m_user->clickItem(queues, SimulatedUser::row(queues, u"Lab"_s)));
         QVERIFY(m_user->click("tool.queue.startOrStop"));
-        QTRY_COMPARE_WITH_TIMEOUT(state(), u"D2 stopped"_s, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(state(), u"To Billing stopped"_s, pollTimeoutMs);
         QVERIFY(!m_user->find("tool.queue.retry")->isEnabled());
         QVERIFY(m_user->click("tool.queue.show"));
         QVERIFY(pathOf(m_user->page()->location()).value(1).startsWith(u"status:Q"_s));

@@ -20,6 +20,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QLabel>
+#include <QTreeWidget>
 
 namespace tst_watch_messaging {
 
@@ -112,16 +113,20 @@ private Q_SLOTS:
         QVERIFY(window.open(u"dashboard"_s));
         QTRY_COMPARE_WITH_TIMEOUT(window->findChild<QAbstractButton *>(u"statusQueued"_s)->text(),
                                   u"1 waiting"_s, pollTimeoutMs);
-        QVERIFY(window->findChild<MessageBar *>(u"dashboardUndelivered"_s)
-                    ->text()
-                    .contains(u"1 waiting, 0 failed"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(window.find("dashboardAttention"), pollTimeoutMs);
+        auto *list = window.find<QTreeWidget>("dashboardAttention");
+        QCOMPARE(list->topLevelItem(0)->text(0), u"Outbound store › local"_s);
+        QCOMPARE(list->topLevelItem(0)->text(3), u"1 waiting"_s);
 
         QVERIFY(window.click(window.find("statusQueued")));
         const StateModel *queues = window->findChild<QueuesPanel *>()->model();
         QTRY_COMPARE_WITH_TIMEOUT(queues->rowCount(), 1, pollTimeoutMs);
         QCOMPARE(queues->row(queues->index(0, 0)).cells.first(3),
                  QStringList({u"Outbound store"_s, u"local"_s, u"1"_s}));
-        QVERIFY(window.open(u"dashboard"_s) && window.clickLink(u"Outbound store"_s));
+        QVERIFY(window.open(u"dashboard"_s));
+        QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
+                          list->visualRect(list->model()->index(0, 4)).center());
+        QVERIFY(waitForIdle());
         QCOMPARE(ui::test::pathOf(window->pages()->current()->location()),
                  QStringList{u"outbound"_s});
     }

@@ -396,6 +396,9 @@ void ChannelCommands::run(ConnectorCommand command, const ChannelId &id, MetaDat
     if (command == ConnectorCommand::Start)
         report(m_deploymentService.startConnector(id, connector),
                tr("A connector of %1 could not be started.").arg(name));
+    else if (command == ConnectorCommand::Retry)
+        report(m_deploymentService.retryQueue(id, connector),
+               tr("A queue of %1 could not be retried.").arg(name));
     else
         report(m_deploymentService.stopConnector(id, connector),
                tr("A connector of %1 could not be stopped.").arg(name));

@@ -83,8 +83,8 @@ public:
     /// Sends the messages of these queues to their destinations' current addresses.
     void readdress(const std::vector<OutdatedQueue> &queues);
     /// The commands that apply to a single connector.
-    enum class ConnectorCommand { Start, Stop };
-    /// Starts or stops one connector. Connector 0 is the source.
+    enum class ConnectorCommand { Start, Stop, Retry };
+    /// Starts or stops one connector, or makes its queue try again. Connector 0 is the source.
     void run(ConnectorCommand command, const ChannelId &id, MetaDataId connector);
     /// Deletes the channel without asking for confirmation.
     void remove(const ChannelId &id);

@@ -23,9 +23,10 @@ UndeliveredFeed::UndeliveredFeed(MonitorService &monitor, const ChannelList &cha
 
 void UndeliveredFeed::followQueues()
 {
-    qint64 queued = 0;
+    qint64 queued = 0; // Any sum will do that changes along with what it is made of.
     for (const ChannelSnapshot &channel : m_channels.all())
-        queued += channel.statistics.current.queued + channel.statistics.current.error;
+        queued += channel.statistics.current.queued + channel.statistics.current.error
+            + int(channel.state) + channel.problem.size() + channel.storageProblem.size();
     if (!m_isReading && std::exchange(m_queued, queued) != queued)
         poll();
 }
@@ -34,15 +35,16 @@ void UndeliveredFeed::poll()
 {
     if (std::exchange(m_isReading, true))
         return;
-    const auto take = [this](const Result<UndeliveredWork> &read) {
+    const auto take = [this](const Result<Attention> &read) {
         m_isReading = false;
-        const UndeliveredWork next = read ? *read
-                                          : UndeliveredWork{m_work.items, read.error().message};
-        if (std::exchange(m_work, next) != next)
-            Q_EMIT changed(m_work);
+        Attention next = read ? *read : m_attention;
+        if (!read)
+            next.work.problem = read.error().message;
+        if (std::exchange(m_attention, next) != next)
+            Q_EMIT changed(work());
         followQueues();
     };
-    whenReady(this, m_monitor.undelivered(), take, [this] { m_isReading = false; });
+    whenReady(this, m_monitor.attention(), take, [this] { m_isReading = false; });
 }
 
 QString UndeliveredFeed::label(UndeliveredStore store)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/undelivered.h"
+#include "engine/model/attention.h"
 #include "ui/core/navigation_target.h"
 
 #include <QObject>
@@ -14,18 +14,20 @@ namespace millrace::ui {
 
 class ChannelList;
 
-/// The window's copy of the engine's account of undelivered messages, which all summaries show.
-/// After an error the previous items remain, with UndeliveredWork::problem. UI thread only.
+/// The window's copy of the engine's account of undelivered messages and of what needs
+/// attention, which all summaries show. After an error the previous items remain, with
+/// UndeliveredWork::problem. UI thread only.
 class UndeliveredFeed : public QObject
 {
     Q_OBJECT
 
 public:
-    /// Polls every two seconds, and when the queues or errors of `channels` change. The arguments
-    /// must outlive this object.
+    /// Polls every two seconds, and when the queues, errors or states of `channels` change. The
+    /// arguments must outlive this object.
     UndeliveredFeed(MonitorService &monitor, const ChannelList &channels);
 
-    const UndeliveredWork &work() const { return m_work; }
+    const UndeliveredWork &work() const { return m_attention.work; }
+    const Attention &attention() const { return m_attention; }
 
     /// Returns the translated name of a store.
     static QString label(UndeliveredStore store);
@@ -41,7 +43,7 @@ private:
 
     MonitorService &m_monitor;
     const ChannelList &m_channels;
-    UndeliveredWork m_work;
+    Attention m_attention;
     qint64 m_queued = 0; ///< The total of m_channels that last caused a poll.
     bool m_isReading = false;
 };

@@ -7,10 +7,13 @@ millrace_add_module(millrace_ui_dashboard AUTOMOC
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_commands
+        millrace_ui_messages_viewer
     SOURCES
+        attention_list.cpp
         clear_statistics_dialog.cpp
         connector_labels.cpp
         dashboard_model.cpp
         dashboard_page.cpp
         dashboard_view.cpp
+        volume_feed.cpp
 )

@@ -44,24 +44,34 @@ QString connectorTroubleText(const ChannelSnapshot &channel)
 {
     if (channel.state != ChannelState::Started && channel.state != ChannelState::Paused)
         return {};
-    QStringList failing;
-    QStringList stopped;
+    QList<const ConnectorSnapshot *> failing;
+    QList<const ConnectorSnapshot *> stopped;
     for (const ConnectorSnapshot &connector : channel.connectors) {
         const bool isSource = connector.metaDataId == sourceMetaDataId;
         // Unlike isFailing(), this disregards the failure of one of a listener's clients.
         if (isSource && connector.isRetrying)
-            failing << connectorName(connector);
+            failing << &connector;
         if (isSource || !connector.enabled)
             continue;
         if (isFailing(connector))
-            failing << u"D%1"_s.arg(connector.metaDataId);
+            failing << &connector;
         else if (connector.state == ChannelState::Stopped)
-            stopped << u"D%1"_s.arg(connector.metaDataId);
+            stopped << &connector;
     }
+    const auto names = [](const QList<const ConnectorSnapshot *> &connectors) {
+        constexpr qsizetype longestName = 12; // More would push the word after it out of sight.
+        QStringList texts;
+        for (const ConnectorSnapshot *each : connectors) {
+            const bool fits = connectors.size() == 1 && each->name.size() <= longestName;
+            texts << (each->metaDataId == sourceMetaDataId ? connectorName(*each)
+                          : fits                           ? each->name
+                                                           : u"D%1"_s.arg(each->metaDataId));
+        }
+        return texts.join(u", "_s);
+    };
     if (!failing.isEmpty())
-        return ConnectorLabelsTr::tr("%1 failing").arg(failing.join(u", "_s));
-    return stopped.isEmpty() ? QString()
-                             : ConnectorLabelsTr::tr("%1 stopped").arg(stopped.join(u", "_s));
+        return ConnectorLabelsTr::tr("%1 failing").arg(names(failing));
+    return stopped.isEmpty() ? QString() : ConnectorLabelsTr::tr("%1 stopped").arg(names(stopped));
 }
 
 QString connectionStateText(const ConnectorSnapshot &connector)

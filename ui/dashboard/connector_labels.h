@@ -20,7 +20,7 @@ QString connectorIcon(const ConnectorSnapshot &connector);
 QString connectionStateText(const ConnectorSnapshot &connector);
 /// Returns whether a running connector's last attempt failed.
 bool isFailing(const ConnectorSnapshot &connector);
-/// Returns text such as "D2 failing" if a running channel has connectors that fail or are
+/// Returns text such as "RIS failing" if a running channel has connectors that fail or are
 /// stopped, and otherwise an empty string.
 QString connectorTroubleText(const ChannelSnapshot &channel);
 /// Returns the connector's type and address.

@@ -3,16 +3,17 @@
 
 #include "engine/base/literals.h"
 #include "ui/dashboard/connector_labels.h"
+#include "ui/dashboard/volume_feed.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/volume_chart.h"
 
 #include <QDateTime>
 
 #include <algorithm>
-#include <numeric>
 
 namespace millrace::ui {
 
@@ -32,9 +33,21 @@ bool isCounter(int column)
     return column >= DashboardModel::Received && column <= DashboardModel::Errors;
 }
 
+// These are blank while they are zero, so that the others stand out.
+bool countsTrouble(int column)
+{
+    return column == DashboardModel::Waiting || column == DashboardModel::Failed
+        || column == DashboardModel::Warnings;
+}
+
+bool isCount(int column)
+{
+    return isCounter(column) || countsTrouble(column) || column == DashboardModel::Messages;
+}
+
 bool isNumber(int column)
 {
-    return isCounter(column) || column == DashboardModel::LastMessage
+    return isCount(column) || column == DashboardModel::LastMessage
         || column == DashboardModel::Revision;
 }
 
@@ -77,9 +90,9 @@ struct DashboardModel::Node
     }
 };
 
-DashboardModel::DashboardModel(const ChannelList &channels, const Activity &activity,
+DashboardModel::DashboardModel(const ChannelList &channels, const VolumeFeed &history,
                                QObject *parent)
-    : QAbstractItemModel(parent), m_list(channels), m_activity(activity),
+    : QAbstractItemModel(parent), m_list(channels), m_history(history),
       m_root(std::make_unique<Node>())
 {
     reconcile();
@@ -89,8 +102,8 @@ DashboardModel::DashboardModel(const ChannelList &channels, const Activity &acti
         follow(m_list.all()); // Any row may show other tags.
     });
     connect(&channels, &ChannelList::channelsChanged, this, &DashboardModel::follow);
-    connect(&activity, &Activity::stepped, this,
-            [this] { changedBelow(m_root.get(), LastMinutes, LastMinutes); });
+    connect(&history, &VolumeFeed::changed, this,
+            [this] { changedBelow(m_root.get(), Messages, LastMessage); });
     connect(&m_ageTimer, &QTimer::timeout, this,
             [this] { changedBelow(m_root.get(), LastMessage, LastMessage); });
     m_ageTimer.start(1000);
@@ -186,6 +199,7 @@ std::unique_ptr<DashboardModel::Node> DashboardModel::take(Node *node)
 
 void DashboardModel::reconcile()
 {
+    m_senders.reset();
     for (const ChannelGroup &group : m_list.groups()) {
         Node *known = findGroup(group.id);
         if (!known) {
@@ -209,7 +223,7 @@ void DashboardModel::reconcile()
             channel = append(parent, std::move(node));
         } else if (channel->parent != parent) {
             channel = append(parent, take(channel));
-        } else if (channel->snapshot == snapshot) {
+        } else if (channel->snapshot == withKnownFailures(snapshot)) {
             continue;
         }
         update(channel, snapshot);
@@ -245,7 +259,10 @@ void DashboardModel::update(Node *channel, const ChannelSnapshot &snapshot)
     const size_t wanted = snapshot.connectors.size();
     while (channel->children.size() > wanted)
         take(channel->children.back().get());
-    channel->snapshot = snapshot;
+    if (!std::ranges::equal(channel->snapshot.connectors, snapshot.connectors, {},
+                            &ConnectorSnapshot::endpoint, &ConnectorSnapshot::endpoint))
+        m_senders.reset();
+    channel->snapshot = withKnownFailures(snapshot);
     while (channel->children.size() < wanted) {
         auto connector = std::make_unique<Node>();
         connector->kind = Kind::Connector;
@@ -280,44 +297,75 @@ void DashboardModel::changedBelow(const Node *node, int firstColumn, int lastCol
         changedBelow(child.get(), firstColumn, lastColumn);
 }
 
-Counters DashboardModel::counters(const Node &node) const
+qint64 DashboardModel::count(const Node &node, int column) const
 {
     if (node.kind == Kind::Group) {
-        Counters sum;
-        for (const auto &child : node.children) {
-            const Counters one = counters(*child);
-            sum.received += one.received;
-            sum.filtered += one.filtered;
-            sum.queued += one.queued;
-            sum.sent += one.sent;
-            sum.error += one.error;
-        }
+        qint64 sum = 0;
+        for (const auto &child : node.children)
+            sum += count(*child, column);
         return sum;
     }
-    const ConnectorStatistics &statistics = node.kind == Kind::Connector
-        ? node.connector()->statistics
-        : node.snapshot.statistics;
-    return m_period == Period::SinceStart ? statistics.current : statistics.lifetime;
+    const ConnectorSnapshot *connector = node.connector();
+    const ChannelId &id = node.channel().id;
+    if (column == Messages || column == History)
+        return totalVolume(m_history.volume(id, connector ? connector->metaDataId : wholeChannel))
+            .messages;
+    if (isCounter(column)) {
+        const ConnectorStatistics &statistics = connector ? connector->statistics
+                                                          : node.snapshot.statistics;
+        return valueOf(m_period == Period::SinceStart ? statistics.current : statistics.lifetime,
+                       column);
+    }
+    const auto attention = m_attention.constFind(id);
+    if (attention == m_attention.cend())
+        return 0;
+    if (column == Warnings)
+        return connector ? 0 : attention->work.warned();
+    const auto place = connector ? std::optional(connector->metaDataId) : std::nullopt;
+    return column == Waiting ? attention->waitingIn(id, place) : attention->failedIn(id, place);
 }
 
-QList<int> DashboardModel::series(const Node &node) const
+std::vector<VolumeInterval> DashboardModel::volume(const Node &node) const
 {
     if (node.kind != Kind::Group)
-        return m_activity.series(node.channel().id,
-                                 node.kind == Kind::Connector ? node.connector()->metaDataId
-                                                              : Activity::wholeChannel);
-    QList<int> sum(Activity::stepCount, 0);
+        return m_history.volume(node.channel().id,
+                                node.connector() ? node.connector()->metaDataId : wholeChannel);
+    std::vector<VolumeInterval> sum = m_history.volume({});
     for (const auto &child : node.children) {
-        const QList<int> one = series(*child);
-        std::transform(sum.begin(), sum.end(), one.begin(), sum.begin(), std::plus<>());
+        const std::vector<VolumeInterval> &one = m_history.volume(child->snapshot.id);
+        for (size_t bar = 0; bar < sum.size(); ++bar) {
+            const qint64 waiting = sum[bar].waiting + one[bar].waiting;
+            sum[bar].add(one[bar]);
+            sum[bar].waiting = waiting;
+        }
     }
     return sum;
+}
+
+// A source without an address of its own is best described by who writes to it.
+QString DashboardModel::sendersText(const Node &node) const
+{
+    if (node.kind != Kind::Channel || !node.endpoint()
+        || !addressText(*node.endpoint(), m_list).isEmpty())
+        return {};
+    if (!m_senders) {
+        m_senders.emplace();
+        for (const ChannelSnapshot &channel : m_list.all()) {
+            for (const ConnectorSnapshot &connector : channel.connectors) {
+                if (connector.enabled && m_list.find(connector.endpoint)
+                    && !(*m_senders)[connector.endpoint].endsWith(channel.name))
+                    (*m_senders)[connector.endpoint] << channel.name;
+            }
+        }
+    }
+    return m_senders->value(node.snapshot.id).join(u", "_s);
 }
 
 Timestamp DashboardModel::lastMessage(const Node &node) const
 {
     if (node.kind != Kind::Group)
-        return node.channel().lastMessageDate;
+        return node.channel().lastMessageDate > 0 ? node.channel().lastMessageDate
+                                                  : m_history.lastMessage(node.channel().id);
     Timestamp last = 0;
     for (const auto &child : node.children)
         last = std::max(last, lastMessage(*child));
@@ -337,21 +385,24 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole:
         return int((isNumber(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case Qt::AccessibleTextRole:
+        if (column == History)
+            return toolTip(node, column);
         return u"%1 %2"_s.arg(headerData(column, Qt::Horizontal).toString(),
                               display(node, column).toString());
     case TextColorTokenRole: return ink(node, column);
-    case BoldRole:
-        return (column == Name && node.kind == Kind::Group)
-            || ((column == Queued || column == Errors) && valueOf(counters(node), column) > 0);
+    case BoldRole: return column == Name && node.kind == Kind::Group;
     case LinkRole:
-        return node.kind != Kind::Group && isCounter(column)
-            && display(node, column).toString() != nothing;
+        if (column == History)
+            return true;
+        return node.kind != Kind::Group && isCount(column)
+            && (countsTrouble(column) ? count(node, column) > 0
+                                      : display(node, column).toString() != nothing);
     case ChannelStateRole: return channelState(node);
     case ConnectionStateRole:
         if (hasTrouble(node))
             return int(ConnectionState::Failure);
         return node.kind == Kind::Connector ? int(node.connector()->connection) : QVariant();
-    case SeriesRole: return QVariant::fromValue(series(node));
+    case VolumeRole: return QVariant::fromValue(volume(node));
     case TagRole:
         return column == Name && isChannel && node.snapshot.isChangedSinceDeployed()
             ? changeTag(node.snapshot)
@@ -407,13 +458,17 @@ QVariant DashboardModel::channelState(const Node &node) const
 QVariant DashboardModel::display(const Node &node, int column) const
 {
     const ConnectorSnapshot *connector = node.connector();
+    if (countsTrouble(column))
+        return count(node, column) > 0 ? grouped(count(node, column)) : QString();
+    if (column == Messages)
+        return grouped(count(node, column));
     if (isCounter(column)) {
         // A source has no Sent count, and an undeployed channel has no current statistics.
         const bool sourceSent = connector && connector->metaDataId == sourceMetaDataId
             && column == Sent;
         const bool notRunning = node.kind != Kind::Group && m_period == Period::SinceStart
             && node.channel().state == ChannelState::Undeployed;
-        return sourceSent || notRunning ? nothing : grouped(valueOf(counters(node), column));
+        return sourceSent || notRunning ? nothing : grouped(count(node, column));
     }
     if (node.kind == Kind::Group) {
         switch (column) {
@@ -438,10 +493,12 @@ QVariant DashboardModel::display(const Node &node, int column) const
         return channel.state == ChannelState::Undeployed
             ? tr("Disabled")
             : tr("%1, disabled").arg(channelStateLabel(channel.state));
-    case Endpoint: return node.endpoint() ? endpointText(*node.endpoint(), m_list) : QString();
+    case Endpoint:
+        if (const QString senders = sendersText(node); !senders.isEmpty())
+            return senders;
+        return node.endpoint() ? endpointText(*node.endpoint(), m_list) : QString();
     case LastMessage:
-        return connector ? QString()
-                         : age(channel.lastMessageDate, QDateTime::currentMSecsSinceEpoch());
+        return connector ? QString() : age(lastMessage(node), QDateTime::currentMSecsSinceEpoch());
     case Revision: return connector ? QString() : QString::number(channel.revision);
     case Deployed: return connector ? QString() : shortDateTime(channel.deployedDate);
     case Modified: return connector ? QString() : shortDateTime(channel.lastModified);
@@ -451,38 +508,49 @@ QVariant DashboardModel::display(const Node &node, int column) const
     }
 }
 
-void DashboardModel::setAttention(const std::vector<ChannelAttention> &channels)
+void DashboardModel::setAttention(const Attention &attention)
 {
-    if (std::exchange(m_attention, channels) != channels)
-        changedBelow(m_root.get(), Name, Errors);
+    QHash<ChannelId, Attention> parts;
+    for (const UndeliveredItem &item : attention.work.items)
+        parts[item.channelId].work.items.push_back(item);
+    for (const ChannelAttention &channel : attention.work.channels)
+        parts[channel.channelId].work.channels.push_back(channel);
+    for (const AttentionItem &item : attention.items)
+        parts[item.channelId].items.push_back(item);
+    const QHash<ChannelId, Attention> before = std::exchange(m_attention, parts);
+    for (const ChannelSnapshot &snapshot : m_list.all()) {
+        Node *channel = findChannel(snapshot.id);
+        if (channel && before.value(snapshot.id) != parts.value(snapshot.id))
+            update(channel, snapshot);
+    }
 }
 
-ChannelAttention DashboardModel::attention(const Node &node) const
+// After a restart, only the stored messages show that a connector is failing.
+ChannelSnapshot DashboardModel::withKnownFailures(ChannelSnapshot snapshot) const
 {
-    ChannelAttention sum;
-    if (node.kind != Kind::Group) {
-        const auto found = std::ranges::find(m_attention, node.channel().id,
-                                             &ChannelAttention::channelId);
-        return found == m_attention.end() ? sum : *found;
+    const Attention attention = m_attention.value(snapshot.id);
+    for (const AttentionItem &item : attention.items) {
+        for (ConnectorSnapshot &connector : snapshot.connectors) {
+            if (item.kind != AttentionItem::Kind::Failing
+                || item.metaDataId != connector.metaDataId)
+                continue;
+            if (connector.metaDataId == sourceMetaDataId || item.waiting > 0)
+                connector.isRetrying = true;
+            else
+                connector.connection = ConnectionState::Failure;
+        }
     }
-    for (const auto &child : node.children) {
-        sum.failed += attention(*child).failed;
-        sum.warned += attention(*child).warned;
-    }
-    return sum;
+    return snapshot;
 }
 
 QVariant DashboardModel::ink(const Node &node, int column) const
 {
-    // OIE's count keeps the errors that have been resolved, so only the color can tell.
-    if (column == Errors && attention(node).failed > 0)
-        return int(Token::Error);
-    if (column == Errors && valueOf(counters(node), column) > 0)
-        return int(Token::Text);
-    if (isCounter(column)) {
-        if (valueOf(counters(node), column) == 0 || display(node, column).toString() == nothing)
-            return int(Token::Text2);
-        return int(column == Queued ? Token::Warning : Token::Text);
+    if (countsTrouble(column))
+        return int(column == Failed ? Token::Error : Token::Warning);
+    if (isCount(column)) {
+        const bool isBlank = count(node, column) == 0
+            || display(node, column).toString() == nothing;
+        return int(isBlank ? Token::Text2 : Token::Text);
     }
     if (column == State && hasTrouble(node))
         return int(Token::Error);
@@ -510,16 +578,8 @@ QVariant DashboardModel::ink(const Node &node, int column) const
 
 QVariant DashboardModel::toolTip(const Node &node, int column) const
 {
-    if (column == Errors && node.kind != Kind::Connector) {
-        return tr("Stored messages: %1 failed and not resolved, %2 with warnings")
-            .arg(grouped(attention(node).failed), grouped(attention(node).warned));
-    }
-    if (column == LastMinutes) {
-        const QList<int> steps = series(node);
-        return tr("%1 received in the last 5 minutes, at most %2 in 10 seconds")
-            .arg(grouped(std::accumulate(steps.begin(), steps.end(), 0)),
-                 grouped(*std::max_element(steps.begin(), steps.end())));
-    }
+    if (column == History)
+        return volume(node).empty() ? QString() : volumeText(totalVolume(volume(node)));
     if (node.kind == Kind::Group)
         return column == Name ? node.group.description : QString();
     const ChannelSnapshot &channel = node.channel();
@@ -530,27 +590,20 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
             return changeText(channel);
         return connector ? connector->transportName : channel.description;
     case State:
-        if (!connector && channel.problem.isEmpty() && hasTrouble(node)) {
-            QString text = u"%1, %2"_s.arg(channelStateLabel(channel.state),
-                                           connectorTroubleText(channel));
-            if (channel.connectors.front().isRetrying)
-                text += u'\n' + tr("The Log and Connections panes give the reason.");
-            return text;
-        }
+        if (!connector && channel.problem.isEmpty() && hasTrouble(node))
+            return u"%1, %2"_s.arg(channelStateLabel(channel.state), connectorTroubleText(channel));
         return connector ? QString() : channel.problem;
     case Endpoint:
     case Id:
     case Description: return display(node, column);
     case LastMessage:
-        return channel.lastMessageDate == 0 ? tr("No messages since startup")
-                                            : dateAndTime(channel.lastMessageDate);
+        return lastMessage(node) == 0 ? tr("No messages") : dateAndTime(lastMessage(node));
     case Deployed:
         return connector || channel.deployedDate == 0 ? QString()
                                                       : dateAndTime(channel.deployedDate);
     default:
-        return isCounter(column) && display(node, column).toString() != nothing
-            ? tr("Show these messages")
-            : QString();
+        return data(indexOf(&node, column), LinkRole).toBool() ? tr("Show these messages")
+                                                               : QString();
     }
 }
 
@@ -558,16 +611,12 @@ QVariant DashboardModel::sortValue(const Node &node, int column) const
 {
     if (node.kind == Kind::Connector)
         return node.connector()->metaDataId; // connectors keep the channel's order
-    if (isCounter(column))
-        return valueOf(counters(node), column);
+    if (isCount(column) || column == History)
+        return count(node, column);
     switch (column) {
     case State:
         return node.kind == Kind::Group ? int(node.children.size()) : int(node.snapshot.state);
     case LastMessage: return lastMessage(node);
-    case LastMinutes: {
-        const QList<int> steps = series(node);
-        return std::accumulate(steps.begin(), steps.end(), 0);
-    }
     case Revision: return node.snapshot.revision;
     case Deployed: return node.snapshot.deployedDate;
     case Modified: return node.snapshot.lastModified;
@@ -592,18 +641,32 @@ QVariant DashboardModel::headerData(int section, Qt::Orientation orientation, in
         return {};
     if (role == Qt::TextAlignmentRole)
         return int((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    if (role == Qt::ToolTipRole) {
+        switch (section) {
+        case Messages: return tr("Messages received in the chosen period");
+        case Waiting: return tr("Messages that are queued");
+        case Failed: return tr("Messages that have failed and are not resolved");
+        default:
+            return isCounter(section) ? tr("Counted as in OIE, since the statistics were cleared")
+                                      : QString();
+        }
+    }
     if (role != Qt::DisplayRole)
         return {};
     switch (section) {
-    case Name: return tr("Name");
+    case Name: return tr("Channel");
     case State: return tr("State");
-    case Endpoint: return tr("Endpoint");
-    case Received: return tr("Received");
+    case Endpoint: return tr("Source");
+    case Messages: return tr("Received");
+    case Waiting: return tr("Waiting");
+    case Failed: return tr("Failed");
+    case Warnings: return tr("Warnings");
+    case Received: return tr("Total received");
     case Filtered: return tr("Filtered");
     case Queued: return tr("Queued");
     case Sent: return tr("Sent");
     case Errors: return tr("Errors");
-    case LastMinutes: return tr("Last 5 min");
+    case History: return tr("Messages, failures and deployments");
     case LastMessage: return tr("Last message");
     case Revision: return tr("Revision");
     case Deployed: return tr("Last deployed");

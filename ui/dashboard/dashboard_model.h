@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/undelivered.h"
-#include "ui/core/activity.h"
+#include "engine/model/attention.h"
+#include "engine/model/volume.h"
 #include "ui/core/channel_list.h"
 
 #include <QAbstractItemModel>
@@ -12,6 +12,8 @@
 #include <memory>
 
 namespace millrace::ui {
+
+class VolumeFeed;
 
 /// The read-only tree model of the dashboard: groups, channels and connectors with their state and
 /// statistics. Ungrouped channels are top-level rows.
@@ -27,13 +29,17 @@ public:
         Name,
         State,
         Endpoint,
-        Received,
+        Messages, ///< Those received in the period of the history.
+        Waiting,
+        Failed,
+        History,
+        LastMessage,
+        Warnings,
+        Received, ///< The first of OIE's counters.
         Filtered,
         Queued,
         Sent,
         Errors,
-        LastMinutes,
-        LastMessage,
         Revision,
         Deployed,
         Modified,
@@ -54,16 +60,18 @@ public:
         TagsRole, ///< The channel's std::vector<ChannelTag>.
         FilterRole, ///< The searchable text: name, state, endpoint, group and tags.
         AddressRole, ///< The endpoint without the connector type.
+        VolumeRole, ///< The row's std::vector<VolumeInterval>.
     };
 
-    DashboardModel(const ChannelList &channels, const Activity &activity,
+    /// `channels` and `history` must outlive this object.
+    DashboardModel(const ChannelList &channels, const VolumeFeed &history,
                    QObject *parent = nullptr);
     ~DashboardModel() override;
 
     Period period() const { return m_period; }
     void setPeriod(Period period);
-    /// Sets the unresolved failures and the warnings, which the Errors column points out.
-    void setAttention(const std::vector<ChannelAttention> &channels);
+    /// Sets the source of the columns Waiting, Failed and Warnings, and of failing connectors.
+    void setAttention(const Attention &attention);
     /// Returns the channel's index, or an invalid index if it is unknown.
     QModelIndex indexOf(const ChannelId &id) const;
 
@@ -79,8 +87,9 @@ private:
     struct Node;
     using Nodes = std::vector<std::unique_ptr<Node>>;
 
-    Counters counters(const Node &node) const;
-    QList<int> series(const Node &node) const;
+    qint64 count(const Node &node, int column) const;
+    std::vector<VolumeInterval> volume(const Node &node) const;
+    QString sendersText(const Node &node) const;
     Timestamp lastMessage(const Node &node) const;
     QVariant display(const Node &node, int column) const;
     QVariant ink(const Node &node, int column) const;
@@ -100,16 +109,18 @@ private:
     std::unique_ptr<Node> take(Node *node);
     void follow(const std::vector<ChannelSnapshot> &changed);
     void update(Node *channel, const ChannelSnapshot &snapshot);
-    ChannelAttention attention(const Node &node) const;
+    ChannelSnapshot withKnownFailures(ChannelSnapshot snapshot) const;
     void changedRow(const Node *node, int firstColumn, int lastColumn);
     void changedBelow(const Node *node, int firstColumn, int lastColumn);
 
     const ChannelList &m_list;
-    const Activity &m_activity;
+    const VolumeFeed &m_history;
     std::unique_ptr<Node> m_root;
     QHash<ChannelId, Node *> m_channelNodes;
     Period m_period = Period::SinceStart;
-    std::vector<ChannelAttention> m_attention;
+    QHash<ChannelId, Attention> m_attention; ///< The part of each channel that has one.
+    /// The names of the channels that write to each channel. Unset until it is needed.
+    mutable std::optional<QHash<ChannelId, QStringList>> m_senders;
     QTimer m_ageTimer;
 };
 

@@ -2,19 +2,23 @@
 #include "ui/dashboard/dashboard_page.h"
 
 #include "engine/base/literals.h"
-#include "ui/core/undelivered_feed.h"
+#include "engine/search/message_filter.h"
+#include "ui/dashboard/attention_list.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_view.h"
+#include "ui/dashboard/volume_feed.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/menu_button.h"
-#include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
+#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/volume_chart.h"
 
+#include <QActionGroup>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
@@ -24,13 +28,13 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <set>
 
 namespace millrace::ui {
 
 namespace {
 
 const QString foldedKey = u"dashboard/foldedGroups"_s;
+const QString periodKey = u"dashboard/period"_s;
 
 // QItemSelectionModel::selectedRows() takes quadratic time if the selection has many ranges.
 QModelIndexList selectedRowsOf(const QTreeView *view)
@@ -44,14 +48,18 @@ QModelIndexList selectedRowsOf(const QTreeView *view)
     return rows;
 }
 
-// The statistics of a channel lack its source queue unless the channel has been started.
-bool isInQueuedColumn(const UndeliveredItem &item, const ChannelList &channels)
+// Adds the connector of a row to a search, if it has one.
+NavigationTarget messagesOfRow(const QModelIndex &row, const ChannelList &channels, QString filter)
 {
-    const ChannelSnapshot *channel = channels.find(item.channelId);
-    return channel
-        && (item.store == UndeliveredStore::DestinationQueue
-            || (channel->state != ChannelState::Undeployed
-                && channel->state != ChannelState::Stopped));
+    const ChannelId id = row.data(DashboardModel::ChannelIdRole).toString();
+    const int connector = row.data(DashboardModel::MetaDataIdRole).toInt();
+    if (const ChannelSnapshot *channel = channels.find(id)) {
+        for (const ConnectorSnapshot &each : channel->connectors) {
+            if (each.metaDataId == connector)
+                filter += u' ' + connectorTerm(connector, each.name);
+        }
+    }
+    return {PageId::Messages, id, MessagesPlace{filter}};
 }
 
 QToolButton *makeButton(QWidget *parent, const QString &name, const QString &text)
@@ -65,22 +73,22 @@ QToolButton *makeButton(QWidget *parent, const QString &name, const QString &tex
 
 } // namespace
 
-DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activity,
+DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monitor,
                              ChannelCommands &commands, QWidget *parent)
     : Page(parent), m_channels(channels), m_commands(commands),
-      m_model(new DashboardModel(channels, activity, this)), m_proxy(new DashboardProxy(this)),
+      m_history(new VolumeFeed(monitor, channels, this)),
+      m_model(new DashboardModel(channels, *m_history, this)), m_proxy(new DashboardProxy(this)),
       m_filter(new FilterEdit(u"filter"_s, tr("Name, tag, state, port…"), this)),
-      m_period(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
-      m_view(new DashboardView(this)), m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
-      m_emptyLink(new LinkButton({}, m_empty)), m_problem(new MessageBar(this)),
-      m_storageProblem(new MessageBar(this)), m_undelivered(new MessageBar(this)),
-      m_attention(new MessageBar(this))
+      m_attention(new AttentionList(channels, commands, this)), m_view(new DashboardView(this)),
+      m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
+      m_emptyLink(new LinkButton({}, m_empty))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
     m_view->setModel(m_proxy);
     m_view->setUpColumns();
     makeConnectorActions();
+    makeChartPane();
     connectView();
 
     auto *emptyLayout = new QHBoxLayout(m_empty);
@@ -93,24 +101,14 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     m_empty->setBackgroundRole(QPalette::Base);
     m_empty->setAutoFillBackground(true);
 
-    m_problem->setDismissable(false);
-    m_storageProblem->setDismissable(false);
-    m_storageProblem->setRole(MessageBar::Role::Urgent);
-    m_storageProblem->setObjectName(u"dashboardStorageProblem"_s);
-    m_attention->setDismissable(false);
-    m_attention->setObjectName(u"dashboardAttention"_s);
-    m_undelivered->setDismissable(false);
-    m_undelivered->setObjectName(u"dashboardUndelivered"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeHeader());
-    layout->addWidget(m_storageProblem);
+    layout->addWidget(m_attention);
     layout->addWidget(m_empty);
     layout->addWidget(m_view, 1);
-    layout->addWidget(m_undelivered);
-    layout->addWidget(m_attention);
-    layout->addWidget(m_problem);
+    layout->addWidget(m_chartPane);
 
     connect(m_emptyLink, &LinkButton::clicked, this, [this] {
         if (m_filter->text().isEmpty())
@@ -123,32 +121,20 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
         expandGroups();
         showEmptyState();
     });
-    connect(m_period, &SegmentedSwitch::currentChanged, this,
-            [this](int period) { m_model->setPeriod(DashboardModel::Period(period)); });
+    connect(m_attention, &AttentionList::navigationRequested, this, &Page::navigationRequested);
     connect(&channels, &ChannelList::groupsOrTagsChanged, m_view, &DashboardView::namesChanged);
     connect(&channels, &ChannelList::listChanged, this, [this] {
         m_view->namesChanged();
         showEmptyState();
-        showProblem();
-        showStorageProblem();
     });
-    connect(&channels, &ChannelList::channelsChanged, this, [this] {
-        showProblem();
-        showStorageProblem();
-        refreshConnectorActions();
-    });
-    connect(&commands, &ChannelCommands::failed, this,
-            [this](const QString &, const QString &reason) {
-                m_reportedProblem = reason;
-                showProblem();
-            });
+    connect(&channels, &ChannelList::channelsChanged, this,
+            &DashboardPage::refreshConnectorActions);
     connect(&commands, &ChannelCommands::selectionChanged, this, [this] {
         if (!m_leading && m_commands.selection().size() == 1)
             selectChannel(m_commands.selection().front());
     });
     expandGroups();
     showEmptyState();
-    showStorageProblem();
 }
 
 DashboardPage::~DashboardPage()
@@ -179,9 +165,6 @@ QWidget *DashboardPage::makeHeader()
     m_filter->setObjectName(u"dashboardFilter"_s);
     m_filter->setMinimumWidth(scaled(150, this));
     m_filter->setMaximumWidth(scaled(350, this));
-    m_period->setObjectName(u"dashboardPeriod"_s);
-    m_period->addSegment(tr("Current"), {}, tr("Statistics since they were last cleared"));
-    m_period->addSegment(tr("Lifetime"), {}, tr("Statistics since the channel was created"));
     m_new = new MenuButton(tr("New channel"), header);
     m_new->setObjectName(u"dashboardNew"_s);
     auto *import = new QPushButton(tr("Import…"), header);
@@ -191,7 +174,7 @@ QWidget *DashboardPage::makeHeader()
     layout->addWidget(import);
     layout->addWidget(m_filter, 1);
     layout->addStretch();
-    layout->addWidget(m_period);
+    layout->addWidget(makePeriodButton(header));
     auto *more = makeButton(header, u"dashboardMore"_s, tr("More commands"));
     more->setIcon(icon(u"more"_s));
     more->setToolTip(tr("Commands for the selected channels"));
@@ -211,14 +194,103 @@ QWidget *DashboardPage::makeHeader()
     columns->setToolTip(tr("Choose columns"));
     columns->setPopupMode(QToolButton::InstantPopup);
     auto *columnsMenu = new QMenu(columns);
-    connect(columnsMenu, &QMenu::aboutToShow, this,
-            [this, columnsMenu] { m_view->fillColumnsMenu(columnsMenu); });
+    auto *lifetime = new QAction(tr("Lifetime statistics"), this);
+    lifetime->setObjectName(u"dashboard.lifetime"_s);
+    lifetime->setCheckable(true);
+    lifetime->setToolTip(tr("Statistics since the channel was created"));
+    addAction(lifetime);
+    connect(lifetime, &QAction::toggled, this, [this](bool isOn) {
+        m_model->setPeriod(isOn ? DashboardModel::Period::Lifetime
+                                : DashboardModel::Period::SinceStart);
+    });
+    connect(columnsMenu, &QMenu::aboutToShow, this, [this, columnsMenu, lifetime] {
+        m_view->fillColumnsMenu(columnsMenu);
+        columnsMenu->addSeparator();
+        columnsMenu->addAction(lifetime);
+    });
     columns->setMenu(columnsMenu);
     columns->setText(columns->accessibleName());
     columns->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     layout->addWidget(columns);
     header->addCompactable(columns);
     return header;
+}
+
+QWidget *DashboardPage::makePeriodButton(QWidget *parent)
+{
+    const QStringList texts{tr("Last 6 hours"), tr("Last 24 hours"), tr("Last 7 days"),
+                            tr("Last 30 days")}; // In the order of VolumePeriod.
+    auto *menu = new QMenu(parent);
+    auto *button = new DropDownButton(tr("Period"), menu, parent);
+    button->setObjectName(u"dashboardPeriod"_s);
+    auto *choices = new QActionGroup(menu);
+    for (int period = 0; period < texts.size(); ++period) {
+        QAction *action = choices->addAction(menu->addAction(texts[period]));
+        action->setCheckable(true);
+        connect(action, &QAction::toggled, this, [this, button, action, period](bool isOn) {
+            if (!isOn)
+                return;
+            button->setChoice(action->text());
+            m_history->setPeriod(VolumePeriod(period));
+        });
+        connect(action, &QAction::triggered, this,
+                [period] { QSettings().setValue(periodKey, period); });
+    }
+    const int saved = QSettings().value(periodKey, int(VolumePeriod::Day)).toInt();
+    choices->actions().value(saved, choices->actions().first())->setChecked(true);
+    return button;
+}
+
+void DashboardPage::makeChartPane()
+{
+    m_chartPane = new QWidget(this);
+    m_chartHeader = new PaneHeader(tr("History"), m_chartPane);
+    m_chartHeader->addText()->setText(tr("Click or drag to list the messages of a period"));
+    auto *close = makeButton(m_chartHeader, u"dashboardCloseChart"_s, tr("Close the chart"));
+    close->setIcon(icon(u"close"_s));
+    close->setToolTip(close->accessibleName());
+    m_chartHeader->addButton(close);
+    m_chart = new VolumeChart(m_chartPane);
+    m_chart->setFixedHeight(scaled(170, this));
+    auto *layout = new QVBoxLayout(m_chartPane);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_chartHeader);
+    layout->addWidget(m_chart);
+    m_chartPane->hide();
+    connect(close, &QToolButton::clicked, m_chartPane, &QWidget::hide);
+    connect(m_history, &VolumeFeed::changed, this, &DashboardPage::showChart);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            &DashboardPage::showChart);
+    connect(m_chart, &VolumeChart::activated, this, [this](Timestamp start, Timestamp end) {
+        openPeriod(m_view->currentIndex(), start, end);
+    });
+}
+
+void DashboardPage::showChart()
+{
+    const QModelIndex row = m_view->currentIndex().siblingAtColumn(DashboardModel::Name);
+    if (!row.isValid())
+        m_chartPane->hide();
+    if (m_chartPane->isHidden())
+        return;
+    const bool isConnector = dashboardRowKind(row) == DashboardModel::Kind::Connector;
+    m_chartHeader->title()->setText(
+        (isConnector ? row.parent().data().toString() + u" › "_s : QString())
+        + row.data().toString());
+    m_chart->setVolume(row.data(DashboardModel::VolumeRole).value<std::vector<VolumeInterval>>());
+}
+
+// An `end` of zero means the present.
+void DashboardPage::openPeriod(const QModelIndex &row, Timestamp start, Timestamp end)
+{
+    QString filter = timeTerm(u"after"_s, start);
+    if (end > 0)
+        filter += u' ' + timeTerm(u"before"_s, end);
+    if (dashboardRowKind(row) != DashboardModel::Kind::Group)
+        return Q_EMIT navigationRequested(messagesOfRow(row, m_channels, filter));
+    const QString scope = u"group:"_s + row.data(DashboardModel::GroupIdRole).toString();
+    Q_EMIT navigationRequested({PageId::Messages, {}, MessagesPlace{filter, scope}});
 }
 
 void DashboardPage::makeConnectorActions()
@@ -249,8 +321,11 @@ void DashboardPage::connectView()
     connect(m_view, &QWidget::customContextMenuRequested, this, &DashboardPage::showMenu);
     connect(m_view, &QTreeView::collapsed, this,
             [this](const QModelIndex &index) { rememberFolded(index, true); });
-    connect(m_view, &QTreeView::expanded, this,
-            [this](const QModelIndex &index) { rememberFolded(index, false); });
+    connect(m_view, &QTreeView::expanded, this, [this](const QModelIndex &index) {
+        rememberFolded(index, false);
+        if (dashboardRowKind(index) == DashboardModel::Kind::Channel)
+            m_history->includeConnectors(index.data(DashboardModel::ChannelIdRole).toString());
+    });
     connect(m_proxy, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex &parent, int first) {
                 // Groups sort first.
@@ -333,7 +408,14 @@ void DashboardPage::expandChannel(const ChannelId &id)
 void DashboardPage::showEvent(QShowEvent *event)
 {
     Page::showEvent(event);
+    m_history->setActive(true);
     selectionChanged();
+}
+
+void DashboardPage::hideEvent(QHideEvent *event)
+{
+    Page::hideEvent(event);
+    m_history->setActive(false);
 }
 
 // Selecting a group selects its channels.
@@ -360,8 +442,6 @@ void DashboardPage::selectionChanged()
         m_leading = false;
     }
     refreshConnectorActions();
-    m_reportedProblem.clear();
-    showProblem();
 }
 
 void DashboardPage::refreshConnectorActions()
@@ -397,103 +477,10 @@ void DashboardPage::runOnConnectors(ChannelCommands::ConnectorCommand command)
     }
 }
 
-void DashboardPage::showProblem()
+void DashboardPage::showAttention(const Attention &attention)
 {
-    const QModelIndexList rows = selectedRowsOf(m_view);
-    const ChannelSnapshot *channel = rows.size() == 1
-        ? m_channels.find(rows.first().data(DashboardModel::ChannelIdRole).toString())
-        : nullptr;
-    if (!channel || channel->problem.isEmpty() || m_reportedProblem.contains(channel->problem)) {
-        m_problem->dismiss();
-        return;
-    }
-    const bool runs = channel->state == ChannelState::Started
-        || channel->state == ChannelState::Paused;
-    // If the saved revision is running, deploying it again would not help.
-    const bool isCurrent = runs && !channel->isChangedSinceDeployed();
-    const QString lead = (isCurrent  ? tr("%1 is running, but has a problem.")
-                              : runs ? tr("%1 was not deployed.")
-                                     : tr("%1 is not running."))
-                             .arg(channel->name);
-    if (m_problem->hasMessage() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
-        return;
-    if (isCurrent)
-        return m_problem->show(MessageBar::Kind::Warning, lead, channel->problem);
-    m_problem->show(MessageBar::Kind::Error, lead, channel->problem,
-                    {{tr("Redeploy"), [this, id = channel->id] {
-                          m_commands.run(ChannelCommands::Command::Deploy, id);
-                      }}});
-}
-
-void DashboardPage::showStorageProblem()
-{
-    const std::vector<ChannelSnapshot> &all = m_channels.all();
-    const auto waiting = std::find_if(all.begin(), all.end(), [](const ChannelSnapshot &channel) {
-        return !channel.storageProblem.isEmpty();
-    });
-    if (waiting == all.end()) {
-        m_storageProblem->dismiss();
-    } else if (!m_storageProblem->hasMessage()
-               || !m_storageProblem->text().endsWith(waiting->storageProblem)) {
-        m_storageProblem->show(MessageBar::Kind::Error, tr("New messages cannot be received."),
-                               waiting->storageProblem);
-    }
-}
-
-void DashboardPage::showAttention(const UndeliveredWork &work)
-{
-    m_model->setAttention(work.channels);
-    qint64 failed = 0;
-    for (const ChannelAttention &channel : work.channels)
-        failed += channel.failed;
-    QStringList parts;
-    std::vector<NavigationTarget> targets;
-    std::vector<MessageBar::Link> links;
-    const auto add = [&](qint64 count, const QString &text, const QString &link,
-                         const QString &filter) {
-        if (count == 0)
-            return;
-        parts += text.arg(grouped(count));
-        targets.push_back({PageId::Messages, {}, MessagesPlace{filter, QString()}});
-        links.push_back(
-            {link, [this, target = targets.back()] { Q_EMIT navigationRequested(target); }});
-    };
-    add(failed, tr("%1 failed and not resolved"), tr("Show failed"), u"outcome:failed"_s);
-    add(work.warned(), tr("%1 with warnings"), tr("Show warnings"), u"has:warning"_s);
-    const QString lead = tr("Messages: %1").arg(parts.join(u", "_s));
-    if (targets.empty())
-        m_attention->dismiss();
-    else if (targets == m_attentionTargets)
-        m_attention->setLead(lead);
-    else
-        m_attention->show(failed > 0 ? MessageBar::Kind::Error : MessageBar::Kind::Warning, lead,
-                          {}, std::move(links));
-    m_attentionTargets = std::move(targets);
-}
-
-void DashboardPage::showUndelivered(const UndeliveredWork &work)
-{
-    showAttention(work);
-    std::set<UndeliveredStore> stores;
-    std::vector<NavigationTarget> targets;
-    std::vector<MessageBar::Link> links;
-    for (const UndeliveredItem &item : work.items) {
-        if (isInQueuedColumn(item, m_channels) || !stores.insert(item.store).second)
-            continue;
-        targets.push_back(UndeliveredFeed::target(item));
-        links.push_back({UndeliveredFeed::label(item.store),
-                         [this, target = targets.back()] { Q_EMIT navigationRequested(target); }});
-    }
-    const auto kind = work.failed() > 0 ? MessageBar::Kind::Error : MessageBar::Kind::Info;
-    const QString lead = tr("Undelivered: %1 waiting, %2 failed")
-                             .arg(grouped(work.waiting()), grouped(work.failed()));
-    if (targets.empty())
-        m_undelivered->dismiss();
-    else if (targets == m_undeliveredTargets && kind == m_undelivered->kind())
-        m_undelivered->setLead(lead); // Keeps the focus on a link, and screen readers quiet.
-    else
-        m_undelivered->show(kind, lead, {}, std::move(links));
-    m_undeliveredTargets = std::move(targets);
+    m_model->setAttention(attention);
+    m_attention->setItems(attention.items);
 }
 
 void DashboardPage::showEmptyState()
@@ -545,7 +532,23 @@ void DashboardPage::openCell(const QModelIndex &proxyIndex)
     const ChannelId channel = proxyIndex.data(DashboardModel::ChannelIdRole).toString();
     const int connector = proxyIndex.data(DashboardModel::MetaDataIdRole).toInt();
     std::vector<MessageStatus> statuses;
+    const auto search = [&](const QString &filter) {
+        Q_EMIT navigationRequested(messagesOfRow(proxyIndex, m_channels, filter));
+    };
     switch (proxyIndex.column()) {
+    case DashboardModel::History:
+        m_view->setCurrentIndex(proxyIndex);
+        m_chartPane->show();
+        layout()->activate();
+        m_view->scrollTo(proxyIndex);
+        return showChart();
+    case DashboardModel::Messages:
+        return openPeriod(proxyIndex, totalVolume(m_history->volume(channel)).start, 0);
+    case DashboardModel::Waiting: // The outcome Waiting would include later channels.
+        return search(u"status:R,Q"_s);
+    case DashboardModel::Failed:
+        return search(u"has:failure"_s + (connector < 0 ? QString() : u" status:E"_s));
+    case DashboardModel::Warnings: return search(u"has:warning"_s);
     case DashboardModel::Received: break;
     case DashboardModel::Filtered: statuses = {Filtered}; break;
     case DashboardModel::Queued: statuses = {Queued}; break;

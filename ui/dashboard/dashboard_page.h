@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/undelivered.h"
+#include "engine/model/attention.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/page.h"
 
@@ -11,29 +11,33 @@ class QLabel;
 class QPushButton;
 class QTreeView;
 
+namespace millrace {
+class MonitorService;
+}
+
 namespace millrace::ui {
 
-class Activity;
+class AttentionList;
 class DashboardModel;
 class DashboardProxy;
 class DashboardView;
 class FilterEdit;
 class LinkButton;
-class MessageBar;
-class SegmentedSwitch;
+class PaneHeader;
+class VolumeChart;
+class VolumeFeed;
 
-/// The page "dashboard", which shows the state and statistics of all channels. A row opens its
-/// editor, counters link to their messages, and the selection determines what ChannelCommands acts
-/// on. An ItemPlace selects and expands a channel.
-///
-/// The selected channel's deployment error appears in a message bar on the page. UI thread only.
+/// The page "dashboard", which shows what needs attention, and the state and history of all
+/// channels. A row opens its editor, numbers link to their messages, a small chart opens the large
+/// one, and the selection determines what ChannelCommands acts on. An ItemPlace selects and expands
+/// a channel. UI thread only.
 class DashboardPage : public Page
 {
     Q_OBJECT
 
 public:
-    /// `channels`, `commands` and `activity` must outlive this object.
-    DashboardPage(const ChannelList &channels, const Activity &activity, ChannelCommands &commands,
+    /// `channels`, `monitor` and `commands` must outlive this object.
+    DashboardPage(const ChannelList &channels, MonitorService &monitor, ChannelCommands &commands,
                   QWidget *parent = nullptr);
     ~DashboardPage() override;
 
@@ -49,8 +53,7 @@ public:
     QTreeView *view() const;
     /// Sets the menu of the button New channel.
     void setNewChannelMenu(QMenu *menu);
-    /// Sums up `work` below the table, unless the column Queued already shows all of it.
-    void showUndelivered(const UndeliveredWork &work);
+    void showAttention(const Attention &attention);
 
 Q_SIGNALS:
     /// Asks to open the Message Browser. Empty `statuses` and a `connector` of -1 match everything.
@@ -62,18 +65,20 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
-    void showAttention(const UndeliveredWork &work);
     QWidget *makeHeader();
+    QWidget *makePeriodButton(QWidget *parent);
+    void makeChartPane();
+    void showChart();
+    void openPeriod(const QModelIndex &row, Timestamp start, Timestamp end);
     void makeConnectorActions();
     void connectView();
     void showMenu(const QPoint &position);
     void selectionChanged();
     void refreshConnectorActions();
     void runOnConnectors(ChannelCommands::ConnectorCommand command);
-    void showProblem();
-    void showStorageProblem();
     void showEmptyState();
     void openCell(const QModelIndex &proxyIndex);
     void expandGroups();
@@ -81,22 +86,19 @@ private:
 
     const ChannelList &m_channels;
     ChannelCommands &m_commands;
+    VolumeFeed *m_history;
     DashboardModel *m_model;
     DashboardProxy *m_proxy;
     QPushButton *m_new = nullptr;
     FilterEdit *m_filter;
-    SegmentedSwitch *m_period;
+    AttentionList *m_attention;
     DashboardView *m_view;
     QWidget *m_empty;
     QLabel *m_emptyText;
     LinkButton *m_emptyLink;
-    MessageBar *m_problem;
-    MessageBar *m_storageProblem;
-    MessageBar *m_undelivered;
-    MessageBar *m_attention;
-    std::vector<NavigationTarget> m_attentionTargets;
-    std::vector<NavigationTarget> m_undeliveredTargets; ///< Of the links in m_undelivered.
-    QString m_reportedProblem; ///< Already shown by the window, until the selection changes.
+    QWidget *m_chartPane = nullptr; ///< Shows the current row of m_view.
+    PaneHeader *m_chartHeader = nullptr;
+    VolumeChart *m_chart = nullptr;
     QAction *m_startConnector = nullptr;
     QAction *m_stopConnector = nullptr;
     bool m_following = false; ///< True while applying a selection made elsewhere.

@@ -8,6 +8,7 @@
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/header_state.h"
 #include "ui/widgets/tag_chips.h"
+#include "ui/widgets/volume_chart.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -27,13 +28,14 @@ constexpr double maxNameClaim = 400; // Longer names take no more from other col
 // Increment the number when the columns change. The widths depend on the language.
 QString headerKey()
 {
-    return u"dashboard/header3-"_s + QLocale().bcp47Name();
+    return u"dashboard/header4-"_s + QLocale().bcp47Name();
 }
 
 int defaultColumnWidth(const QHeaderView *header, int column)
 {
-    constexpr double widths[] = {240, 136, 216, 84,  76,  76,  84, 72,
-                                 130, 84,  76,  128, 128, 300, 280};
+    constexpr double widths[] = {240, 150, 200, 84, 76, 72,  304, 84,  84, 84,
+                                 76,  76,  84,  72, 76, 128, 128, 300, 280};
+    static_assert(std::size(widths) == DashboardModel::ColumnCount);
     const int width = titledColumnWidth(widths[column], header, column);
     if (column != DashboardModel::State)
         return width;
@@ -57,6 +59,28 @@ protected:
         if (!option->text.isEmpty() && !address.isEmpty()
             && option->fontMetrics.horizontalAdvance(option->text) > available)
             option->text = address; // The tooltip has the connector type.
+    }
+};
+
+// The base class paints the background and reports clicks.
+class HistoryDelegate : public CountDelegate
+{
+public:
+    using CountDelegate::CountDelegate;
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
+    {
+        CountDelegate::paint(painter, option, index);
+        const auto volume =
+            index.data(DashboardModel::VolumeRole).value<std::vector<VolumeInterval>>();
+        if (volume.empty())
+            return;
+        const int x = scaled(8, option.font);
+        const int y = scaled(5, option.font);
+        paintVolumeBars(painter, option.rect.adjusted(x, y, -x, -y), volume,
+                        std::ranges::max(volume, {}, &VolumeInterval::messages).messages,
+                        Tokens::of(option.palette));
     }
 };
 
@@ -165,11 +189,14 @@ DashboardView::DashboardView(QWidget *parent) : QTreeView(parent)
     auto *count = new CountDelegate(this);
     setItemDelegate(new TextDelegate(this));
     setItemDelegateForColumn(DashboardModel::Name, name);
-    for (int column = DashboardModel::Received; column <= DashboardModel::Errors; ++column)
-        setItemDelegateForColumn(column, count);
+    auto *history = new HistoryDelegate(this);
+    for (int column = DashboardModel::Messages; column <= DashboardModel::Errors; ++column) {
+        if (column != DashboardModel::LastMessage)
+            setItemDelegateForColumn(column, column == DashboardModel::History ? history : count);
+    }
     setItemDelegateForColumn(DashboardModel::State, new StateDelegate(this));
     setItemDelegateForColumn(DashboardModel::Endpoint, new EndpointDelegate(this));
-    setItemDelegateForColumn(DashboardModel::LastMinutes, new SparklineDelegate(this));
+    connect(history, &CountDelegate::activated, this, &DashboardView::cellActivated);
     connect(count, &CountDelegate::activated, this, &DashboardView::cellActivated);
     connect(name, &ChannelNameDelegate::tagClicked, this, &DashboardView::tagClicked);
     connect(this, &QTreeView::doubleClicked, this, [this](const QModelIndex &index) {
@@ -184,13 +211,14 @@ void DashboardView::setUpColumns()
 {
     sortByColumn(DashboardModel::Name, Qt::AscendingOrder);
     header()->setHighlightSections(false);
+    header()->setTextElideMode(Qt::ElideRight);
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(true);
     header()->setFirstSectionMovable(false);
     header()->setMinimumSectionSize(scaled(48, this));
     for (int column = 0; column < DashboardModel::ColumnCount; ++column)
         header()->resizeSection(column, defaultColumnWidth(header(), column));
-    for (int column = DashboardModel::Revision; column < DashboardModel::ColumnCount; ++column)
+    for (int column = DashboardModel::Warnings; column < DashboardModel::ColumnCount; ++column)
         setColumnHidden(column, true);
     restoreHeader(header(), headerKey());
     header()->setSectionResizeMode(DashboardModel::Name, QHeaderView::Fixed);
@@ -233,7 +261,7 @@ void DashboardView::namesChanged()
     fitColumns();
 }
 
-// Gives the name column the remaining width. If names need more, narrows the activity and endpoint
+// Gives the name column the remaining width. If names need more, narrows the source and history
 // columns, and then leaves out the less important ones. Showing the view updates its geometries, so
 // a hidden one can wait.
 void DashboardView::fitColumns()
@@ -249,21 +277,21 @@ void DashboardView::fitColumns()
         name -= isWanted(column) ? widths[size_t(column)] : 0;
     const int least = scaled(minNameWidth, this);
     const int wanted = std::clamp(*m_nameWidth, least, scaled(maxNameClaim, this));
-    constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::LastMinutes, 48},
-                                                      {DashboardModel::Endpoint, 124}};
+    constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::Endpoint, 124},
+                                                      {DashboardModel::History, 160}};
     for (const auto &[column, leastWidth] : leastWidths) {
         // The user's width is kept. A default width may be off a little after a change of scale.
         if (!isWanted(column)
             || std::abs(widths[size_t(column)] - defaultColumnWidth(header(), column)) > 4)
             continue;
-        const int spare = widths[size_t(column)] - titledColumnWidth(leastWidth, header(), column);
+        const int spare = widths[size_t(column)] - scaled(leastWidth, this);
         const int taken = std::max(0, std::min(wanted - name, spare));
         widths[size_t(column)] -= taken;
         name += taken;
     }
     QList<int> crowdedOut;
     for (const int column :
-         {DashboardModel::LastMinutes, DashboardModel::LastMessage, DashboardModel::Endpoint}) {
+         {DashboardModel::Endpoint, DashboardModel::LastMessage, DashboardModel::History}) {
         if (name < std::min(wanted, scaled(usualNameWidth, this)) && isWanted(column)) {
             crowdedOut << column;
             name += widths[size_t(column)];

@@ -114,12 +114,14 @@ Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *p
 
 Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    auto *page = new DashboardPage(context.channels, context.activity, context.commands, parent);
+    auto *page = new DashboardPage(context.channels, context.services.monitor, context.commands,
+                                   parent);
     page->setNewChannelMenu(context.newChannelMenu);
     QObject::connect(page, &DashboardPage::groupMenuFilled, page, context.fillGroupMenu);
-    page->showUndelivered(context.undelivered.work());
-    QObject::connect(&context.undelivered, &UndeliveredFeed::changed, page,
-                     &DashboardPage::showUndelivered);
+    page->showAttention(context.undelivered.attention());
+    QObject::connect(
+        &context.undelivered, &UndeliveredFeed::changed, page,
+        [page, &feed = context.undelivered] { page->showAttention(feed.attention()); });
     CommandRegistry *registry = &context.registry;
     QObject::connect(page, &DashboardPage::importRequested, registry,
                      [registry] { registry->run(u"file.import"_s); });

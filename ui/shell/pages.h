@@ -14,7 +14,6 @@ class QMenu;
 
 namespace millrace::ui {
 
-class Activity;
 class ChannelCommands;
 class ChannelDocuments;
 class ChannelHeader;
@@ -32,7 +31,6 @@ struct PageContext
     EngineServices services;
     Theme &theme;
     ChannelList &channels;
-    Activity &activity;
     UndeliveredFeed &undelivered;
     ChannelCommands &commands;
     ChannelDocuments &documents;

@@ -28,4 +28,5 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         tag_chips.cpp
         text.cpp
         text_tab_bar.cpp
+        volume_chart.cpp
 )

@@ -198,46 +198,6 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->restore();
 }
 
-void SparklineDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
-                              const QModelIndex &index) const
-{
-    QStyleOptionViewItem itemOption = option;
-    initStyleOption(&itemOption, index);
-    paintBackground(painter, itemOption);
-    const auto series = index.data(SeriesRole).value<QList<int>>();
-    const Tokens &tokens = Tokens::of(itemOption.palette);
-    const QRect rect = contentRect(itemOption)
-                           .adjusted(0, scaled(6, itemOption.font), 0, -scaled(6, itemOption.font));
-    const int highest = series.isEmpty() ? 0 : *std::max_element(series.begin(), series.end());
-    painter->save();
-    if (highest == 0) {
-        QPen pen(tokens[Token::Text2], 1);
-        pen.setDashPattern({1, 3});
-        painter->setPen(pen);
-        painter->drawLine(rect.bottomLeft(), rect.bottomRight());
-    } else {
-        painter->setRenderHint(QPainter::Antialiasing);
-        QPolygonF line;
-        for (qsizetype at = 0; at < series.size(); ++at) {
-            line << QPointF(rect.left()
-                                + double(rect.width() - 1) * double(at)
-                                    / double(std::max<qsizetype>(1, series.size() - 1)),
-                            rect.bottom() - double(rect.height() - 1) * series[at] / highest);
-        }
-        QPolygonF area = line;
-        area << QPointF(rect.right(), rect.bottom() + 1) << QPointF(rect.left(), rect.bottom() + 1);
-        QColor tint = tokens[Token::Accent];
-        tint.setAlphaF(tokens.kind() == Tokens::Kind::Light ? 0.14f : 0.24f);
-        painter->setPen(Qt::NoPen);
-        painter->setBrush(tint);
-        painter->drawPolygon(area);
-        painter->setPen(QPen(tokens[Token::Accent], 1.4));
-        painter->setBrush(Qt::NoBrush);
-        painter->drawPolyline(line);
-    }
-    painter->restore();
-}
-
 } // namespace millrace::ui
 
 #include "moc_cell_delegates.cpp"

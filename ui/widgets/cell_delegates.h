@@ -19,7 +19,6 @@ enum CellRole {
     LinkRole, ///< A bool: whether the cell can be activated.
     ChannelStateRole, ///< A ChannelState as int.
     ConnectionStateRole, ///< A ConnectionState as int.
-    SeriesRole, ///< A QList<int> of sparkline values, oldest first.
     TagRole, ///< A QString shown as an outlined tag after the text.
     IconRole, ///< The name of an icon shown before the text.
     IconColorTokenRole, ///< A Token as int. The default is Text2.
@@ -57,17 +56,6 @@ Q_SIGNALS:
 
 /// Paints a channel or connection state as a symbol and a label.
 class StateDelegate : public TextDelegate
-{
-    Q_OBJECT
-
-public:
-    using TextDelegate::TextDelegate;
-    void paint(QPainter *painter, const QStyleOptionViewItem &option,
-               const QModelIndex &index) const override;
-};
-
-/// Paints SeriesRole as a sparkline, or as a dotted line if all values are zero.
-class SparklineDelegate : public TextDelegate
 {
     Q_OBJECT
 

@@ -4,17 +4,17 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
+#include "ui/dashboard/attention_list.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/dashboard/connector_labels.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_page.h"
+#include "ui/dashboard/volume_feed.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
-#include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QAbstractItemModelTester>
@@ -29,6 +29,7 @@
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QTreeView>
+#include <QTreeWidget>
 
 namespace tst_dashboard {
 
@@ -46,7 +47,7 @@ private Q_SLOTS:
     void cleanup();
     void numbersAndTimes();
     void aListenerWithoutClientsIsIdle();
-    void seriesMoveOn();
+    void rateMovesOn();
     void rowsFollowTheChannels();
     void indexOutlivesItsNeighbour();
     void countersAreLinks();
@@ -76,6 +77,12 @@ private:
     ChannelId import(const QString &name, int port);
     void waitFor(const ChannelId &id, ChannelState state);
     QModelIndex cell(const QString &channel, int column) const;
+    /// Shows what the engine reports now, and returns the list.
+    QTreeWidget *showAttention()
+    {
+        m_page->showAttention(*await(m_workspace->engine().monitor().attention()));
+        return m_page->findChild<QTreeWidget *>(u"dashboardAttention"_s);
+    }
     QPoint centreOf(const QModelIndex &index) const
     {
         return m_page->view()->visualRect(index).center();
@@ -99,7 +106,8 @@ void tst_Dashboard::init()
     m_commands = std::make_unique<ChannelCommands>(m_workspace->engine().channels(),
                                                    m_workspace->engine().deployment(),
                                                    m_workspace->engine().messages(), *m_channels);
-    m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
+    m_page = std::make_unique<DashboardPage>(*m_channels, m_workspace->engine().monitor(),
+                                             *m_commands);
     m_page->resize(1200, 500);
     m_page->show();
 }
@@ -161,30 +169,24 @@ void tst_Dashboard::numbersAndTimes()
     QCOMPARE(byteSize(4200), u"4.1 KB"_s);
 }
 
-void tst_Dashboard::seriesMoveOn()
+void tst_Dashboard::rateMovesOn()
 {
     const ChannelId id = import(u"Series"_s, freePort());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
-    // No event loop from here on, because the activity's timer would advance the series.
+    // No event loop from here on, because the activity's timer would advance its clock.
     QVERIFY(m_workspace->engine().messages().send(id, someMessage()).result().ok());
     m_workspace->engine().flushNotifications();
-    QCOMPARE(m_activity->series(id).last(), 1);
-    QCOMPARE(m_activity->series(id, 1).last(), 1);
-    QCOMPARE(m_activity->series(u"nobody"_s).size(), Activity::stepCount);
-    for (int second = 0; second < Activity::stepSeconds; ++second)
+    QCOMPARE(m_activity->messagesPerSecond(), 0.2);
+    for (int second = 0; second < 5; ++second)
         m_activity->advance();
-    QCOMPARE(m_activity->series(id).last(), 0);
-    QVERIFY(m_activity->series(id).contains(1));
-    for (int second = 0; second < Activity::stepSeconds * Activity::stepCount; ++second)
-        m_activity->advance();
-    QVERIFY(!m_activity->series(id).contains(1));
     QCOMPARE(m_activity->messagesPerSecond(), 0.0);
 }
 
 void tst_Dashboard::rowsFollowTheChannels()
 {
-    DashboardModel model(*m_channels, *m_activity);
+    const VolumeFeed history(m_workspace->engine().monitor(), *m_channels);
+    DashboardModel model(*m_channels, history);
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::QtTest);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
@@ -207,7 +209,8 @@ void tst_Dashboard::rowsFollowTheChannels()
 
 void tst_Dashboard::indexOutlivesItsNeighbour()
 {
-    DashboardModel model(*m_channels, *m_activity);
+    const VolumeFeed history(m_workspace->engine().monitor(), *m_channels);
+    DashboardModel model(*m_channels, history);
     const ChannelId first = import(u"First"_s, freePort());
     const ChannelId second = import(u"Second"_s, freePort());
     QVERIFY(waitForIdle());
@@ -231,6 +234,9 @@ void tst_Dashboard::countersAreLinks()
     QCOMPARE(cell(u"Counted"_s, DashboardModel::Received).data().toString(), u"3"_s);
     QCOMPARE(cell(u"Counted"_s, DashboardModel::Sent).data().toString(), u"3"_s);
 
+    QCOMPARE(cell(u"Counted"_s, DashboardModel::Messages).data().toString(), u"3"_s);
+
+    m_page->view()->showColumn(DashboardModel::Sent);
     QSignalSpy asked(m_page.get(), &DashboardPage::messagesRequested);
     QWidget *viewport = m_page->view()->viewport();
     QTest::mouseClick(viewport, Qt::LeftButton, {},
@@ -270,7 +276,7 @@ void tst_Dashboard::lifetimeOutlivesADeploy()
     waitFor(id, ChannelState::Undeployed);
     QVERIFY(waitForIdle());
     QCOMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"–"_s);
-    m_page->findChild<SegmentedSwitch *>(u"dashboardPeriod"_s)->setCurrent(1);
+    m_page->findChild<QAction *>(u"dashboard.lifetime"_s)->trigger();
     QVERIFY(waitForIdle());
     QCOMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
@@ -341,7 +347,7 @@ void tst_Dashboard::reportsProblem()
     QVERIFY(waitForIdle());
     QVERIFY(cell(u"Second"_s, 0).isValid());
     m_page->selectChannel(second);
-    QVERIFY(!m_page->findChild<MessageBar *>()->isVisible());
+    QVERIFY(!showAttention()->isVisible());
     const Result<void> refused = await(
         m_workspace->engine().deployment().apply(ChannelAction::Deploy, second));
     QVERIFY(!refused.ok());
@@ -349,25 +355,33 @@ void tst_Dashboard::reportsProblem()
     QVERIFY(m_channels->find(second) && !m_channels->find(second)->problem.isEmpty());
     QCOMPARE(cell(u"Second"_s, DashboardModel::State).data(TextColorTokenRole).toInt(),
              int(Token::Error));
-    const auto *bar = m_page->findChild<MessageBar *>();
+    QTreeWidget *list = showAttention();
+    QVERIFY(list->isVisible());
+    const QString why = list->topLevelItem(0)->text(AttentionList::Why);
+    QVERIFY2(why.contains(QString::number(port)), qPrintable(why));
+
+    // Enter runs the action, which works once the port is free.
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, first)).ok());
     QVERIFY(waitForIdle());
-    QVERIFY(bar->isVisible());
-    QVERIFY2(bar->text().contains(QString::number(port)), qPrintable(bar->text()));
+    m_page->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
+    list->setFocus();
+    list->setCurrentItem(list->topLevelItem(0));
+    QTest::keyClick(list, Qt::Key_Return);
+    waitFor(second, ChannelState::Started);
+    QVERIFY(!showAttention()->isVisible());
 }
 
 void tst_Dashboard::showsStorageProblemWhileItLasts()
 {
-    const ChannelId id = import(u"Waiting"_s, freePort());
-    QVERIFY(waitForIdle());
-    const auto *bar = m_page->findChild<MessageBar *>(u"dashboardStorageProblem"_s);
-    std::vector<ChannelSnapshot> changed{*m_channels->find(id)};
-    changed.front().storageProblem = u"The disk is almost full."_s;
-    Q_EMIT m_workspace->engine().channels().channelsChanged(changed);
-    QVERIFY(bar->isVisible());
-    QVERIFY(bar->text().endsWith(changed.front().storageProblem));
-    changed.front().storageProblem.clear();
-    Q_EMIT m_workspace->engine().channels().channelsChanged(changed);
-    QVERIFY(!bar->isVisible());
+    const auto *list = m_page->findChild<QTreeWidget *>(u"dashboardAttention"_s);
+    const AttentionItem item{.kind = AttentionItem::Kind::Storage,
+                             .reason = u"The disk is almost full."_s};
+    m_page->showAttention({{}, {item}});
+    QVERIFY(list->isVisible());
+    QCOMPARE(list->topLevelItem(0)->text(AttentionList::Why), item.reason);
+    m_page->showAttention({});
+    QVERIFY(!list->isVisible());
 }
 
 void tst_Dashboard::showsFailingSourceOnTheChannelRow()
@@ -417,7 +431,8 @@ void tst_Dashboard::actionsFitTheState()
 
 void tst_Dashboard::groupsHoldTheirChannels()
 {
-    DashboardModel model(*m_channels, *m_activity);
+    const VolumeFeed history(m_workspace->engine().monitor(), *m_channels);
+    DashboardModel model(*m_channels, history);
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::QtTest);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
@@ -623,7 +638,9 @@ void tst_Dashboard::reportsQueuedMessages()
     QCOMPARE(noticeRaised.count(), 1);
     QVERIFY2(noticeRaised.first().at(0).toString().contains(u"queue_retry"_s),
              qPrintable(noticeRaised.first().at(0).toString()));
-    QCOMPARE(cell(u"queue_retry"_s, DashboardModel::Queued).data(TextColorTokenRole).toInt(),
+    showAttention();
+    QVERIFY(cell(u"queue_retry"_s, DashboardModel::Waiting).data().toInt() > 0);
+    QCOMPARE(cell(u"queue_retry"_s, DashboardModel::Waiting).data(TextColorTokenRole).toInt(),
              int(Token::Warning));
     waitFor(id, ChannelState::Started);
 }
@@ -634,16 +651,18 @@ void tst_Dashboard::columnsAreChosenAndKept()
     QVERIFY(m_page->view()->isColumnHidden(DashboardModel::Revision));
     Q_EMIT button->menu()->aboutToShow();
     for (QAction *action : button->menu()->actions()) {
-        if (action->text() == u"Revision"_s || action->text() == u"Filtered"_s)
+        if (action->text() == u"Revision"_s || action->text() == u"Last message"_s)
             action->toggle();
     }
     QVERIFY(!m_page->view()->isColumnHidden(DashboardModel::Revision));
-    QVERIFY(m_page->view()->isColumnHidden(DashboardModel::Filtered));
-    m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
+    QVERIFY(m_page->view()->isColumnHidden(DashboardModel::LastMessage));
+    m_page = std::make_unique<DashboardPage>(*m_channels, m_workspace->engine().monitor(),
+                                             *m_commands);
     // The first one has saved them on its way out; the second read them before.
-    m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
+    m_page = std::make_unique<DashboardPage>(*m_channels, m_workspace->engine().monitor(),
+                                             *m_commands);
     QVERIFY(!m_page->view()->isColumnHidden(DashboardModel::Revision));
-    QVERIFY(m_page->view()->isColumnHidden(DashboardModel::Filtered));
+    QVERIFY(m_page->view()->isColumnHidden(DashboardModel::LastMessage));
 }
 
 void tst_Dashboard::namesGetTheSpaceFirst()
@@ -668,7 +687,8 @@ void tst_Dashboard::namesGetTheSpaceFirst()
 
     // The narrowed widths are not saved.
     m_page.reset();
-    m_page = std::make_unique<DashboardPage>(*m_channels, *m_activity, *m_commands);
+    m_page = std::make_unique<DashboardPage>(*m_channels, m_workspace->engine().monitor(),
+                                             *m_commands);
     m_page->show();
     resize(1600);
     QCOMPARE(m_page->view()->columnWidth(DashboardModel::Endpoint), endpoint);

@@ -136,7 +136,6 @@ void tst_FramePages::init()
     auto *theme = new Theme(*qApp, window);
     auto *channels = new ChannelList(m_workspace->engine().channels(),
                                      m_workspace->engine().configuration(), window);
-    auto *activity = new Activity(*channels, window);
     auto *commands = new ChannelCommands(m_workspace->engine().channels(),
                                          m_workspace->engine().deployment(),
                                          m_workspace->engine().messages(), *channels, window);
@@ -168,9 +167,8 @@ void tst_FramePages::init()
             return new NotePage(location, stack.get(), parent);
         }};
     m_area = new PageArea({notes},
-                          {m_workspace->engine().services(), *theme, *channels, *activity,
-                           *undelivered, *commands, *documents, *maker, *registry, *problems,
-                           *previews},
+                          {m_workspace->engine().services(), *theme, *channels, *undelivered,
+                           *commands, *documents, *maker, *registry, *problems, *previews},
                           window);
     window->resize(900, 600);
     m_area->resize(window->size());

@@ -30,5 +30,4 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC
         search_scope_button.cpp
         stage_comparison.cpp
         status_legend.cpp
-        volume_chart.cpp
 )

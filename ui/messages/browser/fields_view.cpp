@@ -2,29 +2,60 @@
 #include "ui/messages/browser/fields_view.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/field_change_terms.h"
 #include "engine/search/field_search.h"
 #include "engine/search/message_filter.h"
 #include "ui/hl7/hl7_codes.h"
 #include "ui/hl7/hl7_names.h"
-#include "ui/messages/browser/volume_chart.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/filter_edit.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/volume_chart.h"
 
 #include <QComboBox>
+#include <QDateTimeEdit>
 #include <QHeaderView>
 #include <QLabel>
 #include <QRegularExpression>
 #include <QSplitter>
+#include <QStackedWidget>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
 
 namespace {
+
+// The position of a row's field or change in the statistics, in the first column.
+constexpr int statisticIndexRole = Qt::UserRole;
+constexpr int statisticSortRole = Qt::UserRole + 1;
+
+// Sorts by number where a column has one. The first column restores the original order.
+class StatisticItem : public QTreeWidgetItem
+{
+public:
+    StatisticItem(size_t index, const QStringList &texts, const std::map<int, double> &numbers)
+        : QTreeWidgetItem(texts)
+    {
+        setData(0, statisticIndexRole, qulonglong(index));
+        setData(0, statisticSortRole, double(index));
+        for (const auto &[column, number] : numbers)
+            setData(column, statisticSortRole, number);
+    }
+
+    bool operator<(const QTreeWidgetItem &other) const override
+    {
+        const int column = treeWidget()->sortColumn();
+        const QVariant number = data(column, statisticSortRole);
+        return number.isValid()
+            ? number.toDouble() < other.data(column, statisticSortRole).toDouble()
+            : QTreeWidgetItem::operator<(other);
+    }
+};
 
 QTreeWidget *createStatisticsTable(const QString &name, const QString &title,
                                    const QStringList &columns, const std::vector<int> &numbers)
@@ -77,6 +108,29 @@ QString pathText(const QString &path)
     return isMaskOn() && (path.startsWith(u'/') || path.startsWith(u'$')) ? masked(path) : path;
 }
 
+QString valueText(const QString &path, const QString &value, bool isMessageType)
+{
+    const bool isHidden = isMaskOn() && !isMessageType && !isStandardCode(path, value);
+    return isHidden ? masked(value) : value.simplified();
+}
+
+QString changeName(const FieldChange &change)
+{
+    using enum FieldChange::Part;
+    const bool isNew = change.kind == FieldChange::Kind::New;
+    if (change.kind == FieldChange::Kind::MoreFrequent)
+        return FieldsView::tr("More frequent");
+    if (change.kind == FieldChange::Kind::LessFrequent)
+        return FieldsView::tr("Less frequent");
+    switch (change.part) {
+    case MessageType: return isNew ? FieldsView::tr("New type") : FieldsView::tr("Missing type");
+    case Segment: return isNew ? FieldsView::tr("New segment") : FieldsView::tr("Missing segment");
+    case Field: return isNew ? FieldsView::tr("New field") : FieldsView::tr("Missing field");
+    case Value: break;
+    }
+    return isNew ? FieldsView::tr("New value") : FieldsView::tr("Missing value");
+}
+
 // Never rounds to 0 or 100, since the exceptions are what the user is looking for.
 QString fillRateText(qint64 filled, qint64 messages)
 {
@@ -88,7 +142,14 @@ QString fillRateText(qint64 filled, qint64 messages)
 } // namespace
 
 FieldsView::FieldsView(QWidget *parent)
-    : QWidget(parent), m_chart(new VolumeChart), m_types(new QComboBox), m_summary(new QLabel),
+    : QWidget(parent), m_chart(new VolumeChart), m_types(new QComboBox),
+      m_comparison(new QComboBox), m_split(new QDateTimeEdit),
+      m_search(new FilterEdit(u"search"_s, tr("Field, name or value"))), m_summary(new QLabel),
+      m_tables(new QStackedWidget),
+      m_changes(createStatisticsTable(u"changeTable"_s, tr("Differences"),
+                                      {tr("Change"), tr("Field"), tr("Name"), tr("Value"),
+                                       tr("Before"), tr("After"), tr("Message type")},
+                                      {4, 5})),
       m_fields(createStatisticsTable(u"fieldTable"_s, tr("Fields"),
                                      {tr("Field"), tr("Name"), tr("Filled"), tr("Length"),
                                       tr("Repetitions"), tr("Values"), tr("Most frequent")},
@@ -96,41 +157,223 @@ FieldsView::FieldsView(QWidget *parent)
       m_values(createStatisticsTable(u"valueTable"_s, tr("Frequent values"),
                                      {tr("Messages"), tr("Frequent value"), tr("Meaning")}, {0}))
 {
-    m_types->setObjectName(u"messageTypes"_s);
-    m_types->setAccessibleName(tr("Message type"));
-    m_types->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_summary->setForegroundRole(QPalette::PlaceholderText);
-    m_summary->setWordWrap(true);
-    auto *heading = new QHBoxLayout;
-    heading->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
-    heading->setSpacing(scaled(12, this));
-    heading->addWidget(m_types);
-    heading->addWidget(m_summary, 1);
     auto *tables = new QSplitter;
     tables->addWidget(m_fields);
     tables->addWidget(m_values);
     tables->setSizes({2000, 1000});
+    m_tables->addWidget(tables);
+    m_tables->addWidget(m_changes);
+    for (QTreeWidget *table : {m_fields, m_changes}) {
+        table->sortByColumn(0, Qt::AscendingOrder);
+        table->setSortingEnabled(true);
+    }
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_chart);
-    layout->addLayout(heading);
-    layout->addWidget(tables, 1);
+    layout->addWidget(makeHeading());
+    layout->addWidget(m_tables, 1);
 
     connect(m_types, &QComboBox::currentIndexChanged, this, &FieldsView::showFields);
     connect(m_fields, &QTreeWidget::currentItemChanged, this, &FieldsView::showValues);
     for (const auto signal : {&QTreeWidget::itemClicked, &QTreeWidget::itemActivated}) {
         connect(m_values, signal, this,
                 [this](QTreeWidgetItem *item) { openValue(m_values->indexOfTopLevelItem(item)); });
+        connect(m_changes, signal, this, &FieldsView::openChange);
     }
     connect(m_chart, &VolumeChart::activated, this, [this](Timestamp start, Timestamp end) {
+        if (comparison() == Comparison::Periods)
+            return m_split->setDateTime(QDateTime::fromMSecsSinceEpoch(start));
         Q_EMIT filterRequested(timeTerm(u"after"_s, start) + u' ' + timeTerm(u"before"_s, end));
     });
     onMaskChanged(this, [this] {
         const int row = m_fields->indexOfTopLevelItem(m_fields->currentItem());
         showFields();
         m_fields->setCurrentItem(m_fields->topLevelItem(row));
+        showChanges();
     });
+}
+
+QWidget *FieldsView::makeHeading()
+{
+    m_types->setObjectName(u"messageTypes"_s);
+    m_types->setAccessibleName(tr("Message type"));
+    m_types->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_comparison->setObjectName(u"fieldComparison"_s);
+    m_comparison->setAccessibleName(tr("Comparison"));
+    m_comparison->addItems({tr("No comparison"), tr("Compare before and after"),
+                            tr("Compare failed with delivered")}); // In the order of Comparison.
+    m_split->setObjectName(u"fieldSplit"_s);
+    m_split->setAccessibleName(tr("Start of the second period"));
+    m_split->setToolTip(tr("You can also click a bar of the chart"));
+    m_split->setDisplayFormat(u"yyyy-MM-dd HH:mm:ss"_s);
+    m_split->setKeyboardTracking(false);
+    m_split->setDateTime(
+        QDateTime::fromSecsSinceEpoch(QDateTime::currentMSecsSinceEpoch() / 1000).addDays(-1));
+    m_search->setObjectName(u"fieldSearch"_s);
+    m_search->setMaximumWidth(scaled(240, this));
+    hideWhileMasked(m_search, [] { return true; });
+    m_summary->setObjectName(u"fieldSummary"_s);
+    m_summary->setForegroundRole(QPalette::PlaceholderText);
+    m_summary->setWordWrap(true);
+    auto *heading = new QWidget;
+    auto *layout = new QHBoxLayout(heading);
+    layout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
+    layout->setSpacing(scaled(8, this));
+    layout->addWidget(m_comparison);
+    layout->addWidget(m_split);
+    layout->addWidget(m_types);
+    layout->addWidget(m_summary, 1);
+    layout->addWidget(m_search, 1);
+    m_split->hide();
+    connect(m_comparison, &QComboBox::currentIndexChanged, this, &FieldsView::changeComparison);
+    connect(m_split, &QDateTimeEdit::dateTimeChanged, this, [this] {
+        m_hasChosenSplit = true;
+        Q_EMIT requestChanged();
+    });
+    connect(m_search, &QLineEdit::textChanged, this, &FieldsView::applySearch);
+    return heading;
+}
+
+FieldsView::Comparison FieldsView::comparison() const
+{
+    return Comparison(m_comparison->currentIndex());
+}
+
+void FieldsView::changeComparison()
+{
+    // A day ago is of no use if all messages are on one side of it.
+    const std::vector<VolumeInterval> &volume = m_chart->volume();
+    const Timestamp split = m_split->dateTime().toMSecsSinceEpoch();
+    if (!m_hasChosenSplit && !volume.empty()
+        && (split <= volume.front().end || split >= volume.back().start)) {
+        const QSignalBlocker quiet(m_split);
+        m_split->setDateTime(QDateTime::fromMSecsSinceEpoch(volume[volume.size() / 2].start));
+    }
+    const bool isByOutcome = comparison() == Comparison::Outcomes;
+    m_changes->headerItem()->setText(4, isByOutcome ? tr("Delivered") : tr("Before"));
+    m_changes->headerItem()->setText(5, isByOutcome ? tr("Failed") : tr("After"));
+    m_split->setVisible(comparison() == Comparison::Periods);
+    m_types->setVisible(comparison() == Comparison::None);
+    m_tables->setCurrentIndex(comparison() == Comparison::None ? 0 : 1);
+    Q_EMIT requestChanged();
+}
+
+FieldStatisticsRequest FieldsView::request(const std::vector<MessageQuery> &queries) const
+{
+    FieldStatisticsRequest request{queries};
+    if (comparison() == Comparison::None)
+        return request;
+    const Timestamp split = m_split->dateTime().toMSecsSinceEpoch();
+    for (MessageQuery &compared : request.queries) {
+        MessageQuery &baseline = request.baseline.emplace_back(compared);
+        if (comparison() == Comparison::Periods) {
+            compared.receivedFrom = std::max(split, compared.receivedFrom.value_or(split));
+            baseline.receivedBefore = std::min(split, baseline.receivedBefore.value_or(split));
+            continue;
+        }
+        compared.outcomes = {MessageOutcome::Failed};
+        // The search that led here often asks for errors, which no delivered message has.
+        baseline.outcomes = {MessageOutcome::Delivered};
+        std::erase(baseline.statuses, MessageStatus::Error);
+        baseline.hasError.reset();
+        baseline.causes.clear();
+    }
+    return request;
+}
+
+QString FieldsView::summaryText() const
+{
+    const QString compared = grouped(m_statistics.messages);
+    const QString baseline = grouped(m_statistics.baselineMessages);
+    QStringList sentences;
+    if (comparison() == Comparison::None) {
+        if (m_statistics.messages == 0)
+            return {};
+        sentences << (m_statistics.hasMore ? tr("Raw content of the newest matches: %1.")
+                                           : tr("Raw content of all matches: %1."))
+                         .arg(compared);
+    } else {
+        sentences << (comparison() == Comparison::Periods ? tr("%1 before, %2 after.")
+                                                          : tr("%1 delivered, %2 failed."))
+                         .arg(baseline, compared);
+        if (m_statistics.hasMore)
+            sentences << tr("Only the newest of each were read.");
+        if (std::min(m_statistics.messages, m_statistics.baselineMessages) == 0)
+            sentences << tr("There is nothing to compare.");
+        else if (m_statistics.changes.empty())
+            sentences << tr("They differ no more than by chance.");
+    }
+    if (m_statistics.unreadable > 0)
+        sentences << tr("Not stored, or not HL7 v2, XML or JSON: %1.")
+                         .arg(grouped(m_statistics.unreadable));
+    return sentences.join(u' ');
+}
+
+void FieldsView::clear()
+{
+    m_fields->clear();
+    m_changes->clear();
+    m_summary->clear();
+}
+
+void FieldsView::showChanges()
+{
+    m_changes->clear();
+    const auto countText = [](qint64 count, qint64 messages) {
+        return tr("%1 of %2").arg(grouped(count), grouped(messages));
+    };
+    QList<QTreeWidgetItem *> items;
+    for (const FieldChange &change : m_statistics.changes) {
+        const bool isType = change.part == FieldChange::Part::MessageType;
+        items << new StatisticItem(
+            size_t(items.size()),
+            {changeName(change), pathText(change.path), definitionOf(change.path).name,
+             valueText(change.path, change.value, isType),
+             countText(change.inBaseline, change.baselineMessages),
+             countText(change.inCompared, change.comparedMessages), change.type},
+            {{4, double(change.inBaseline) / double(change.baselineMessages)},
+             {5, double(change.inCompared) / double(change.comparedMessages)}});
+        items.last()->setData(0, TextColorTokenRole, int(Token::Accent));
+        items.last()->setToolTip(0, tr("Show these messages"));
+        items.last()->setToolTip(1, items.last()->text(1));
+    }
+    m_changes->addTopLevelItems(items);
+    fitStatisticsColumns(m_changes);
+    applySearch();
+}
+
+void FieldsView::openChange(const QTreeWidgetItem *item)
+{
+    const FieldChange &change =
+        m_statistics.changes[item->data(0, statisticIndexRole).toULongLong()];
+    const bool isBaseline = isShownByBaseline(change);
+    const QString side = comparison() == Comparison::Periods
+        ? timeTerm(isBaseline ? u"before"_s : u"after"_s, m_split->dateTime().toMSecsSinceEpoch())
+        : outcomeTerm(isBaseline ? MessageOutcome::Delivered : MessageOutcome::Failed,
+                      Wanted::Present);
+    Q_EMIT filterRequested((side + u' ' + fieldChangeTerms(change)).trimmed());
+}
+
+void FieldsView::applySearch()
+{
+    const QString text = m_search->text().trimmed();
+    for (QTreeWidget *table : {m_fields, m_changes}) {
+        for (int row = 0; row < table->topLevelItemCount(); ++row) {
+            QTreeWidgetItem *item = table->topLevelItem(row);
+            bool matches = text.isEmpty();
+            for (int column = 0; column < table->columnCount() && !matches; ++column)
+                matches = item->text(column).contains(text, Qt::CaseInsensitive);
+            if (!matches && table == m_fields && !isMaskOn()) {
+                const size_t index = item->data(0, statisticIndexRole).toULongLong();
+                matches = std::ranges::any_of(
+                    currentType()->fields[index].frequentValues, [&text](const ValueCount &each) {
+                        return each.value.contains(text, Qt::CaseInsensitive);
+                    });
+            }
+            item->setHidden(!matches);
+        }
+    }
 }
 
 void FieldsView::setStatistics(FieldStatistics statistics)
@@ -147,16 +390,10 @@ void FieldsView::setStatistics(FieldStatistics statistics)
             m_types->setCurrentIndex(m_types->count() - 1);
     }
     m_types->setEnabled(m_types->count() > 0);
-    QString summary = (m_statistics.hasMore ? tr("Raw content of the newest matches: %1.")
-                                            : tr("Raw content of all matches: %1."))
-                          .arg(grouped(m_statistics.messages));
-    if (m_statistics.unreadable > 0)
-        summary += u' '
-            + tr("Not stored, or not HL7 v2, XML or JSON: %1.")
-                  .arg(grouped(m_statistics.unreadable));
-    m_summary->setText(m_statistics.messages > 0 ? summary : QString());
+    m_summary->setText(summaryText());
     m_chart->setVolume(m_statistics.volume);
     showFields();
+    showChanges();
 }
 
 const MessageTypeStatistics *FieldsView::currentType() const
@@ -167,15 +404,10 @@ const MessageTypeStatistics *FieldsView::currentType() const
 
 const FieldStatistic *FieldsView::currentField() const
 {
-    const int row = m_fields->indexOfTopLevelItem(m_fields->currentItem());
-    return row < 0 || !currentType() ? nullptr : &currentType()->fields[size_t(row)];
-}
-
-QString FieldsView::valueText(const FieldStatistic &field, const QString &value) const
-{
-    const bool isHidden = isMaskOn() && field.path != currentType()->path
-        && !isStandardCode(field.path, value);
-    return isHidden ? masked(value) : value.simplified();
+    const QTreeWidgetItem *item = m_fields->currentItem();
+    return item && currentType()
+        ? &currentType()->fields[item->data(0, statisticIndexRole).toULongLong()]
+        : nullptr;
 }
 
 void FieldsView::showFields()
@@ -185,11 +417,12 @@ void FieldsView::showFields()
     const MessageTypeStatistics *type = currentType();
     if (!type)
         return;
+    QList<QTreeWidgetItem *> items;
     for (const FieldStatistic &field : type->fields) {
-        if (m_fields->topLevelItemCount() == maxRows)
+        if (items.size() == maxRows)
             break;
-        auto *item = new QTreeWidgetItem(
-            m_fields,
+        auto *item = new StatisticItem(
+            size_t(items.size()),
             {pathText(field.path), definitionOf(field.path).name,
              fillRateText(field.filled, type->messages),
              field.minLength == field.maxLength
@@ -197,12 +430,21 @@ void FieldsView::showFields()
                  : u"%1–%2"_s.arg(grouped(field.minLength), grouped(field.maxLength)),
              grouped(field.maxRepetitions),
              grouped(field.distinctValues) + (field.hasUncountedValues ? u"+"_s : QString()),
-             field.frequentValues.empty() ? QString()
-                                          : valueText(field, field.frequentValues.front().value)});
+             field.frequentValues.empty()
+                 ? QString()
+                 : valueText(field.path, field.frequentValues.front().value,
+                             field.path == type->path)},
+            {{2, double(field.filled)},
+             {3, field.maxLength},
+             {4, field.maxRepetitions},
+             {5, double(field.distinctValues)}});
+        items << item;
         item->setToolTip(0, item->text(0));
         item->setToolTip(2, tr("%1 of %2").arg(grouped(field.filled), grouped(type->messages)));
     }
+    m_fields->addTopLevelItems(items);
     fitStatisticsColumns(m_fields);
+    applySearch();
     m_fields->setCurrentItem(m_fields->topLevelItem(0));
 }
 
@@ -215,7 +457,8 @@ void FieldsView::showValues()
     const int table = definitionOf(field->path).table;
     for (const auto &[value, messages] : field->frequentValues) {
         new QTreeWidgetItem(m_values,
-                            {grouped(messages), valueText(*field, value),
+                            {grouped(messages),
+                             valueText(field->path, value, field->path == currentType()->path),
                              table > 0 ? hl7CodeMeaning(table, value) : QString()});
     }
     if (const qint64 empty = currentType()->messages - field->filled; empty > 0)

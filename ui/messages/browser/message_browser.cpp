@@ -264,6 +264,7 @@ void MessageBrowser::buildReports()
     });
     m_fields = new FieldsView;
     m_body->addWidget(m_fields);
+    connect(m_fields, &FieldsView::requestChanged, this, &MessageBrowser::loadReport);
     connect(m_fields, &FieldsView::filterRequested, this, [this](const QString &terms) {
         setView(View::List);
         m_filterLine->addTerms(terms);
@@ -332,9 +333,9 @@ void MessageBrowser::loadReport()
                     groups, m_hasSeveralChannels ? m_channelNames : QHash<ChannelId, QString>());
             });
     } else if (view() == View::Fields) {
-        m_fields->setStatistics({});
+        m_fields->clear();
         awaitReport<FieldStatistics>(
-            m_messageService.fieldStatistics({m_queries}),
+            m_messageService.fieldStatistics(m_fields->request(m_queries)),
             [this](const auto &statistics) { m_fields->setStatistics(statistics); });
     }
     updateSearchState();
@@ -926,6 +927,12 @@ void MessageBrowser::rowsArrived()
     updateSplit();
     if (view() != View::List)
         return;
+    if (!m_model->isLoading() && std::exchange(m_repairsMatches, false)
+        && m_model->rowCount() > 0) {
+        m_selectFirst = false; // Without a selection, the job applies to all matches.
+        updateActions();
+        m_actions->action(MessageActions::Command::Reprocess)->trigger();
+    }
     if (rowOf(m_toFollow).isValid())
         m_toSelect = std::exchange(m_toFollow, 0);
     if (m_toSelect) {
@@ -991,7 +998,8 @@ void MessageBrowser::updateSearchState()
         result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model->searchedPercent());
     else if (!m_gaps.isEmpty())
         result = tr("%1, some content not searched").arg(result);
-    m_searchBar->showResult(m_ranLine.isEmpty() ? QString() : result, m_gaps);
+    const bool hasOwnCounts = view() == View::Fields && m_gaps.isEmpty();
+    m_searchBar->showResult(m_ranLine.isEmpty() || hasOwnCounts ? QString() : result, m_gaps);
 }
 
 // Only a search that has reached the oldest message can be taken for complete, or has met all
@@ -1084,6 +1092,13 @@ void MessageBrowser::setFilterText(const QString &line)
     if (const std::vector<MetaDataId> connectors = m_filterLine->filter().conditions.connectors;
         connectors.size() == 1)
         m_panes->setDestination(connectors.front());
+}
+
+void MessageBrowser::repairMatches()
+{
+    runFilter();
+    m_table->clearSelection();
+    m_repairsMatches = true;
 }
 
 QString MessageBrowser::filterText() const

@@ -77,6 +77,8 @@ public:
     /// Sets the filter text and runs it.
     void setFilterText(const QString &line);
     QString filterText() const;
+    /// Opens Reprocess for all matches, once the filter has found some.
+    void repairMatches();
 
     MessageTableView *table() const { return m_table; }
     MessagePanes *panes() const { return m_panes; }
@@ -198,6 +200,7 @@ private:
     QTabBar *m_views = nullptr;
     ErrorGroupsView *m_errorGroups = nullptr;
     FieldsView *m_fields = nullptr;
+    bool m_repairsMatches = false; ///< repairMatches() is waiting for the first rows.
     LinkButton *m_widerSearch = nullptr;
     QFuture<void> m_report; ///< The job that fills m_errorGroups or m_fields.
     std::unique_ptr<QObject> m_awaitingReport; ///< Null if there is none.

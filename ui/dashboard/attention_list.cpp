@@ -1,0 +1,336 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/dashboard/attention_list.h"
+
+#include "engine/base/literals.h"
+#include "engine/search/message_filter.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/undelivered_feed.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/theme/fonts.h"
+#include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/mask_switch.h"
+#include "ui/widgets/pane_header.h"
+#include "ui/widgets/text.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QShortcut>
+#include <QTimer>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+
+namespace millrace::ui {
+
+namespace {
+
+using ItemKind = AttentionItem::Kind;
+
+// The time of day alone is unambiguous for the last 24 hours.
+QString incidentTime(Timestamp time)
+{
+    const qint64 age = QDateTime::currentMSecsSinceEpoch() - time;
+    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(time),
+                              age < 24 * 3'600'000 ? u"HH:mm"_s : u"d MMM HH:mm"_s);
+}
+
+QString whatText(const AttentionItem &item)
+{
+    if (item.kind == ItemKind::Storage)
+        return AttentionList::tr("Storage");
+    if (item.kind == ItemKind::Certificate)
+        return AttentionList::tr("Certificate") + u" › "_s + item.name;
+    if (item.channelId.isEmpty())
+        return UndeliveredFeed::label(*item.store) + u" › "_s + item.name;
+    if (item.kind == ItemKind::Postprocessor)
+        return item.name + u" › "_s + AttentionList::tr("Postprocessor");
+    if (!item.metaDataId)
+        return item.name;
+    return item.name + u" › "_s
+        + (item.metaDataId == sourceMetaDataId ? AttentionList::tr("Source") : item.connectorName);
+}
+
+QString whenText(const AttentionItem &item)
+{
+    if (item.recovered > 0)
+        return AttentionList::tr("%1 to %2")
+            .arg(incidentTime(item.since), incidentTime(item.recovered));
+    if (item.kind == ItemKind::Failures && item.until > 0)
+        return AttentionList::tr("last at %1").arg(incidentTime(item.until));
+    return AttentionList::tr("since %1").arg(incidentTime(item.since));
+}
+
+QString howManyText(const AttentionItem &item)
+{
+    if (item.waiting > 0)
+        return AttentionList::tr("%1 waiting").arg(grouped(item.waiting));
+    if (item.failed > 0)
+        return AttentionList::tr("%1 failed").arg(grouped(item.failed));
+    return item.affected > 0 ? AttentionList::tr("%1 affected").arg(grouped(item.affected))
+                             : QString();
+}
+
+// Unlike durationText(), this does not round: a limit of 90 minutes is not "1 h".
+QString limitText(int minutes)
+{
+    return minutes % 60 == 0 ? AttentionList::tr("%1 h").arg(minutes / 60)
+                             : AttentionList::tr("%1 min").arg(minutes);
+}
+
+// Returns the page that lists the messages which `item` counts.
+NavigationTarget messagesOf(const AttentionItem &item)
+{
+    if (item.channelId.isEmpty())
+        return UndeliveredFeed::target({*item.store, item.name, item.waiting, item.failed});
+    QString filter = item.affected > 0 ? u"has:error "_s + timeTerm(u"after"_s, item.since)
+                                       : QString();
+    if (item.metaDataId) {
+        const MessageStatus status = item.failed > 0 ? MessageStatus::Error
+            : item.metaDataId == sourceMetaDataId    ? MessageStatus::Received
+                                                     : MessageStatus::Queued;
+        // The name of a deleted destination is not known to the search.
+        filter = messageFilterLine({status}, item.metaDataId,
+                                   item.connectorName.startsWith(u'#') ? QString()
+                                                                       : item.connectorName);
+    }
+    if (item.failed > 0)
+        filter.prepend(u"has:failure "_s);
+    return {PageId::Messages, item.channelId, MessagesPlace{filter.trimmed()}};
+}
+
+bool isConnectorStopped(const ChannelSnapshot &channel, std::optional<MetaDataId> id)
+{
+    return id != sourceMetaDataId
+        && std::ranges::any_of(channel.connectors, [id](const ConnectorSnapshot &connector) {
+               return connector.metaDataId == id && connector.state == ChannelState::Stopped;
+           });
+}
+
+bool isAtRest(const ChannelSnapshot *channel)
+{
+    return channel
+        && (channel->state == ChannelState::Undeployed || channel->state == ChannelState::Stopped);
+}
+
+} // namespace
+
+AttentionList::AttentionList(const ChannelList &channels, ChannelCommands &commands,
+                             QWidget *parent)
+    : QWidget(parent), m_channels(channels), m_commands(commands), m_table(new QTreeWidget(this))
+{
+    auto *header = new PaneHeader(tr("Needs attention"), this);
+    m_count = header->addText();
+    m_table->setObjectName(u"dashboardAttention"_s);
+    m_table->setAccessibleName(header->title()->text());
+    m_table->setHeaderLabels({tr("Place"), tr("Reason"), tr("Time"), tr("Messages"), tr("Action")});
+    m_table->setHeaderHidden(true);
+    m_table->header()->setStretchLastSection(false);
+    m_table->header()->setMinimumSectionSize(0);
+    m_table->header()->setSectionResizeMode(Why, QHeaderView::Stretch);
+    m_table->setRootIsDecorated(false);
+    m_table->setUniformRowHeights(true);
+    m_table->setAllColumnsShowFocus(true);
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_table->setItemDelegate(new TextDelegate(m_table));
+    m_table->setMouseTracking(true);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(header);
+    layout->addWidget(m_table);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    hide();
+
+    connect(m_table, &QTreeView::clicked, this,
+            [this](const QModelIndex &index) { activate(index.row(), index.column()); });
+    connect(m_table, &QTreeView::entered, this, [this](const QModelIndex &index) {
+        const bool isLink = index.column() >= HowMany && !index.data().toString().isEmpty();
+        m_table->viewport()->setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    });
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter}) {
+        new QShortcut(
+            key, m_table, this, [this] { activate(m_table->currentIndex().row(), Action); },
+            Qt::WidgetShortcut);
+    }
+    // The texts depend on the time, and the actions on the states of the channels.
+    auto *timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, [this] {
+        if (isVisible())
+            refresh();
+    });
+    timer->start(std::chrono::seconds(2));
+    onMaskChanged(this, [this] { refresh(); });
+}
+
+void AttentionList::setItems(const std::vector<AttentionItem> &items)
+{
+    // Enter must not run the action of another row that has moved under the selection.
+    const auto identity = [](const AttentionItem &item) {
+        return std::tuple(item.kind, item.name, item.metaDataId, item.store);
+    };
+    const int row = m_table->currentIndex().row();
+    const auto current = row < 0
+        ? items.end()
+        : std::ranges::find(items, identity(m_items[size_t(row)]), identity);
+    m_items = items;
+    refresh();
+    if (const int moved = current == items.end() ? -1 : int(current - items.begin()); moved != row)
+        m_table->setCurrentItem(m_table->topLevelItem(moved));
+    setHidden(items.empty());
+}
+
+QString AttentionList::whyText(const AttentionItem &item) const
+{
+    const ChannelSnapshot *channel = m_channels.find(item.channelId);
+    const bool mayQuote = item.kind == ItemKind::Failing || item.kind == ItemKind::Failures
+        || item.kind == ItemKind::Postprocessor;
+    const QString reason =
+        (mayQuote && isMaskOn() ? maskedError(item.reason) : item.reason).simplified();
+    const auto reasonOr = [&reason](const QString &text) {
+        return reason.isEmpty() ? text : reason;
+    };
+    if (item.waiting > 0 && isAtRest(channel))
+        return tr("The channel is not running");
+    if (item.waiting > 0 && channel && isConnectorStopped(*channel, item.metaDataId))
+        return tr("The destination is stopped");
+    const Timestamp now = QDateTime::currentMSecsSinceEpoch();
+    switch (item.kind) {
+    case ItemKind::NotRunning: return reasonOr(tr("The channel should be running"));
+    case ItemKind::Failing: return reasonOr(tr("The last attempt failed"));
+    case ItemKind::Backlog: return tr("The oldest message has waited %1").arg(age(item.since, now));
+    case ItemKind::Failures:
+        // This comes first because the end of a long reason is cut off.
+        if (item.recovered > 0)
+            return tr("Working again. It was: %1").arg(reasonOr(tr("The last attempt failed")));
+        return reasonOr(tr("Not delivered, and not tried again"));
+    case ItemKind::Silence:
+        return tr("No message for %1; the limit is %2")
+            .arg(age(item.since, now), limitText(item.limitMinutes));
+    case ItemKind::Certificate:
+        return (item.until < now ? tr("Expired on %1") : tr("Expires on %1"))
+            .arg(QDateTime::fromMSecsSinceEpoch(item.until).date().toString(Qt::ISODate));
+    case ItemKind::Storage:
+    case ItemKind::Postprocessor:
+    case ItemKind::ChannelProblem: break;
+    }
+    return reason;
+}
+
+AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
+{
+    using Command = ChannelCommands::Command;
+    using ConnectorCommand = ChannelCommands::ConnectorCommand;
+    const auto open = [this](const QString &text, const NavigationTarget &target) {
+        return Remedy{text, [this, target] { Q_EMIT navigationRequested(target); }};
+    };
+    const auto onChannel = [&](const QString &text, Command command) {
+        return Remedy{text, [this, command, id = item.channelId] { m_commands.run(command, id); }};
+    };
+    const auto onConnector = [&](const QString &text, ConnectorCommand command) {
+        return Remedy{text, [this, command, item] {
+                          m_commands.run(command, item.channelId, *item.metaDataId);
+                      }};
+    };
+    if (item.kind == ItemKind::Storage)
+        return open(tr("Show events"), {PageId::Events});
+    if (item.kind == ItemKind::Certificate)
+        return open(tr("Show certificates"), {PageId::Certificates});
+    const ChannelSnapshot *channel = m_channels.find(item.channelId);
+    if (!channel)
+        return open(item.store == UndeliveredStore::As4 ? tr("Show transfers")
+                                                        : tr("Show messages"),
+                    messagesOf(item));
+    if (item.failed > 0 && item.isUnreachable && item.kind == ItemKind::Failures) {
+        NavigationTarget target = messagesOf(item);
+        std::get<MessagesPlace>(target.place).startsRepair = true;
+        return open(tr("Repair…"), target);
+    }
+    if (item.failed > 0 || item.affected > 0)
+        return open(tr("Show messages"), messagesOf(item));
+    if (isAtRest(channel) && channel->enabled) {
+        return channel->state == ChannelState::Stopped ? onChannel(tr("Start"), Command::Start)
+                                                       : onChannel(tr("Deploy"), Command::Deploy);
+    }
+    if (isAtRest(channel) || item.kind == ItemKind::ChannelProblem
+        || item.kind == ItemKind::NotRunning)
+        return open(tr("Open channel"), {PageId::Channel, item.channelId});
+    if (item.waiting == 0)
+        return open(tr("Show connections"), {PageId::Connections});
+    if (isConnectorStopped(*channel, item.metaDataId))
+        return onConnector(tr("Start connector"), ConnectorCommand::Start);
+    return item.kind == ItemKind::Failing ? onConnector(tr("Retry now"), ConnectorCommand::Retry)
+                                          : open(tr("Show queues"), {PageId::Queues});
+}
+
+void AttentionList::activate(int row, int column)
+{
+    if (row < 0)
+        return;
+    const AttentionItem item = m_items[size_t(row)];
+    if (column == Action)
+        remedyFor(item).run();
+    else if (column == HowMany && !howManyText(item).isEmpty())
+        Q_EMIT navigationRequested(messagesOf(item));
+}
+
+void AttentionList::refresh()
+{
+    const int count = int(m_items.size());
+    m_count->setText(grouped(count));
+    while (m_table->topLevelItemCount() > count)
+        delete m_table->topLevelItem(m_table->topLevelItemCount() - 1);
+    QList<QTreeWidgetItem *> added;
+    for (int row = 0; row < count; ++row) {
+        QTreeWidgetItem *line = m_table->topLevelItem(row);
+        if (!line) {
+            line = added.emplace_back(new QTreeWidgetItem);
+            line->setData(What, BoldRole, true);
+            line->setData(When, TextColorTokenRole, int(Token::Text2));
+            line->setData(Action, TextColorTokenRole, int(Token::Accent));
+            for (const int column : {HowMany, Action})
+                line->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+        }
+        const AttentionItem &item = m_items[size_t(row)];
+        line->setText(What, whatText(item));
+        line->setText(Why, whyText(item));
+        line->setText(When, whenText(item));
+        line->setText(HowMany, howManyText(item));
+        line->setText(Action, remedyFor(item).text);
+        line->setData(HowMany, TextColorTokenRole,
+                      int(item.failed > 0 ? Token::Error : Token::Warning));
+        for (const int column : {What, Why}) // As rich text, a long reason is wrapped.
+            line->setToolTip(column, u"<qt>%1</qt>"_s.arg(line->text(column).toHtmlEscaped()));
+        line->setToolTip(When, dateAndTime(item.since));
+    }
+    m_table->addTopLevelItems(added);
+    fit();
+}
+
+// The list scrolls rather than take more than two fifths of the page from the table.
+void AttentionList::fit()
+{
+    if (m_items.empty())
+        return;
+    const QAbstractItemView *view = m_table;
+    const int rowHeight = view->sizeHintForRow(0);
+    const int fitting = std::max(2, parentWidget()->height() * 2 / 5 / rowHeight - 1);
+    m_table->setFixedHeight(rowHeight * std::min(int(m_items.size()), fitting) + scaled(2, this));
+    m_table->header()->setResizeContentsPrecision(2 * fitting);
+    for (const int column : {What, When, HowMany, Action})
+        m_table->setColumnWidth(
+            column, std::min(view->sizeHintForColumn(column) + scaled(12, this), width() / 3));
+}
+
+void AttentionList::resizeEvent(QResizeEvent *)
+{
+    fit();
+}
+
+void AttentionList::showEvent(QShowEvent *)
+{
+    refresh();
+}
+
+} // namespace millrace::ui
+
+#include "moc_attention_list.cpp"
