@@ -13,7 +13,9 @@ millrace_add_module(millrace_ui_alerts AUTOMOC
     SOURCES
         alert_action_list.cpp
         alert_channel_tree.cpp
+        alert_conditions_form.cpp
         alert_edits.cpp
         alert_form.cpp
         alerts_page.cpp
+        desktop_notifier.cpp
 )

@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "ui/alerts/alert_action_list.h"
 #include "ui/alerts/alert_channel_tree.h"
+#include "ui/alerts/alert_conditions_form.h"
 #include "ui/forms/template_highlighter.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
@@ -113,6 +114,7 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
     m_regex = new QLineEdit(trigger);
     m_regex->setObjectName(u"alertRegex"_s);
     m_regex->setPlaceholderText(tr("Optional. Must occur in the text of the error."));
+    m_conditions = new AlertConditionsForm(trigger);
     auto *layout = new QGridLayout(trigger);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(6, this));
@@ -122,6 +124,8 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
     layout->addWidget(m_channels, 1, 1);
     layout->addWidget(fieldHeading(tr("Regular expression"), m_regex), 2, 0, 1, 2);
     layout->addWidget(m_regex, 3, 0, 1, 2);
+    layout->addWidget(fieldHeading(tr("Conditions"), m_conditions), 4, 0, 1, 2);
+    layout->addWidget(m_conditions, 5, 0, 1, 2);
     return trigger;
 }
 
@@ -136,6 +140,8 @@ QWidget *AlertForm::makeActions(const ChannelList &channels)
     add->setObjectName(u"alertAddAction"_s);
     add->setAccessibleName(add->text());
     m_actions = new AlertActionList(channels, actions);
+    m_desktop = new QCheckBox(tr("Show a notification on the desktop"), actions);
+    m_desktop->setObjectName(u"alertDesktop"_s);
     m_subject = new QLineEdit(actions);
     m_subject->setObjectName(u"alertSubject"_s);
     m_subject->setPlaceholderText(tr("Used only for email"));
@@ -178,6 +184,7 @@ QWidget *AlertForm::makeActions(const ChannelList &channels)
     layout->setSpacing(scaled(6, this));
     layout->addLayout(actionsHeading);
     layout->addWidget(m_actions);
+    layout->addWidget(m_desktop);
     layout->addWidget(fieldHeading(tr("Subject"), m_subject));
     layout->addWidget(m_subject);
     layout->addLayout(templateHeading);
@@ -211,6 +218,12 @@ void AlertForm::connectFields()
     connect(m_regex, &QLineEdit::textEdited, this, [this](const QString &text) {
         edit(u"triggerRegex"_s, [&](Alert &alert) { alert.trigger.regex = text; });
     });
+    connect(m_conditions, &AlertConditionsForm::edited, this,
+            [this](const AlertConditions &conditions, const QString &field) {
+                edit(field, [&](Alert &alert) { alert.conditions = conditions; });
+            });
+    connect(m_desktop, &QCheckBox::toggled, this,
+            [this](bool isOn) { edit({}, [&](Alert &alert) { alert.notifiesDesktop = isOn; }); });
     connect(m_group, &QComboBox::activated, this, &AlertForm::showGroup);
     connect(m_actions, &AlertActionList::edited, this,
             [this](size_t index, const AlertAction &action) {
@@ -268,6 +281,8 @@ void AlertForm::setAlert(const Alert &alert)
     }
     m_channels->setChannels(alert.trigger.channels);
     showFieldText(m_regex, alert.trigger.regex);
+    m_conditions->setConditions(alert.conditions);
+    m_desktop->setChecked(alert.notifiesDesktop);
     m_group->clear();
     for (int number = 1; number <= std::max(1, int(alert.actionGroups.size())); ++number)
         m_group->addItem(tr("Group %1").arg(number));
@@ -300,8 +315,9 @@ void AlertForm::editName()
 QStringList AlertForm::warnings() const
 {
     QStringList found = alertProblems(m_alert);
-    if (m_alert.trigger.isSupported && m_alert.trigger.types.empty())
-        found << tr("No type of error is selected, so the alert never fires.");
+    if (m_alert.trigger.isSupported && m_alert.trigger.types.empty()
+        && !m_alert.conditions.hasLimit())
+        found << tr("No type of error is selected and no limit is set, so the alert never fires.");
     if (m_alert.trigger.isSupported && !watchesAnything(m_alert.trigger.channels))
         found << tr("No channel is selected, so the alert never fires.");
     QStringList protocols;
@@ -309,7 +325,7 @@ QStringList AlertForm::warnings() const
         for (const AlertAction &action : group.actions)
             protocols << action.protocol;
     }
-    if (protocols.isEmpty())
+    if (protocols.isEmpty() && !m_alert.notifiesDesktop)
         found << tr("The alert has no action, so it notifies nobody.");
     if (protocols.contains(u"Email"_s) && m_configuration.workspaceSettings().smtpHost.isEmpty())
         found << tr("Email cannot be sent until a mail server is entered in Settings.");

@@ -21,6 +21,7 @@ namespace millrace::ui {
 
 class AlertActionList;
 class AlertChannelTree;
+class AlertConditionsForm;
 class ChannelList;
 class ErrorLine;
 
@@ -62,6 +63,8 @@ private:
     QListWidget *m_types = nullptr;
     AlertChannelTree *m_channels = nullptr;
     QLineEdit *m_regex = nullptr;
+    AlertConditionsForm *m_conditions = nullptr;
+    QCheckBox *m_desktop = nullptr;
     QComboBox *m_group = nullptr; ///< Shown only if the alert has several action groups.
     AlertActionList *m_actions = nullptr;
     QLineEdit *m_subject = nullptr;

@@ -6,6 +6,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/alerts/alert_edits.h"
 #include "ui/alerts/alert_form.h"
+#include "ui/core/export_notice.h"
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
 #include "ui/settings/tool_command.h"
@@ -56,7 +57,7 @@ AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &moni
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({scaled(240, this), scaled(780, this)});
     m_empty = new QLabel(tr("There are no alerts. An alert sends an email, or a message to a "
-                            "channel, when an error occurs."),
+                            "channel, when an error occurs or a limit is exceeded."),
                          this);
     m_empty->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_empty->setWordWrap(true);
@@ -214,9 +215,12 @@ void AlertsPage::exportFile(Scope scope, const QString &fileName)
     std::vector<Alert> alerts = m_edits->alerts();
     if (scope == Scope::Selected)
         std::erase_if(alerts, [id = selectedId()](const Alert &alert) { return alert.id != id; });
+    QStringList warnings;
+    for (const Alert &alert : alerts)
+        warnings += alertPortabilityWarnings(alert);
     if (const QString problem = writeFile(fileName, authoring::writeAlerts(alerts));
         problem.isEmpty())
-        m_bar->show(MessageBar::Kind::Good, tr("Exported to %1.").arg(fileName));
+        showExported(m_bar, warnings, tr("Exported to %1.").arg(fileName), {});
     else
         m_bar->show(MessageBar::Kind::Error, tr("Nothing was exported."), problem);
 }

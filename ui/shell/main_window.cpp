@@ -3,6 +3,7 @@
 #include "ui/as4/as4_example.h"
 
 #include "engine/base/literals.h"
+#include "ui/alerts/desktop_notifier.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
 #include "ui/help/context_help.h"
@@ -55,6 +56,7 @@
 #include <QSettings>
 #include <QSplitter>
 #include <QStatusBar>
+#include <QSystemTrayIcon>
 #include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -127,6 +129,11 @@ MainWindow::MainWindow(const EngineServices &services,
     m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_activity, m_commands,
                               m_theme);
     connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
+    connect(new DesktopNotifier(services.configuration, services.monitor, this),
+            &DesktopNotifier::notified, this, [this](const QString &text) {
+                if (!QSystemTrayIcon::isSystemTrayAvailable())
+                    m_notice->show(MessageBar::Kind::Warning, tr("Alert"), text);
+            });
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, {services.configuration, services.dataDir},
                                    {m_notice, m_question, m_importQuestion}, this);
@@ -220,8 +227,8 @@ void MainWindow::makeCentralWidget()
     };
     m_pages = new PageArea(
         pageTypes(),
-        {m_services, m_theme, m_channels, m_activity, m_undelivered, m_commands, m_documents,
-         m_maker, *m_registry, m_problems, m_previews, hasUnsavedEdits, saveAndDeploy,
+        {m_services, m_theme, m_channels, m_undelivered, m_commands, m_documents, m_maker,
+         *m_registry, m_problems, m_previews, hasUnsavedEdits, saveAndDeploy,
          std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace), m_newChannelMenu},
         m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_question, this);
