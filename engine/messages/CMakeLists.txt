@@ -12,6 +12,7 @@ millrace_add_module(millrace_messages COLD
     SOURCES
         document_lines.cpp
         event_export.cpp
+        field_comparison.cpp
         field_counter.cpp
         message_analysis.cpp
         message_archive.cpp

@@ -199,7 +199,7 @@ bool FieldCounter::add(const QByteArray &content)
     return true;
 }
 
-std::vector<MessageTypeStatistics> FieldCounter::statistics() const
+std::vector<MessageTypeStatistics> FieldCounter::statistics(Detail detail) const
 {
     std::vector<MessageTypeStatistics> types;
     for (const auto &[identity, type] : m_types) {
@@ -213,7 +213,7 @@ std::vector<MessageTypeStatistics> FieldCounter::statistics() const
             // A field that never has a second component is the same as its first.
             const bool isWholeField = field.place[2] == 1
                 && (i + 1 == fields.size() || fields[i + 1]->place[2] == 0);
-            if (isWholeField)
+            if (isWholeField && detail == Detail::Summary)
                 continue;
             FieldStatistic &statistic = result.fields.emplace_back(field.statistic);
             statistic.distinctValues = field.values.size();
@@ -221,7 +221,9 @@ std::vector<MessageTypeStatistics> FieldCounter::statistics() const
             for (auto value = field.values.begin(); value != field.values.end(); ++value)
                 values.push_back({value.key(), value.value()});
             statistic.frequentValues.resize(
-                std::min(values.size(), FieldStatistic::maxFrequentValues));
+                detail == Detail::Complete
+                    ? values.size()
+                    : std::min(values.size(), FieldStatistic::maxFrequentValues));
             std::ranges::partial_sort_copy(
                 values, statistic.frequentValues, [](const ValueCount &a, const ValueCount &b) {
                     return std::tie(b.messages, a.value) < std::tie(a.messages, b.value);

@@ -17,8 +17,11 @@ public:
     /// Counts one message. Returns false, and counts nothing, if it has another format or cannot be
     /// read completely.
     bool add(const QByteArray &content);
+    /// Complete also has the first component of a field that never has a second one, and all
+    /// counted values instead of the most frequent ones.
+    enum class Detail { Summary, Complete };
     /// Returns the statistics of all messages added, most frequent type first.
-    std::vector<MessageTypeStatistics> statistics() const;
+    std::vector<MessageTypeStatistics> statistics(Detail detail = Detail::Summary) const;
 
 private:
     struct Field

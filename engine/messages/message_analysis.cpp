@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/messages/message_analysis.h"
 
+#include "engine/messages/field_comparison.h"
 #include "engine/messages/field_counter.h"
 #include "engine/messages/message_audit.h"
 
@@ -98,6 +99,42 @@ Result<std::vector<CountedMessage>> newestMatches(MessageReader &reader,
     return found;
 }
 
+// Adds the Raw content of `messages` to `counter`, and returns how many it could not read. Between
+// batches, `proceed` is told how many more are done.
+Result<qint64> countContents(MessageReader &reader, const std::vector<CountedMessage> &messages,
+                             FieldCounter &counter, const std::function<bool(qint64)> &proceed)
+{
+    using enum ContentType;
+    static constexpr std::array allButRaw{
+        ProcessedRaw,      Transformed,  Encoded,    Sent,        Response, ResponseTransformed,
+        ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, SourceMap};
+    constexpr size_t messagesPerBatch = 100;
+    constexpr qint64 bytesPerBatch = 8 << 20;
+    std::map<ChannelId, std::vector<MessageId>> byChannel;
+    for (const CountedMessage &message : messages)
+        byChannel[*message.channelId].push_back(message.id);
+    qint64 unreadable = 0;
+    for (const auto &[channelId, ids] : byChannel) {
+        for (std::span<const MessageId> rest(ids); !rest.empty();) {
+            ASSIGN_OR_RETURN(const auto batch,
+                             reader.loadBatch(channelId,
+                                              rest.first(std::min(rest.size(), messagesPerBatch)),
+                                              allButRaw, bytesPerBatch));
+            for (const Result<Message> &message : batch) {
+                const ConnectorMessage *source = message && !message->connectorMessages.empty()
+                    ? &message->connectorMessages.front()
+                    : nullptr;
+                if (!source || !source->raw || !counter.add(source->raw->data))
+                    ++unreadable;
+            }
+            if (!proceed(std::ssize(batch)))
+                return Error{ErrorCode::Stopped, JobControl::reason()};
+            rest = rest.subspan(batch.size());
+        }
+    }
+    return unreadable;
+}
+
 } // namespace
 
 Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
@@ -155,46 +192,40 @@ Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
 Result<FieldStatistics> countFields(MessageReader &reader, const FieldStatisticsRequest &request,
                                     const JobControl &control)
 {
-    using enum ContentType;
-    static constexpr std::array allButRaw{
-        ProcessedRaw,      Transformed,  Encoded,    Sent,        Response, ResponseTransformed,
-        ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, SourceMap};
-    constexpr size_t messagesPerBatch = 100;
-    constexpr qint64 bytesPerBatch = 8 << 20;
     annotateSearch(request.queries, control);
+    if (!request.baseline.empty())
+        control.annotate(u"baseline"_s, searchCriteria(request.baseline.front()));
     const auto limit = size_t(std::max(1, request.maxMessages));
     ASSIGN_OR_RETURN(std::vector<CountedMessage> messages,
                      newestMatches(reader, request.queries, limit + 1, control));
+    ASSIGN_OR_RETURN(std::vector<CountedMessage> baseline,
+                     newestMatches(reader, request.baseline, limit + 1, control));
     FieldStatistics statistics;
-    statistics.hasMore = messages.size() > limit;
+    statistics.hasMore = std::max(messages.size(), baseline.size()) > limit;
     messages.resize(std::min(messages.size(), limit));
-    statistics.volume = volumeOf(messages);
+    baseline.resize(std::min(baseline.size(), limit));
+    statistics.messages = std::ssize(messages);
+    statistics.baselineMessages = std::ssize(baseline);
+    std::vector<CountedMessage> all;
+    std::ranges::merge(messages, baseline, std::back_inserter(all), std::greater(),
+                       &CountedMessage::receivedDate, &CountedMessage::receivedDate);
+    statistics.volume = volumeOf(all);
 
-    std::map<ChannelId, std::vector<MessageId>> byChannel;
-    for (const CountedMessage &message : messages)
-        byChannel[*message.channelId].push_back(message.id);
+    qint64 done = 0;
+    const auto proceed = [&](qint64 more) {
+        return control.checkpoint(done += more, std::ssize(all));
+    };
     FieldCounter counter;
-    for (const auto &[channelId, ids] : byChannel) {
-        for (std::span<const MessageId> rest(ids); !rest.empty();) {
-            if (!control.checkpoint(statistics.messages, std::ssize(messages)))
-                return Error{ErrorCode::Stopped, JobControl::reason()};
-            ASSIGN_OR_RETURN(const auto batch,
-                             reader.loadBatch(channelId,
-                                              rest.first(std::min(rest.size(), messagesPerBatch)),
-                                              allButRaw, bytesPerBatch));
-            for (const Result<Message> &message : batch) {
-                const ConnectorMessage *source = message && !message->connectorMessages.empty()
-                    ? &message->connectorMessages.front()
-                    : nullptr;
-                ++statistics.messages;
-                if (!source || !source->raw || !counter.add(source->raw->data))
-                    ++statistics.unreadable;
-            }
-            rest = rest.subspan(batch.size());
-        }
-    }
-    control.setCount(statistics.messages);
+    ASSIGN_OR_RETURN(statistics.unreadable, countContents(reader, messages, counter, proceed));
     statistics.types = counter.statistics();
+    if (!baseline.empty()) {
+        FieldCounter other;
+        ASSIGN_OR_RETURN(const qint64 unreadable, countContents(reader, baseline, other, proceed));
+        statistics.unreadable += unreadable;
+        statistics.changes = compareFields(other.statistics(FieldCounter::Detail::Complete),
+                                           counter.statistics(FieldCounter::Detail::Complete));
+    }
+    control.setCount(std::ssize(all));
     return statistics;
 }
 

@@ -4,6 +4,7 @@
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
+#include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
@@ -211,6 +212,47 @@ private Q_SLOTS:
         QVERIFY(m_person->clickItem(values, values->model()->index(1, 1)) && waitForIdle());
         QCOMPARE(browser()->filterText(), u"outcome:resolved PID-8==F"_s);
         QCOMPARE(list()->rowCount(), 50);
+    }
+
+    void aChangeOfTheFeedLeadsToItsMessages()
+    {
+        Engine &engine = m_workspace->engine();
+        QVERIFY(await(engine.channels().saveChannel(
+            RelayChannel{"Feed", {"none"}, "if (/ZPD/.test(msg)) throw 'Z';"}.config())));
+        QVERIFY(await(engine.deployment().apply(ChannelAction::Deploy, u"Feed"_s)));
+        RawMessage message = someMessage();
+        const QByteArray head = message.content;
+        for (int number = 0; number < 36; ++number) {
+            message.content = head + (number < 24 ? "PV1|1|I|W1\r" : "PV1|1|I|\rZPD|1\r");
+            message.content += "ZVN|" + QByteArray(number < 24 ? "old" : "secret");
+            QVERIFY(await(engine.messages().send(u"Feed"_s, message)));
+        }
+        m_person->window()->navigateTo({PageId::Messages, u"Feed"_s});
+        QVERIFY(m_person->clickTab("messageViews", u"Fields"_s));
+        QVERIFY(m_person->choose("fieldComparison", u"Compare failed with delivered"_s));
+        auto *changes = m_person->see<QTreeWidget>("changeTable");
+        const auto rows = [changes] {
+            QStringList texts;
+            for (int row = 0; row < changes->topLevelItemCount(); ++row) {
+                const QTreeWidgetItem *item = changes->topLevelItem(row);
+                if (!item->isHidden())
+                    texts << (item->text(1) + u' ' + item->text(3)).trimmed();
+            }
+            return texts.join(u", "_s);
+        };
+        m_person->keepScreen("incident-6-changes");
+        QCOMPARE(rows(), u"ZPD, PV1-3, ZVN-1 secret, ZVN-1 old"_s);
+        setMasking(Masking::On);
+        const QString hidden = rows();
+        setMasking(Masking::Off);
+        QVERIFY(!hidden.contains(u"secret"));
+        changes->sortByColumn(1, Qt::AscendingOrder);
+        QVERIFY(rows().startsWith(u"PV1-3, ZPD"));
+        QVERIFY(m_person->write("fieldSearch", u"location"_s));
+        QCOMPARE(rows(), u"PV1-3"_s);
+        QVERIFY(m_person->clickItem(changes, changes->model()->index(0, 0)) && waitForIdle());
+        QCOMPARE(browser()->filterText(), u"outcome:failed PV1-3="_s);
+        QCOMPARE(list()->rowCount(), 12);
     }
 
     void cleanupTestCase()

@@ -54,20 +54,21 @@ Result<void> checkSearchedChannels(const CommandLine &line)
 }
 
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
-                                                const EngineServices &services)
+                                                const EngineServices &services,
+                                                const QString &option)
 {
     ASSIGN_OR_RETURN(const std::vector<ChannelId> ids, searchedChannelIds(line, services));
     std::vector<ChannelConfig> channels;
     for (const ChannelId &id : ids) {
         // Only a search needs the definition, and a group can name a channel that is gone.
-        if (!line.has(u"--query"_s) && line.has(u"--channel"_s))
+        if (!line.has(option) && line.has(u"--channel"_s))
             channels.emplace_back().id = id;
         else if (const Result<ChannelConfig> channel = services.channels.channelConfig(id))
             channels.push_back(*channel);
     }
-    const auto queries = channelQueries(line.value(u"--query"_s), channels);
+    const auto queries = channelQueries(line.value(option), channels);
     if (!queries)
-        return Error{ErrorCode::Invalid, u"--query: "_s + queries.error().message};
+        return Error{ErrorCode::Invalid, option + u": "_s + queries.error().message};
     return queries;
 }
 

@@ -12,9 +12,10 @@ namespace millrace::commands {
 
 /// Fails unless exactly one of `--channel`, `--all-channels`, `--group` and `--tag` is given.
 Result<void> checkSearchedChannels(const CommandLine &line);
-/// Returns a query for each channel that those options name.
+/// Returns a query for each channel that those options name, with the search in `option`.
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
-                                                const EngineServices &services);
+                                                const EngineServices &services,
+                                                const QString &option = QStringLiteral("--query"));
 /// Says on stderr what a search for text cannot look into, if anything.
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries);
 /// Adds `--channel` and `--query` to the result of messageSelection(). Calls warnOfSearchGaps().

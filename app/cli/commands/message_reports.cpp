@@ -7,6 +7,7 @@
 #include "app/cli/commands/progress_line.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
+#include "engine/search/field_change_terms.h"
 
 #include <QJsonArray>
 
@@ -47,6 +48,34 @@ QJsonObject fieldStatisticJson(const MessageTypeStatistics &type, const FieldSta
             {u"mostFrequent"_s,
              field.frequentValues.empty() ? QString() : field.frequentValues.front().value},
             {u"frequentValues"_s, values}};
+}
+
+QJsonObject fieldChangeJson(const FieldChange &change)
+{
+    static constexpr std::array kinds{"new", "missing", "more_frequent", "less_frequent"};
+    static constexpr std::array parts{"type", "segment", "field", "value"};
+    return {{u"change"_s, QLatin1String(kinds[size_t(change.kind)])},
+            {u"part"_s, QLatin1String(parts[size_t(change.part)])},
+            {u"path"_s, change.path},
+            {u"value"_s, change.value},
+            {u"type"_s, change.type},
+            {u"inBaseline"_s, change.inBaseline},
+            {u"baselineMessages"_s, change.baselineMessages},
+            {u"inCompared"_s, change.inCompared},
+            {u"comparedMessages"_s, change.comparedMessages},
+            {u"query"_s, fieldChangeTerms(change)}};
+}
+
+QJsonObject fieldComparisonJson(const FieldStatistics &statistics)
+{
+    QJsonArray changes;
+    for (const FieldChange &change : statistics.changes)
+        changes.append(fieldChangeJson(change));
+    return {{u"messages"_s, statistics.messages},
+            {u"baselineMessages"_s, statistics.baselineMessages},
+            {u"hasMore"_s, statistics.hasMore},
+            {u"unreadable"_s, statistics.unreadable},
+            {u"changes"_s, changes}};
 }
 
 QJsonObject fieldStatisticsJson(const FieldStatistics &statistics)
@@ -99,13 +128,66 @@ Result<ExitCode> listFieldStatistics(const CommandLine &line, EngineAccess &engi
     request.maxMessages = int(*limit);
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     ASSIGN_OR_RETURN(request.queries, searchQueries(line, services));
+    const bool compares = line.has(u"--baseline"_s);
+    if (compares) {
+        ASSIGN_OR_RETURN(request.baseline, searchQueries(line, services, u"--baseline"_s));
+    }
     ASSIGN_OR_RETURN(const FieldStatistics statistics,
                      resultWithProgress("Reading", services.messages.fieldStatistics(request)));
     engine.flushEvents();
     if (statistics.hasMore)
         printError(u"warning: only the newest %1 messages were read; see --limit"_s.arg(*limit),
                    LogLevel::Warning);
-    Listing(line, printJson).print(fieldStatisticsJson(statistics));
+    if (compares && std::min(statistics.messages, statistics.baselineMessages) == 0) {
+        printError(u"warning: nothing was compared, because no message matches %1"_s.arg(
+                       statistics.messages == 0 ? u"--query"_s : u"--baseline"_s),
+                   LogLevel::Warning);
+    }
+    Listing(line, printJson)
+        .print(compares ? fieldComparisonJson(statistics) : fieldStatisticsJson(statistics));
+    return ExitCode::Done;
+}
+
+Result<ExitCode> listVolume(const CommandLine &line, EngineAccess &engine)
+{
+    const QStringList periods{u"6h"_s, u"24h"_s, u"7d"_s, u"30d"_s}; // As in VolumePeriod.
+    const qsizetype period = line.has(u"--period"_s) ? periods.indexOf(line.value(u"--period"_s))
+                                                     : qsizetype(VolumePeriod::Day);
+    if (period < 0)
+        return misused({ErrorCode::Invalid, u"--period must be one of "_s + periods.join(u", "_s)});
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    const std::vector<ChannelSnapshot> channels = services.channels.snapshots();
+    VolumeRequest request{
+        volumeBoundaries(VolumePeriod(period), QDateTime::currentMSecsSinceEpoch()), {}};
+    if (line.has(u"--channel"_s)) {
+        ASSIGN_OR_RETURN(const ChannelId id,
+                         namedChannel(services.channels, line.value(u"--channel"_s)));
+        request.channels = request.withConnectors = {id};
+    } else {
+        for (const ChannelSnapshot &channel : channels)
+            request.channels.insert(channel.id);
+    }
+    ASSIGN_OR_RETURN(const auto all, awaitResult(services.monitor.volume(request)));
+    Listing listing(line);
+    for (const ChannelSnapshot &channel : channels) {
+        for (const VolumeSeries &series : all) {
+            if (series.channelId != channel.id)
+                continue;
+            QJsonObject row{{u"channel"_s, channel.name}, {u"channelId"_s, channel.id}};
+            if (series.metaDataId != wholeChannel)
+                row.insert(u"metaDataId"_s, series.metaDataId);
+            for (const VolumeInterval &interval : series.intervals) {
+                row.insert(u"start"_s, timestampToJson(interval.start));
+                row.insert(u"end"_s, timestampToJson(interval.end));
+                row.insert(u"messages"_s, interval.messages);
+                row.insert(u"errors"_s, interval.errors);
+                row.insert(u"waiting"_s, interval.waiting);
+                row.insert(u"outage"_s, interval.hasOutage);
+                row.insert(u"deployments"_s, interval.deployments);
+                listing.print(row);
+            }
+        }
+    }
     return ExitCode::Done;
 }
 
@@ -118,7 +200,12 @@ void addMessageReportCommands(CommandList &list)
     list.add(Topic::Message, "fields", listFieldStatistics,
              "Print statistics of the fields of stored messages")
         .searchedChannels()
-        .option("--limit", "N", "Read the newest N messages (default: 10000)");
+        .option("--limit", "N", "Read the newest N messages (default: 10000)")
+        .option("--baseline", "SEARCH", "Print how the messages differ from those of this search");
+    list.add(Topic::Channel, "volume", listVolume,
+             "Print the history of messages, errors, backlogs and deployments")
+        .option("--channel", "NAME", "Print only this channel, and its connectors")
+        .option("--period", "PERIOD", "6h, 24h (default), 7d or 30d");
 }
 
 } // namespace millrace::commands

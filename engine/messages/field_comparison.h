@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/message_reports.h"
+
+namespace millrace {
+
+/// Returns the differences between two sets of messages that chance does not explain, most
+/// important first. See docs/reference/message_browser.md. The arguments are the complete
+/// statistics of a FieldCounter. Uses nothing else, and cannot fail.
+std::vector<FieldChange> compareFields(const std::vector<MessageTypeStatistics> &baseline,
+                                       const std::vector<MessageTypeStatistics> &compared);
+
+} // namespace millrace
