@@ -12,5 +12,10 @@ millrace_add_module_tests(stories_tests
         simulated_user.cpp
 )
 target_compile_definitions(stories_tests PRIVATE MILLRACE_MLLP_LOAD="$<TARGET_FILE:mllp_load>")
+# QDateTime::currentMSecsSinceEpoch(); see tst_thirty_hours.cpp.
+target_link_options(stories_tests PRIVATE "LINKER:--wrap=_ZN9QDateTime22currentMSecsSinceEpochEv")
 add_dependencies(stories_tests mllp_load)
 millrace_add_attached_tests(stories_tests tst_first_channel)
+millrace_add_test(attached_tst_thirty_hours LABEL rpc
+    COMMAND stories_tests tst_thirty_hours "night:SQLite 1")
+set_property(TEST attached_tst_thirty_hours APPEND PROPERTY ENVIRONMENT MILLRACE_TEST_ATTACH=socket)
