@@ -5543,6 +5543,53 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::AlertConditionsForm</name>
+    <message>
+        <source>And weekends</source>
+        <translation>Und am Wochenende</translation>
+    </message>
+    <message>
+        <source> min</source>
+        <translation> min</translation>
+    </message>
+    <message>
+        <source>Backlog longer than</source>
+        <translation>Rückstau länger als</translation>
+    </message>
+    <message>
+        <source>Backlog older than</source>
+        <translation>Rückstau älter als</translation>
+    </message>
+    <message>
+        <source>Failing for more than</source>
+        <translation>Gestört seit mehr als</translation>
+    </message>
+    <message>
+        <source>No message for</source>
+        <translation>Keine Nachricht seit</translation>
+    </message>
+    <message>
+        <source>Start of the quiet hours</source>
+        <translation>Beginn der Ruhezeit</translation>
+    </message>
+    <message>
+        <source>End of the quiet hours</source>
+        <translation>Ende der Ruhezeit</translation>
+    </message>
+    <message>
+        <source>Quiet hours</source>
+        <translation>Ruhezeit</translation>
+    </message>
+    <message>
+        <source>In the engine&apos;s time zone. If both times are equal, no hour is quiet.</source>
+        <translation>In der Zeitzone der Engine. Sind beide Zeiten gleich, gibt es keine Ruhezeit.</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Keine Grenze</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::AlertEdits</name>
     <message>
         <source>Remove alert</source>
@@ -5672,10 +5719,6 @@
         <translation>Gruppe %1</translation>
     </message>
     <message>
-        <source>No type of error is selected, so the alert never fires.</source>
-        <translation>Keine Fehlerart ist gewählt, daher wird der Alarm nie ausgelöst.</translation>
-    </message>
-    <message>
         <source>No channel is selected, so the alert never fires.</source>
         <translation>Kein Kanal ist gewählt, daher wird der Alarm nie ausgelöst.</translation>
     </message>
@@ -5691,13 +5734,21 @@
         <source>Message warning</source>
         <translation>Nachrichtenwarnung</translation>
     </message>
+    <message>
+        <source>Conditions</source>
+        <translation>Bedingungen</translation>
+    </message>
+    <message>
+        <source>Show a notification on the desktop</source>
+        <translation>Auf dem Desktop melden</translation>
+    </message>
+    <message>
+        <source>No type of error is selected and no limit is set, so the alert never fires.</source>
+        <translation>Es ist weder eine Fehlerart gewählt noch eine Grenze gesetzt, daher wird der Alarm nie ausgelöst.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AlertsPage</name>
-    <message>
-        <source>There are no alerts. An alert sends an email, or a message to a channel, when an error occurs.</source>
-        <translation>Es gibt keine Alarme. Ein Alarm sendet bei einem Fehler eine E-Mail oder eine Nachricht an einen Kanal.</translation>
-    </message>
     <message>
         <source>Change alert</source>
         <translation>Alarm ändern</translation>
@@ -5769,6 +5820,10 @@
     <message>
         <source>The alert %1 was changed elsewhere.</source>
         <translation>Der Alarm %1 wurde anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>There are no alerts. An alert sends an email, or a message to a channel, when an error occurs or a limit is exceeded.</source>
+        <translation>Es gibt keine Alarme. Ein Alarm sendet eine E-Mail oder eine Nachricht an einen Kanal, wenn ein Fehler auftritt oder eine Grenze überschritten wird.</translation>
     </message>
 </context>
 <context>
@@ -6271,6 +6326,169 @@
     <message>
         <source>Attachment of message %1</source>
         <translation>Anhang der Nachricht %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AttentionList</name>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>Postprocessor</source>
+        <translation>Postprocessor</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>last at %1</source>
+        <translation>zuletzt %1</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 wartend</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 affected</source>
+        <translation>%1 betroffen</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Handlungsbedarf</translation>
+    </message>
+    <message>
+        <source>Place</source>
+        <translation>Ort</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>The channel is not running</source>
+        <translation>Der Kanal läuft nicht</translation>
+    </message>
+    <message>
+        <source>The destination is stopped</source>
+        <translation>Das Ziel ist gestoppt</translation>
+    </message>
+    <message>
+        <source>The channel should be running</source>
+        <translation>Der Kanal sollte laufen</translation>
+    </message>
+    <message>
+        <source>The last attempt failed</source>
+        <translation>Der letzte Versuch ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The oldest message has waited %1</source>
+        <translation>Die älteste Nachricht wartet seit %1</translation>
+    </message>
+    <message>
+        <source>Working again. It was: %1</source>
+        <translation>Funktioniert wieder. Zuvor: %1</translation>
+    </message>
+    <message>
+        <source>Not delivered, and not tried again</source>
+        <translation>Nicht zugestellt, kein weiterer Versuch</translation>
+    </message>
+    <message>
+        <source>No message for %1; the limit is %2</source>
+        <translation>Seit %1 keine Nachricht; die Grenze ist %2</translation>
+    </message>
+    <message>
+        <source>Expired on %1</source>
+        <translation>Abgelaufen am %1</translation>
+    </message>
+    <message>
+        <source>Expires on %1</source>
+        <translation>Läuft am %1 ab</translation>
+    </message>
+    <message>
+        <source>Show events</source>
+        <translation>Ereignisse anzeigen</translation>
+    </message>
+    <message>
+        <source>Show certificates</source>
+        <translation>Zertifikate anzeigen</translation>
+    </message>
+    <message>
+        <source>Show transfers</source>
+        <translation>Übertragungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Show messages</source>
+        <translation>Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>Repair…</source>
+        <translation>Reparieren…</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Start</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Deploy</translation>
+    </message>
+    <message>
+        <source>Open channel</source>
+        <translation>Kanal öffnen</translation>
+    </message>
+    <message>
+        <source>Show connections</source>
+        <translation>Verbindungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Start connector</source>
+        <translation>Konnektor starten</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Jetzt wiederholen</translation>
+    </message>
+    <message>
+        <source>Show queues</source>
+        <translation>Warteschlangen anzeigen</translation>
     </message>
 </context>
 <context>
@@ -7362,6 +7580,10 @@
     <message>
         <source>Set the storage mode and the pruning of the selected channels</source>
         <translation>Speichermodus und Bereinigung der ausgewählten Kanäle festlegen</translation>
+    </message>
+    <message>
+        <source>A queue of %1 could not be retried.</source>
+        <translation>Für eine Warteschlange von %1 war kein neuer Versuch möglich.</translation>
     </message>
 </context>
 <context>
@@ -9113,28 +9335,12 @@
         <translation>Deaktiviert</translation>
     </message>
     <message>
-        <source>No messages since startup</source>
-        <translation>Keine Nachricht seit dem Start</translation>
-    </message>
-    <message>
-        <source>%1 received in the last 5 minutes, at most %2 in 10 seconds</source>
-        <translation>%1 in den letzten 5 Minuten empfangen, höchstens %2 in 10 Sekunden</translation>
-    </message>
-    <message>
         <source>Show these messages</source>
         <translation>Diese Nachrichten anzeigen</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation>Endpunkt</translation>
     </message>
     <message>
         <source>Received</source>
@@ -9155,10 +9361,6 @@
     <message>
         <source>Errors</source>
         <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Last 5 min</source>
-        <translation>Letzte 5 min</translation>
     </message>
     <message>
         <source>1 channel</source>
@@ -9197,28 +9399,56 @@
         <translation>Beschreibung</translation>
     </message>
     <message>
-        <source>The Log and Connections panes give the reason.</source>
-        <translation>Die Bereiche „Log“ und „Verbindungen“ nennen den Grund.</translation>
+        <source>No messages</source>
+        <translation>Keine Nachrichten</translation>
     </message>
     <message>
-        <source>Stored messages: %1 failed and not resolved, %2 with warnings</source>
-        <translation>Gespeicherte Nachrichten: %1 fehlgeschlagen und nicht erledigt, %2 mit Warnungen</translation>
+        <source>Messages received in the chosen period</source>
+        <translation>Im gewählten Zeitraum empfangene Nachrichten</translation>
+    </message>
+    <message>
+        <source>Messages that are queued</source>
+        <translation>Nachrichten in Warteschlangen</translation>
+    </message>
+    <message>
+        <source>Messages that have failed and are not resolved</source>
+        <translation>Fehlgeschlagene Nachrichten, die nicht erledigt sind</translation>
+    </message>
+    <message>
+        <source>Counted as in OIE, since the statistics were cleared</source>
+        <translation>Gezählt wie in OIE, seit dem Zurücksetzen der Statistik</translation>
+    </message>
+    <message>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Total received</source>
+        <translation>Insgesamt empfangen</translation>
+    </message>
+    <message>
+        <source>Messages, failures and deployments</source>
+        <translation>Nachrichten, Fehler, Bereitstellungen</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::DashboardPage</name>
-    <message>
-        <source>Current</source>
-        <translation>Aktuell</translation>
-    </message>
-    <message>
-        <source>Statistics since they were last cleared</source>
-        <translation>Statistik seit dem letzten Zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Lifetime</source>
-        <translation>Gesamt</translation>
-    </message>
     <message>
         <source>Statistics since the channel was created</source>
         <translation>Zähler seit dem Anlegen des Kanals</translation>
@@ -9226,18 +9456,6 @@
     <message>
         <source>Dashboard</source>
         <translation>Dashboard</translation>
-    </message>
-    <message>
-        <source>%1 was not deployed.</source>
-        <translation>%1 wurde nicht bereitgestellt.</translation>
-    </message>
-    <message>
-        <source>%1 is not running.</source>
-        <translation>%1 läuft nicht.</translation>
-    </message>
-    <message>
-        <source>Redeploy</source>
-        <translation>Erneut bereitstellen</translation>
     </message>
     <message>
         <source>No channel matches: all %1 are hidden by “%2”.</source>
@@ -9280,38 +9498,6 @@
         <translation>Konnektor anhalten</translation>
     </message>
     <message>
-        <source>New messages cannot be received.</source>
-        <translation>Neue Nachrichten können nicht empfangen werden.</translation>
-    </message>
-    <message>
-        <source>Undelivered: %1 waiting, %2 failed</source>
-        <translation>Nicht zugestellt: %1 wartend, %2 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 failed and not resolved</source>
-        <translation>%1 fehlgeschlagen und nicht erledigt</translation>
-    </message>
-    <message>
-        <source>Show failed</source>
-        <translation>Fehlgeschlagene zeigen</translation>
-    </message>
-    <message>
-        <source>%1 with warnings</source>
-        <translation>%1 mit Warnungen</translation>
-    </message>
-    <message>
-        <source>Show warnings</source>
-        <translation>Warnungen zeigen</translation>
-    </message>
-    <message>
-        <source>Messages: %1</source>
-        <translation>Nachrichten: %1</translation>
-    </message>
-    <message>
-        <source>%1 is running, but has a problem.</source>
-        <translation>%1 läuft, hat aber ein Problem.</translation>
-    </message>
-    <message>
         <source>New channel</source>
         <translation>Neuer Kanal</translation>
     </message>
@@ -9322,6 +9508,42 @@
     <message>
         <source>Commands for the selected channels</source>
         <translation>Befehle für die ausgewählten Kanäle</translation>
+    </message>
+    <message>
+        <source>Lifetime statistics</source>
+        <translation>Gesamtstatistik</translation>
+    </message>
+    <message>
+        <source>Last 6 hours</source>
+        <translation>Letzte 6 Stunden</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Letzte 30 Tage</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Click or drag to list the messages of a period</source>
+        <translation>Klicken oder ziehen, um die Nachrichten eines Zeitraums aufzulisten</translation>
+    </message>
+    <message>
+        <source>Close the chart</source>
+        <translation>Diagramm schließen</translation>
     </message>
 </context>
 <context>
@@ -9624,6 +9846,13 @@
     <message>
         <source>Scripts that use the old name</source>
         <translation>Skripte, die den alten Namen verwenden</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::DesktopNotifier</name>
+    <message>
+        <source>… and %1 more.</source>
+        <translation>… und %1 weitere.</translation>
     </message>
 </context>
 <context>
@@ -10623,6 +10852,126 @@
     <message>
         <source>(no value)</source>
         <translation>(kein Wert)</translation>
+    </message>
+    <message>
+        <source>More frequent</source>
+        <translation>Häufiger</translation>
+    </message>
+    <message>
+        <source>Less frequent</source>
+        <translation>Seltener</translation>
+    </message>
+    <message>
+        <source>New type</source>
+        <translation>Neuer Typ</translation>
+    </message>
+    <message>
+        <source>Missing type</source>
+        <translation>Fehlender Typ</translation>
+    </message>
+    <message>
+        <source>New segment</source>
+        <translation>Neues Segment</translation>
+    </message>
+    <message>
+        <source>Missing segment</source>
+        <translation>Fehlendes Segment</translation>
+    </message>
+    <message>
+        <source>New field</source>
+        <translation>Neues Feld</translation>
+    </message>
+    <message>
+        <source>Missing field</source>
+        <translation>Fehlendes Feld</translation>
+    </message>
+    <message>
+        <source>New value</source>
+        <translation>Neuer Wert</translation>
+    </message>
+    <message>
+        <source>Missing value</source>
+        <translation>Fehlender Wert</translation>
+    </message>
+    <message>
+        <source>Field, name or value</source>
+        <translation>Feld, Name oder Wert</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>Unterschiede</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nachher</translation>
+    </message>
+    <message>
+        <source>Comparison</source>
+        <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>No comparison</source>
+        <translation>Kein Vergleich</translation>
+    </message>
+    <message>
+        <source>Compare before and after</source>
+        <translation>Vorher und nachher vergleichen</translation>
+    </message>
+    <message>
+        <source>Compare failed with delivered</source>
+        <translation>Fehlgeschlagene mit zugestellten vergleichen</translation>
+    </message>
+    <message>
+        <source>Start of the second period</source>
+        <translation>Beginn des zweiten Zeitraums</translation>
+    </message>
+    <message>
+        <source>You can also click a bar of the chart</source>
+        <translation>Sie können auch auf einen Balken des Diagramms klicken</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 before, %2 after.</source>
+        <translation>%1 vorher, %2 nachher.</translation>
+    </message>
+    <message>
+        <source>%1 delivered, %2 failed.</source>
+        <translation>%1 zugestellt, %2 fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Only the newest of each were read.</source>
+        <translation>Es wurden jeweils nur die neuesten gelesen.</translation>
+    </message>
+    <message>
+        <source>There is nothing to compare.</source>
+        <translation>Es gibt nichts zu vergleichen.</translation>
+    </message>
+    <message>
+        <source>They differ no more than by chance.</source>
+        <translation>Sie unterscheiden sich nur zufällig.</translation>
+    </message>
+    <message>
+        <source>Show these messages</source>
+        <translation>Diese Nachrichten anzeigen</translation>
     </message>
 </context>
 <context>
@@ -12792,6 +13141,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>These wait until the engine runs again: %1.</source>
         <translation>Diese warten, bis die Engine wieder läuft: %1.</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>Alarm</translation>
     </message>
 </context>
 <context>
@@ -20020,12 +20373,28 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichten und Fehler im Zeitverlauf</translation>
     </message>
     <message>
-        <source>Messages over time, with errors in red. Highest bar: %1</source>
-        <translation>Nachrichten im Zeitverlauf, Fehler in Rot. Höchster Balken: %1</translation>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
     </message>
     <message>
-        <source>%1 to %2 · Messages: %3 · With errors: %4</source>
-        <translation>%1 bis %2 · Nachrichten: %3 · Mit Fehlern: %4</translation>
+        <source>Messages: %1</source>
+        <translation>Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>With errors: %1</source>
+        <translation>Mit Fehlern: %1</translation>
+    </message>
+    <message>
+        <source>Largest backlog: %1</source>
+        <translation>Größter Rückstau: %1</translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Ausfall</translation>
+    </message>
+    <message>
+        <source>Deployments: %1</source>
+        <translation>Bereitstellungen: %1</translation>
     </message>
 </context>
 <context>
