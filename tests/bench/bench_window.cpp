@@ -872,7 +872,7 @@ void benchDashboard(StallMeter &meter)
         millrace::test::RelayChannel channel{"Channel " + QByteArray::number(number)};
         if (number % 5 == 0)
             channel.step = "throw new Error('No ward');";
-        awaited(engine->channels().saveChannel(channel.config()));
+        need(engine->channels().saveChannel(channel.config()).result());
         ids.push_back(QString::fromUtf8(channel.name));
     }
     engine->deployment().applyToSet(ChannelAction::Deploy, ids).waitForFinished();
