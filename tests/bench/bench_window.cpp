@@ -872,7 +872,8 @@ void benchDashboard(StallMeter &meter)
         millrace::test::RelayChannel channel{"Channel " + QByteArray::number(number)};
         if (number % 5 == 0)
             channel.step = "throw new Error('No ward');";
-        need(engine->channels().saveChannel(channel.config()).result());
+        if (!engine->channels().saveChannel(channel.config()).result())
+            qFatal("a channel was not saved");
         ids.push_back(QString::fromUtf8(channel.name));
     }
     engine->deployment().applyToSet(ChannelAction::Deploy, ids).waitForFinished();
