@@ -10314,6 +10314,14 @@
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>%1 (keeps: %2)</source>
+        <translation>%1 (behält: %2)</translation>
+    </message>
+    <message>
+        <source>%1 (removes: %2)</source>
+        <translation>%1 (entfernt: %2)</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::EarlierJobs</name>
@@ -18627,6 +18635,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Loop</source>
         <translation>Schleife</translation>
+    </message>
+    <message>
+        <source>Store the value as text, even if it is a number or an object</source>
+        <translation>Den Wert als Text speichern, auch wenn er eine Zahl oder ein Objekt ist</translation>
     </message>
 </context>
 <context>

@@ -187,6 +187,9 @@ private Q_SLOTS:
         QCOMPARE(user->table()->currentIndex().data(TargetRole).toString(), u"One OBX"_s);
         QVERIFY(undo() && !document()->isModified());
         QCOMPARE(user->table()->currentIndex().data(TargetRole).toString(), u"PID-8"_s);
+        QVERIFY(user->set(u"PID.8"_s, u"U"_s));
+        VERIFY_CONTAINS(user->question().value(0), u"(removes: Table of codes)"_s);
+        QVERIFY(user->answer(u"Cancel"_s));
     }
 
     void twoOrdersToABundle()
@@ -257,6 +260,12 @@ private Q_SLOTS:
         QCOMPARE(output(admitHeader + "PID|1\r"), "PID|1\r");
         QCOMPARE(problems(), QStringList());
 
+        // A conversion would drop the components of a whole field.
+        QVERIFY(user->open(user->tableRows().value(1).section(u'|', 0, 0), ConversionColumn));
+        QVERIFY(!QApplication::activePopupWidget()->actions().first()->isEnabled());
+        QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
+        QVERIFY(user->activate());
+
         // The target of an existing row leads to that row, and a drag onto it asks.
         QVERIFY(typeTarget(u"MSH-5.1"_s) && user->enter(u"PID-5.2 + \" \" + PID-5.1\n"_s));
         QCOMPARE(user->tableRows().value(0),
@@ -320,6 +329,55 @@ private Q_SLOTS:
             QVERIFY(select(target) && press(Qt::Key_Delete));
         QCOMPARE(document()->channel().source.transformer.steps.size(), 1u);
         QCOMPARE(stepText(0), first);
+    }
+
+    void editsKeepOtherItems()
+    {
+        const QByteArray results = resultHeader + "OBX|1||a\rOBX|2||b\rOBX|3||c\r";
+        start(u"HL7V2"_s, results, {}, resultHeader + "OBX||A\rOBX||B\rOBX||C\r");
+        MappingUser *user = m_user.get();
+        QVERIFY(typeTarget(u"OBX[3]-4"_s) && user->enter(u"x\n"_s));
+        QVERIFY(typeTarget(u"OBX for each OBX"_s));
+        const QByteArray expected = "OBX||B\rOBX||C||x\rOBX|1|A\rOBX|2|A\rOBX|3|A\r";
+        QCOMPARE(output(results), expected);
+
+        // The row passes the loop, and keeps its item on the clipboard.
+        QVERIFY(select(u"OBX[2]-4"_s) && press(Qt::Key_Down, Qt::AltModifier));
+        QVERIFY(user->tableRows().last().startsWith(u"OBX[2]-4|"));
+        QVERIFY(press(Qt::Key_Up, Qt::AltModifier));
+        QVERIFY(user->tableRows().first().startsWith(u"OBX[2]-4|"));
+        QVERIFY(press(Qt::Key_X, Qt::ControlModifier) && press(Qt::Key_V, Qt::ControlModifier));
+        QCOMPARE(output(results), expected);
+
+        for (const QString &target : {u"OBX[2]\n"_s, u"obx\n"_s}) {
+            QVERIFY(user->open(u"One OBX"_s, TargetColumn) && user->enter(target));
+            QCOMPARE(output(results), "OBX||A\rOBX||C||x\rOBX|1|B\rOBX|2|B\rOBX|3|B\r");
+        }
+
+        // A field that is dragged into the text of a step in the loop reads the current item.
+        QVERIFY(select(u"OBX-1"_s));
+        const std::unique_ptr<QMimeData> dragged(
+            user->inbound()->model()->mimeData({user->field(user->inbound(), u"['OBX.3.1']"_s)}));
+        VERIFY_CONTAINS(dragged->text(), u"get(inItem1, ['OBX.3'"_s);
+    }
+
+    void editsKeepWhatStepsFromOieDo()
+    {
+        PropertyTree builder = newStep(StepKind::MessageBuilder, StepPart::Transformer);
+        builder.set("messageSegment", "tmp['OBX'][1]['OBX.3']['OBX.3.1']");
+        builder.set("mapping", "'x'");
+        PropertyTree mapper = newStep(StepKind::Mapper, StepPart::Transformer);
+        mapper.set("variable", "v");
+        mapper.set("mapping", "JSON.parse('{}')");
+        start(u"HL7V2"_s, twoOrders, {builder, mapper}, resultHeader + "OBX|1\rOBX|2\rOBX|3\r");
+        MappingUser *user = m_user.get();
+        QVERIFY(user->open(u"${v}"_s, SourceColumn) && user->enter(u"=[1]\n"_s));
+        QVERIFY(!document()->isModified());
+        QVERIFY(user->answer(u"Store the value as text, even if it is a number or an object"_s));
+        QVERIFY(document()->isModified() && select(u"${v}"_s) && undo());
+        QVERIFY(typeTarget(u"OBX for each OBR"_s));
+        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"uses OBX[1] of tmp"_s);
+        QVERIFY(!document()->isModified());
     }
 
     void mapsX12AndXml()

@@ -61,6 +61,16 @@ void keepStepsFromOie(std::vector<mapping::Row> &rows)
     }
 }
 
+Result<void> writeRows(PropertyTree &transformer, mapping::Table table)
+{
+    const bool hasStructure = table.outbound.kind == mapping::Format::Kind::Hl7
+        && mapping::hasGeneratedRows(table.rows);
+    table.outbound.structure = hasStructure
+        ? mapping::hl7StructureOf(mapping::outboundTemplateOf(transformer))
+        : QString();
+    return writeTable(transformer, withNumbering(std::move(table), mapping::Numbering::Steps));
+}
+
 void followFormatChange(const PropertyTree &before, PropertyTree &after, const StepList &list)
 {
     const PropertyTree *old = stepHolder(before, list);
@@ -77,7 +87,8 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
         return;
     table.rows = tableOf(before, list).rows;
     keepStepsFromOie(table.rows);
-    [[maybe_unused]] const Result<void> written = setTable(after, list, std::move(table));
+    [[maybe_unused]] const Result<void> written = writeRows(*transformerElement(after, list),
+                                                            std::move(table));
 }
 
 } // namespace
@@ -100,12 +111,19 @@ Result<void> setTable(PropertyTree &document, const StepList &list, mapping::Tab
 {
     PropertyTree *transformer = transformerElement(document, list);
     MILLRACE_CHECK(transformer);
-    const bool hasStructure = table.outbound.kind == mapping::Format::Kind::Hl7
-        && mapping::hasGeneratedRows(table.rows);
-    table.outbound.structure = hasStructure
-        ? mapping::hl7StructureOf(mapping::outboundTemplateOf(*transformer))
-        : QString();
-    return writeTable(*transformer, withNumbering(std::move(table), mapping::Numbering::Steps));
+    PropertyTree written = *transformer;
+    RETURN_IF_ERROR(writeRows(written, std::move(table)));
+    RETURN_IF_ERROR(
+        checkFixedIndexes(mapping::readTable(*transformer), mapping::readTable(written)));
+    *transformer = std::move(written);
+    return {};
+}
+
+Result<void> numberAsInTemplate(PropertyTree &transformer)
+{
+    const mapping::Table table = mapping::readTable(transformer);
+    const mapping::Table numbered = withNumbering(table, mapping::Numbering::Template);
+    return numbered == table ? Result<void>() : writeTable(transformer, numbered);
 }
 
 Result<void> editSteps(PropertyTree &document, const StepList &list,
@@ -122,9 +140,7 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
     const auto apply = [&]() -> Result<void> {
         // While a loop is removed or disabled, the other rows must name the items of the template.
         const mapping::Table before = mapping::readTable(original);
-        if (const auto numbered = withNumbering(before, mapping::Numbering::Template);
-            numbered != before)
-            RETURN_IF_ERROR(writeTable(transformer(), numbered));
+        RETURN_IF_ERROR(numberAsInTemplate(transformer()));
         change(document);
         mapping::Table after = mapping::readTable(transformer());
         if (countStrayRows(after.rows) > countStrayRows(before.rows)) {
@@ -137,7 +153,8 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
             return {};
         const auto count = [&] { return int(transformer().child("elements")->children.size()); };
         const int counted = count();
-        RETURN_IF_ERROR(setTable(document, list, std::move(after)));
+        RETURN_IF_ERROR(writeRows(transformer(), std::move(after)));
+        RETURN_IF_ERROR(checkFixedIndexes(before, mapping::readTable(transformer())));
         if (!followed.empty())
             followed.front() = std::max(0, followed.front() + count() - counted);
         return {};

@@ -19,8 +19,11 @@ mapping::Table tableOf(const PropertyTree &document, const StepList &list);
 /// Like tableOf(), but without the rows.
 mapping::Table formatsOf(const PropertyTree &document, const StepList &list);
 /// Replaces the steps of a transformer. An HL7 template decides the outbound structure. Fails like
-/// mapping::writeTable().
+/// mapping::writeTable() and mapping::checkFixedIndexes(), and changes nothing then.
 Result<void> setTable(PropertyTree &document, const StepList &list, mapping::Table table);
+/// Gives the generated steps of `transformer` Numbering::Template, which is what editSteps()
+/// expects of those that are inserted. Fails like mapping::writeTable().
+Result<void> numberAsInTemplate(PropertyTree &transformer);
 /// Applies a `change` that knows only steps, and then adapts the generated ones to it. `followed`
 /// may be set by `change`, and keeps naming the same step. Fails, and changes nothing, like
 /// setTable() or if a step that reads the item of a loop would be left without one.

@@ -103,7 +103,6 @@ mapping::Assignment withConversion(mapping::Assignment assignment, Conversion::K
         all.insert(std::ranges::find_if(
                        all, [&](const Conversion &c) { return rank(c.kind) > rank(kind); }),
                    *wanted);
-        assignment.copy = mapping::Assignment::Copy::Text;
     }
     return assignment;
 }
@@ -278,6 +277,7 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
         QAction *action = menu->addAction(text, parent, run);
         action->setCheckable(true);
         action->setChecked(isOn);
+        return action;
     };
     const std::vector<Conversion> &all = subject.assignment.conversions;
     for (const Conversion::Kind kind : conversionOrder) {
@@ -286,7 +286,8 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
         const auto found = std::ranges::find(all, kind, &Conversion::kind);
         const auto earlier = found == all.end() ? std::nullopt : std::optional(*found);
         const bool hasDialog = kind == Date || kind == Codes || kind == Default;
-        addEntry(conversionName(kind) + (hasDialog ? u"…"_s : QString()), earlier.has_value(), [=] {
+        const QString text = conversionName(kind) + (hasDialog ? u"…"_s : QString());
+        QAction *entry = addEntry(text, earlier.has_value(), [=] {
             const Conversion *present = earlier ? &*earlier : nullptr;
             const AcceptConversion change = [=](const std::optional<Conversion> &wanted) {
                 accept(withConversion(subject.assignment, kind, wanted));
@@ -300,6 +301,8 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
             else
                 change(present ? std::nullopt : std::optional(Conversion{kind}));
         });
+        // A conversion gives one text, which would replace all components and repetitions.
+        entry->setEnabled(subject.assignment.copy == mapping::Assignment::Copy::Text);
     }
     if (subject.mayCopyWhole) {
         using Copy = mapping::Assignment::Copy;

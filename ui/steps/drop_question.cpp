@@ -111,7 +111,22 @@ QString choiceText(const mapping::DropChoice &choice)
     }
     if (choice.overwrites)
         text = DropQuestion::tr("%1 (overwrites a mapping)").arg(text);
+    if (const auto *now = std::get_if<mapping::Assignment>(&rowAt(table, choice.row)->content))
+        text = withConversionsText(text, choice.earlierConversions, now->conversions);
     return choice.mixesRepetitions ? DropQuestion::tr("%1 (mixes repetitions)").arg(text) : text;
+}
+
+QString withConversionsText(const QString &text, const std::vector<mapping::Conversion> &earlier,
+                            const std::vector<mapping::Conversion> &now)
+{
+    if (earlier.empty())
+        return text;
+    QStringList names;
+    for (const mapping::Conversion &conversion : earlier)
+        names << conversionName(conversion.kind);
+    return (earlier == now ? DropQuestion::tr("%1 (keeps: %2)")
+                           : DropQuestion::tr("%1 (removes: %2)"))
+        .arg(text, names.join(u", "_s));
 }
 
 QMenu *questionMenu(const QStringList &texts, QWidget *parent,

@@ -21,6 +21,10 @@ void prepareChoices(std::vector<mapping::DropChoice> &choices);
 /// Returns a line such as "One OBX for each row", with what the choice would overwrite or mix.
 QString choiceText(const mapping::DropChoice &choice);
 
+/// Returns `text` followed by what becomes of the `earlier` conversions of a row that gets `now`.
+QString withConversionsText(const QString &text, const std::vector<mapping::Conversion> &earlier,
+                            const std::vector<mapping::Conversion> &now);
+
 /// Returns a menu with `texts` that calls `accept` with the index of the chosen one. It deletes
 /// itself when it closes.
 QMenu *questionMenu(const QStringList &texts, QWidget *parent,

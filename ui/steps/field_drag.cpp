@@ -30,7 +30,11 @@ std::unique_ptr<QMimeData> stepsMimeData(const ChannelId &channel, const Propert
                              {u"paths"_s, places}};
     auto data = std::make_unique<QMimeData>();
     data->setData(stepsMimeType(), QJsonDocument(origin).toJson(QJsonDocument::Compact));
-    data->setText(QString::fromUtf8(copySteps(document, list, paths)));
+    // If this fails, the steps cannot be pasted into their own list either.
+    PropertyTree numbered = document;
+    if (list.part != StepPart::Filter && stepHolder(numbered, list))
+        std::ignore = numberAsInTemplate(*transformerElement(numbered, list));
+    data->setText(QString::fromUtf8(copySteps(numbered, list, paths)));
     return data;
 }
 

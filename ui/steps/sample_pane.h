@@ -65,6 +65,11 @@ public:
     std::optional<FieldDrag> textIn(const FieldDrag &field) const;
     /// Returns the paths that rows of the table can use for the fields in the tree.
     std::vector<mapping::Path> fields() const { return m_model->fields(); }
+    /// See SampleTreeModel::setDragText().
+    void setDragText(const std::function<QString(const FieldDrag &)> &text)
+    {
+        m_model->setDragText(text);
+    }
     /// Sets the paths that the generated rows name on this side. Their fields get a dot.
     void setRowFields(const std::vector<mapping::Path> &paths);
     /// Selects the fields at these paths, and scrolls to the last.

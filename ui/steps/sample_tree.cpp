@@ -572,7 +572,13 @@ bool SampleTreeModel::dropMimeData(const QMimeData *data, Qt::DropAction action,
 
 QMimeData *SampleTreeModel::mimeData(const QModelIndexList &indexes) const
 {
-    return indexes.isEmpty() ? nullptr : fieldMimeData(field(indexes.front())).release();
+    if (indexes.isEmpty())
+        return nullptr;
+    const FieldDrag dragged = field(indexes.front());
+    std::unique_ptr<QMimeData> data = fieldMimeData(dragged);
+    if (m_dragText)
+        data->setText(m_dragText(dragged));
+    return data.release();
 }
 
 void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,

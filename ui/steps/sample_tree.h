@@ -137,6 +137,11 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
     Qt::ItemFlags flags(const QModelIndex &index) const override;
     Qt::DropActions supportedDragActions() const override { return Qt::CopyAction; }
+    /// Sets the function that gives a dragged field its plain text, in place of its expression.
+    void setDragText(std::function<QString(const FieldDrag &)> text)
+    {
+        m_dragText = std::move(text);
+    }
     QStringList mimeTypes() const override { return {fieldMimeType()}; }
     QMimeData *mimeData(const QModelIndexList &indexes) const override;
     bool canDropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column,
@@ -159,6 +164,7 @@ private:
     bool m_isXml = true;
     TemplateSide m_side = TemplateSide::Inbound;
     mapping::Format::Kind m_kind = mapping::Format::Kind::Other;
+    std::function<QString(const FieldDrag &)> m_dragText;
     bool m_areTargets = false;
     MappedFields m_mapped;
     OutputValues m_values;

@@ -8,6 +8,7 @@
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
+#include "ui/steps/drop_question.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
@@ -81,6 +82,23 @@ QString emptyListText(const ChannelConfig &channel, const StepList &list)
         || hasCustomFormat(transformer.outbound, "deserializationProperties/"))
         return StepListPane::tr("No steps, but the data type's properties may change the message.");
     return StepListPane::tr("No steps: the message passes through unchanged.");
+}
+
+// Returns whether the row at `path` can enter and leave `loop` without harm. A row that has left it
+// names the item after the loop's own. If the template has no such item, the loop's own is meant.
+bool mayEnter(const PropertyTree &transformer, mapping::Table table, const mapping::RowPath &path,
+              const mapping::RowPath &loop)
+{
+    const mapping::Loop &lists = std::get<mapping::Loop>(rowAt(table, loop)->content);
+    auto *assignment = std::get_if<mapping::Assignment>(&rowAt(table, path)->content);
+    if (assignment && lists.templateItem && !lists.target.empty()) {
+        mapping::Path next = lists.target;
+        next.back().index = *lists.templateItem + 1;
+        if (startsWith(assignment->target, next)
+            && maxTemplateItems(transformer, next) <= next.back().index)
+            assignment->target[next.size() - 1].index = *lists.templateItem;
+    }
+    return passesUnchanged(table, path, loop);
 }
 
 } // namespace
@@ -391,6 +409,20 @@ bool StepListPane::hasForm() const
 bool StepListPane::setTable(const QString &text, const mapping::Table &table,
                             const mapping::RowPath &row)
 {
+    if (!turnsValueIntoText(this->table(), table))
+        return writeTable(text, table, row);
+    m_nextCount = 1;
+    QMenu *menu = questionMenu({tr("Store the value as text, even if it is a number or an object")},
+                               this, [=, this](size_t) { writeTable(text, table, row); });
+    connect(&m_document, &ChannelDocument::changed, menu, &QMenu::close);
+    menu->popup(
+        m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
+    return false;
+}
+
+bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
+                              const mapping::RowPath &row)
+{
     m_notice->dismiss();
     m_document.endMerging();
     Result<void> written;
@@ -586,9 +618,23 @@ void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
 void StepListPane::moveByOne(int direction)
 {
     std::vector<StepPath> paths = selected();
-    const StepPath to = paths.empty()
-        ? StepPath()
-        : adjacentPlace(direction < 0 ? paths.front() : paths.back(), direction);
+    if (paths.empty())
+        return;
+    const StepPath &leading = direction < 0 ? paths.front() : paths.back();
+    StepPath to = adjacentPlace(leading, direction);
+    // A row that may be only on its way past a loop must not be changed by it.
+    if (to.size() > leading.size() && involvesGeneratedRows(paths, to)) {
+        const StepPath loop(to.begin(), to.end() - 1);
+        const auto wouldChange = [&](const StepPath &path) {
+            return std::equal(path.begin(), path.end() - 1, loop.begin(), loop.end() - 1)
+                && !mayEnter(*stepHolder(m_document.tree(), m_list), table(),
+                             rowOfStep(table(), path), rowOfStep(table(), loop));
+        };
+        if (std::ranges::any_of(paths, wouldChange)) {
+            to = loop;
+            to.back() += direction < 0 ? 0 : 1;
+        }
+    }
     if (!to.empty())
         move(paths, to);
 }
@@ -643,7 +689,11 @@ void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QStr
                            const QString &failure)
 {
     QStringList report;
-    const Result<PropertyTree> element = authoring::readExport(xml, report);
+    Result<PropertyTree> element = authoring::readExport(xml, report);
+    if (element && element->name == "transformer") {
+        if (const Result<void> numbered = numberAsInTemplate(*element); !numbered)
+            return showFailure(numbered.error());
+    }
     Result<std::vector<PropertyTree>> steps = element
         ? stepsIn(*element, m_list.part)
         : Result<std::vector<PropertyTree>>(element.error());

@@ -51,7 +51,8 @@ public:
     /// Returns the row of the current step, or an empty path if it has none.
     mapping::RowPath currentRow() const { return rowOfStep(table(), current()); }
     /// Replaces the steps as the undo step `text`, and selects `row`.
-    /// Returns false, and shows why, if that fails.
+    /// Returns false, and shows why, if that fails. Also returns false if it has to ask the user
+    /// first, because a step from OIE would store text instead of another value.
     bool setTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row);
     /// Opens the editor of a cell in the current row.
     void editCell(StepColumn column);
@@ -116,6 +117,7 @@ private:
     void arrangeTable();
     void startTarget(const QString &text);
     void activate(const QModelIndex &index);
+    bool writeTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row);
     bool involvesGeneratedRows(const std::vector<StepPath> &paths, const StepPath &to) const;
     StepPath adjacentPlace(const StepPath &path, int direction) const;
     void makeCommands();

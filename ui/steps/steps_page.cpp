@@ -186,6 +186,9 @@ void StepsPage::connectPanes()
     connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     for (SamplePane *pane : {m_trees->inbound(), m_trees->outbound()}) {
+        pane->setDragText([this](const FieldDrag &field) {
+            return m_steps->expressionAt(field, m_steps->current());
+        });
         connect(pane, &SamplePane::insertRequested, this,
                 [this, pane](const FieldDrag &field) { insertField(field, pane->tree()); });
         connect(pane, &SamplePane::stepRequested, this,

@@ -314,7 +314,8 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     if (present->sources.size() == 1)
         readings[1].separator = u" "_s;
     readings[0].copy = readings[1].copy = Assignment::Copy::Text;
-    ask({tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
+    ask({withConversionsText(tr("Replace with %1").arg(sourcesText(readings[0], table.inbound)),
+                             present->conversions, readings[0].conversions),
          tr("Join: %1").arg(sourcesText(readings[1], table.inbound))},
         [=, this](size_t chosen) {
             mapping::Table changed = table;
@@ -454,8 +455,13 @@ Result<void> TableEditor::editLoop(mapping::Table table, const mapping::RowPath 
         changePaths(row, StepColumn(column),
                     [&](mapping::Path &one) { replacePrefix(one, before, list); });
         (isTarget ? loop->target : loop->source) = list;
-        if (isTarget && !table.isInPlace)
-            loop->templateItem = 0;
+        if (isTarget && !table.isInPlace) {
+            const Result<mapping::Path> item = readField(text, targetLookup(loops));
+            if (item && text.trimmed().endsWith(u']'))
+                loop->templateItem = std::max(item->back().index, 0);
+            else if (list != before)
+                loop->templateItem = 0;
+        }
     }
     m_steps.setTable(tr("Edit a loop"), table, m_steps.currentRow());
     return {};

@@ -5,6 +5,8 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <set>
 
@@ -322,7 +324,9 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
     }
     if (replaced) {
         auto &earlier = std::get<Assignment>(rows[*replaced].content);
-        if (!earlier.conversions.empty() && assignment.copy == Assignment::Copy::Text)
+        choice.earlierConversions = earlier.conversions;
+        if (!source.empty() && assignment.conversions.empty()
+            && assignment.copy == Assignment::Copy::Text)
             assignment.conversions = earlier.conversions;
         earlier = assignment;
     } else {
@@ -384,6 +388,159 @@ void renumberTargets(std::vector<Row> &rows, const std::vector<Path> &takenItems
     }
 }
 
+enum class Rows { All, Enabled };
+
+// Returns `rows` and those in them.
+std::vector<const Row *> flattened(const std::vector<Row> &rows, Rows which)
+{
+    std::vector<const Row *> all;
+    for (const Row &row : rows) {
+        if (which == Rows::All || row.isEnabled) {
+            all.push_back(&row);
+            std::ranges::copy(flattened(row.rows, which), std::back_inserter(all));
+        }
+    }
+    return all;
+}
+
+QString settingsText(const PropertyTree &element)
+{
+    QString text = QString::fromUtf8(element.text);
+    for (const PropertyTree &child : element.children) {
+        if (child.name != "name" && child.name != "sequenceNumber" && child.name != "enabled")
+            text += u'\n' + settingsText(child);
+    }
+    return text;
+}
+
+// Returns the JavaScript of a row that the table does not adapt, without that of the rows in it.
+QString handwrittenCode(const Row &row)
+{
+    std::vector<Source> sources;
+    if (const auto *loop = std::get_if<Loop>(&row.content)) {
+        if (loop->condition)
+            sources = {loop->condition->subject};
+    } else if (!row.isGenerated && !row.step.name.isEmpty()) {
+        return settingsText(row.step);
+    } else if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
+        sources = assignment->sources;
+    }
+    QString code;
+    for (const Source &source : sources) {
+        if (source.kind == Source::Kind::Expression)
+            code += source.text + u'\n';
+    }
+    return code;
+}
+
+// The variables of a loop are numbered by its depth. A moved row stays in the outermost `shared`
+// loops, and is inside `before` loops before the move and `after` loops after it.
+Result<void> checkLoopVariables(const Row &row, size_t shared, size_t before, size_t after)
+{
+    static const QRegularExpression variable(uR"(\b(?:inItems?|outItem|itemIndex)(\d+)\b)"_s);
+    const bool renamesOwn = before != after
+        && (std::holds_alternative<Loop>(row.content) || row.step.find("properties/children"));
+    QString code = handwrittenCode(row);
+    for (const Row *inner : flattened(row.rows, Rows::All))
+        code += u'\n' + handwrittenCode(*inner);
+    for (auto matches = variable.globalMatch(code); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        if (const size_t depth = match.captured(1).toUInt();
+            depth > shared && (depth <= before || renamesOwn)) {
+            return Error{ErrorCode::Invalid,
+                         u"A script or expression uses %1, which would no longer belong to the "
+                         "same loop"_s.arg(match.captured())};
+        }
+    }
+    return {};
+}
+
+const Path &targetOf(const Row &row)
+{
+    static const Path none;
+    if (const auto *loop = std::get_if<Loop>(&row.content))
+        return loop->target;
+    const auto *assignment = std::get_if<Assignment>(&row.content);
+    return assignment ? assignment->target : none;
+}
+
+// Outside its loop, the index of a template item leads to the item that has moved up to its place.
+Result<void> checkLeftItem(const Table &table, const Row &before, const Row &after)
+{
+    std::vector<Path> takenItems;
+    collectTakenItems(table.rows, takenItems);
+    for (const Path &item : takenItems) {
+        const size_t last = item.size() - 1;
+        const auto fillsLaterItem = [&](const Row *row) {
+            const Path &target = targetOf(*row);
+            return target.size() > last && startsWith(target, firstParts(item, last))
+                && target[last].name == item[last].name && target[last].index > item[last].index;
+        };
+        if (startsWith(targetOf(after), item) && !startsWith(targetOf(before), item)
+            && std::ranges::any_of(flattened(table.rows, Rows::All), fillsLaterItem)) {
+            return Error{ErrorCode::Invalid,
+                         u"Outside the loop, the row would fill another %1 of the template"_s.arg(
+                             item.back().name)};
+        }
+    }
+    return {};
+}
+
+// Returns the indexes with which `code` names items of the outbound list `name`, as in
+// tmp['OBX'][1], tmp.entry[1] or set(tmp, ['OBX', 1]). tmp['OBX']['OBX.5'] names the first.
+std::vector<int> indexesIn(const QString &code, const QString &name)
+{
+    const QString list = name.isEmpty()
+        ? QString()
+        : uR"((?:\[[^\]]*\]|\.\w+)*?(?:\[\s*['"]%1['"]\s*\]|\.%1\b))"_s.arg(
+              QRegularExpression::escape(name));
+    const QRegularExpression item(
+        uR"(\btmp%1\[\s*(?:(\d+)\s*\]|['"])|(?:get|set|paste)\(tmp, \[[^\]]*'%2', (\d+))"_s.arg(
+            list, QRegularExpression::escape(name)));
+    std::vector<int> indexes;
+    for (auto matches = item.globalMatch(code); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        indexes.push_back(std::max(match.captured(1).toInt(), match.captured(2).toInt()));
+    }
+    return indexes;
+}
+
+// Returns the item of the template that is at `index` in the list of `member` once the
+// `takenItems` are gone.
+int indexInTemplate(int index, Path member, const std::vector<Path> &takenItems)
+{
+    std::set<int> taken;
+    for (const Path &item : takenItems) {
+        member.back().index = item.back().index;
+        if (item == member)
+            taken.insert(item.back().index);
+    }
+    for (const int gone : taken)
+        index += gone <= index ? 1 : 0;
+    return index;
+}
+
+// OIE's steps make text of XML, but leave any other value as it is.
+bool mayStoreOtherThanText(const Row &row, const Table &table)
+{
+    const auto *assignment = std::get_if<Assignment>(&row.content);
+    if (!assignment || row.isGenerated || row.step.trimmed("mapping").endsWith(u".toString()")
+        || (assignment->variable.isEmpty() && table.targetFormat().kind != Format::Kind::Json))
+        return false;
+    const Source::Kind kind = assignment->sources.front().kind;
+    return kind == Source::Kind::Field ? table.inbound.kind == Format::Kind::Json
+                                       : kind != Source::Kind::Constant;
+}
+
+bool storesText(const Assignment &assignment)
+{
+    return assignment.copy == Assignment::Copy::Text
+        && std::ranges::none_of(assignment.conversions, [](const Conversion &conversion) {
+               return conversion.kind == Conversion::Kind::Number
+                   || conversion.kind == Conversion::Kind::Boolean;
+           });
+}
+
 } // namespace
 
 Table withNumbering(Table table, Numbering wanted)
@@ -418,7 +575,10 @@ Result<RowPath> moveRow(Table &table, const RowPath &from, const RowPath &to)
 
     Table moved = table;
     Row row = *rowAt(moved, from);
-    bindToLoops(row, scopeInside(table, parent), shared);
+    RETURN_IF_ERROR(checkLoopVariables(row, shared, from.size() - 1, parent.size()));
+    const Scope earlier = scopeInside(table, parentOf(from));
+    bindToLoops(row, scopeInside(table, parent), shared, &earlier);
+    RETURN_IF_ERROR(checkLeftItem(table, *rowAt(table, from), row));
     RETURN_IF_ERROR(removeRow(moved, from));
     RowPath path = to;
     if (shared + 1 == from.size() && path[shared] > from.back())
@@ -428,6 +588,70 @@ Result<RowPath> moveRow(Table &table, const RowPath &from, const RowPath &to)
     RETURN_IF_ERROR(checkTable(moved));
     table = std::move(moved);
     return path;
+}
+
+bool passesUnchanged(const Table &table, const RowPath &path, const RowPath &loop)
+{
+    const Row &row = *rowAt(table, path);
+    Table moved = table;
+    RowPath inside = loop;
+    inside.push_back(0);
+    const Result<RowPath> entered = moveRow(moved, path, inside);
+    // A step from OIE that is adapted to the loop stays a generated one.
+    if (!entered
+        || (!row.isGenerated && !row.step.name.isEmpty() && *rowAt(moved, *entered) != row))
+        return false;
+    const Result<RowPath> left = moveRow(moved, *entered, parentOf(*entered));
+    return left && *rowAt(moved, *left) == row;
+}
+
+Result<void> checkFixedIndexes(const Table &before, const Table &after)
+{
+    std::vector<Path> takenBefore;
+    std::vector<Path> takenAfter;
+    collectTakenItems(before.rows, takenBefore);
+    collectTakenItems(after.rows, takenAfter);
+    if (takenBefore == takenAfter)
+        return {};
+    std::vector<Path> items = takenBefore;
+    items.insert(items.end(), takenAfter.begin(), takenAfter.end());
+    QStringList earlierCode;
+    for (const Row *row : flattened(before.rows, Rows::Enabled))
+        earlierCode << handwrittenCode(*row);
+    const int headerRows = after.outbound.hasHeader ? 1 : 0; // Scripts count that row too.
+    for (const Row *row : flattened(after.rows, Rows::Enabled)) {
+        const QString code = handwrittenCode(*row);
+        if (code.isEmpty() || !earlierCode.contains(code))
+            continue;
+        for (const Path &item : items) {
+            for (const int index : indexesIn(code, item.back().name)) {
+                if (indexInTemplate(index - headerRows, item, takenBefore)
+                    == indexInTemplate(index - headerRows, item, takenAfter))
+                    continue;
+                const QString step = row->name.isEmpty() ? pathText(targetOf(*row)) : row->name;
+                return Error{ErrorCode::Invalid,
+                             u"%1 uses %2[%3] of tmp, which would become another item, because a "
+                             "loop takes its own out of the template. Disable that step first, "
+                             "and correct its index afterwards."_s.arg(
+                                 step.isEmpty() ? u"A script"_s : u"The step \"%1\""_s.arg(step),
+                                 item.back().name, QString::number(index))};
+            }
+        }
+    }
+    return {};
+}
+
+bool turnsValueIntoText(const Table &table, const Table &edited)
+{
+    const std::vector<const Row *> editedRows = flattened(edited.rows, Rows::All);
+    return std::ranges::any_of(flattened(table.rows, Rows::All), [&](const Row *row) {
+        return mayStoreOtherThanText(*row, table)
+            && std::ranges::any_of(editedRows, [row](const Row *other) {
+                   const auto *assignment = std::get_if<Assignment>(&other->content);
+                   return assignment && other->position == row->position
+                       && other->content != row->content && storesText(*assignment);
+               });
+    });
 }
 
 Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &dropped)

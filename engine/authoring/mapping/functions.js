@@ -25,9 +25,13 @@ Mapping.code = function(text, pairs, other) {
     return other === undefined || text === '' ? text : other;
 };
 
-// Returns a JSON number, or the text if it is none.
+// Returns a JSON number, or the text if it is none or has more digits than a number holds.
 Mapping.number = function(text) {
-    return /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text) ? Number(text) : text;
+    function digits(number) {
+        return number.split('e')[0].replace(/\D/g, '').replace(/^0+|0+$/g, '');
+    }
+    var isNumber = /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text);
+    return isNumber && digits(String(Number(text))) == digits(text) ? Number(text) : text;
 };
 
 // Returns a JSON Boolean, or the text if it is none.
@@ -268,6 +272,25 @@ Mapping.xml = function() {
     return format;
 };
 
+// X12 and NCPDP have no escape sequences, so a delimiter in a value would shift the later fields.
+// Without `delimiters`, those of X12 are taken from the root element.
+Mapping.refuseDelimiters = function(root, delimiters) {
+    function x12(name, usual) { return String(root.attribute(name + 'Delimiter')) || usual; }
+    var set = Mapping.outbound.set;
+    Mapping.outbound.set = function(node, path, text) {
+        var marks = delimiters, name = String(path[path.length - 1]);
+        if (marks.length == 0) {
+            marks = x12('segment', '~').split('').concat(x12('element', '*'));
+            // The value of ISA16 is the delimiter of subelements.
+            if (name.split('.').length > 2 && name.indexOf('ISA.') != 0)
+                marks.push(x12('subelement', ':'));
+        }
+        if (marks.some(function(mark) { return text.indexOf(mark) >= 0; }))
+            throw 'The value for ' + path.join('/') + ' contains a delimiter of the outbound message.';
+        set(node, path, text);
+    };
+};
+
 // Delimited text. A column is named by its title in the header row, or as in 'column2'.
 Mapping.csv = function(options) {
     var e4x = Mapping.e4x;
@@ -400,18 +423,27 @@ Mapping.json = function() {
 // place for belongs to the group that it follows.
 Mapping.segments = function(structure) {
     var e4x = Mapping.e4x;
-    var outline = structure.replace(/[\w*]+/g, '"$&"').replace(/ +/g, ',');
-    var top = {
-        members: JSON.parse('[' + outline.replace(/\(/g, '[').replace(/\)/g, ']') + ']'),
-        start: 0
-    };
+    var top = {members: [], start: 0};
     // The name and the place of each segment. A place is a group and an index in its members.
     var names = [], places = [];
 
+    // In the structure for messages of any type, a specimen is part of an order. If it comes before
+    // the first order, as in OUL^R22, the orders are part of the specimen instead.
+    function readStructure() {
+        var specimen = names.indexOf('SPM'), obr = names.indexOf('OBR'), orc = names.indexOf('ORC');
+        var text = structure;
+        if (specimen >= 0 && specimen < obr && (orc < 0 || specimen < orc)) {
+            text = text.replace(/\(ORC OBR( .* RXR \(OBX NTE\*\)) \(SPM OBX\*\)\)/,
+                                '(SPM OBX* SAC* (' + (obr < orc ? 'OBR ORC' : 'ORC OBR') + '$1))');
+        }
+        text = text.replace(/[\w*]+/g, '"$&"').replace(/ +/g, ',');
+        return JSON.parse('[' + text.replace(/\(/g, '[').replace(/\)/g, ']') + ']');
+    }
     // Reads the names again if a script may have changed them.
     function refresh(root, always) {
-        if (always || root.children().length() != names.length) {
+        if (always || names.length == 0 || root.children().length() != names.length) {
             names = e4x.array(root.children()).map(e4x.nameOf);
+            top.members = readStructure();
             places = [];
         }
     }

@@ -19,6 +19,8 @@ namespace millrace::authoring::mapping {
 namespace {
 
 const char functionsTitle[] = "// Functions for the steps of the mapping table. Checksum: ";
+// Without a template there is no outbound format, so this line keeps the user's choice.
+const char laterHeaderRemark[] = "// An outbound template will begin with a header row.";
 
 QByteArray withChecksum(const QByteArray &body)
 {
@@ -82,6 +84,24 @@ QStringList takeStatements(const std::vector<PropertyTree> &steps)
     for (const auto &[key, statement] : statements)
         ordered << statement;
     return ordered;
+}
+
+QStringList setupStatements(const Table &table)
+{
+    QStringList statements{u"Mapping.inbound = %1;"_s.arg(formatScript(table.inbound)),
+                           u"Mapping.outbound = %1;"_s.arg(table.isInPlace
+                                                               ? u"Mapping.inbound"_s
+                                                               : formatScript(table.outbound))};
+    if (table.isInPlace && table.outbound.hasHeader)
+        statements << QLatin1String(laterHeaderRemark);
+    if (table.delimiters) {
+        QStringList literals;
+        for (const QString &delimiter : *table.delimiters)
+            literals << literal(delimiter);
+        statements << u"Mapping.refuseDelimiters(%1, [%2]);"_s.arg(Scope{table}.root(Side::Target),
+                                                                   literals.join(u", "_s));
+    }
+    return statements;
 }
 
 // Returns the conditions of the "//if" lines in functions.js that hold.
@@ -171,16 +191,15 @@ void readFormatSettings(const PropertyTree &step, Table &table)
     };
     read(u"inbound"_s, table.inbound);
     read(u"outbound"_s, table.outbound);
+    if (table.outbound.kind == Format::Kind::Csv
+        && step.value("script").contains(laterHeaderRemark))
+        table.outbound.hasHeader = true;
 }
 
 Result<void> addFunctionsStep(std::vector<PropertyTree> &steps, const Table &table)
 {
     const auto edited = std::ranges::find_if(steps, hasFunctionsTitle);
-    const QStringList setup =
-        QStringList{u"Mapping.inbound = %1;"_s.arg(formatScript(table.inbound)),
-                    u"Mapping.outbound = %1;"_s.arg(table.isInPlace ? u"Mapping.inbound"_s
-                                                                    : formatScript(table.outbound))}
-        + takeStatements(steps);
+    const QStringList setup = setupStatements(table) + takeStatements(steps);
     QStringList needed = setup;
     QString script = u"var Mapping = {};\n\n"_s;
     for (const Definition &definition :

@@ -169,6 +169,19 @@ private:
     Path m_annotated; // The segment that a note would belong to.
 };
 
+// Returns the common structure, but with the orders inside the specimens if the message begins with
+// one of those, as OUL^R22 does. Mapping.segments in functions.js makes the same choice.
+QString commonStructureFor(const QStringList &segments)
+{
+    static const QRegularExpression order(uR"(\((ORC OBR .*) \(SPM OBX\*\)\))"_s);
+    const qsizetype specimen = segments.indexOf(u"SPM");
+    const qsizetype orc = segments.indexOf(u"ORC");
+    QString structure = commonHl7Structure();
+    if (specimen >= 0 && specimen < segments.indexOf(u"OBR") && (orc < 0 || specimen < orc))
+        structure.replace(order, uR"((SPM OBX* SAC* (\1)))"_s);
+    return structure;
+}
+
 } // namespace
 
 QStringList hl7Versions()
@@ -253,7 +266,7 @@ bool hl7SegmentMayRepeat(const QString &name)
 std::vector<Path> hl7SegmentPaths(const QString &structure, const QStringList &segments)
 {
     static const QRegularExpression word(uR"([()]|[\w*]+)"_s);
-    const QString text = structure.isEmpty() ? commonHl7Structure() : structure;
+    const QString text = structure.isEmpty() ? commonStructureFor(segments) : structure;
     QRegularExpressionMatchIterator words = word.globalMatch(text);
     const SegmentGroup message(words);
     SegmentWalk walk(message, segments);

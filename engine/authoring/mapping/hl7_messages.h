@@ -28,7 +28,8 @@ QStringList hl7SegmentsOf(const QByteArray &message);
 Result<QString> hl7Structure(const QByteArray &version, const QByteArray &type);
 /// Returns the Format::structure for the type in the MSH, or an empty string if there is none.
 QString hl7StructureOf(const QByteArray &message);
-/// Returns the groups that an empty Format::structure stands for.
+/// Returns the groups that an empty Format::structure stands for, unless a message has a specimen
+/// before its first order. Then the orders belong to the specimens.
 QString commonHl7Structure();
 
 /// Returns whether messages of most types may have several segments called `name`.

@@ -53,9 +53,18 @@ struct Binder
 {
     size_t firstEntered;
     size_t firstMoved;
+    const Scope *earlier;
+
+    int indexOutsideLoop(const Path &item, Side side) const
+    {
+        const auto level = earlier && side == Side::Target ? earlier->levelOf(item, side)
+                                                           : std::nullopt;
+        return level ? earlier->levels[*level].loop.templateItem.value_or(0) : 0;
+    }
 
     void bind(Path &path, size_t count, Side side, const Scope &scope) const
     {
+        const Path unbound = path;
         Scope outer = scope;
         outer.levels.resize(firstMoved);
         for (size_t at = 0; at < count; ++at) {
@@ -63,7 +72,7 @@ struct Binder
             Path item = firstParts(path, at + 1);
             item.back().index = PathPart::current;
             if (index == PathPart::current && !scope.levelOf(item, side))
-                index = 0;
+                index = indexOutsideLoop(firstParts(unbound, at + 1), side);
             else if (const auto level = outer.levelOf(item, side); level && *level >= firstEntered)
                 index = PathPart::current;
         }
@@ -90,9 +99,9 @@ struct Binder
 
 } // namespace
 
-void bindToLoops(Row &row, const Scope &scope, size_t firstEntered)
+void bindToLoops(Row &row, const Scope &scope, size_t firstEntered, const Scope *earlier)
 {
-    Binder{firstEntered, scope.levels.size()}.bind(row, scope);
+    Binder{firstEntered, scope.levels.size(), earlier}.bind(row, scope);
 }
 
 } // namespace millrace::authoring::mapping

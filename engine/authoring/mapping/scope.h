@@ -37,7 +37,8 @@ struct Scope
 Scope scopeInside(const Table &table, const RowPath &path);
 
 /// Adapts the paths in `row` to a new place. The current item of a loop that is not in `scope`
-/// becomes the first item. Any item of a loop from level `firstEntered` on becomes the current one.
-void bindToLoops(Row &row, const Scope &scope, size_t firstEntered);
+/// becomes the first item or, in a target, the template item of that loop in the `earlier` scope.
+/// Any item of a loop from level `firstEntered` on becomes the current one.
+void bindToLoops(Row &row, const Scope &scope, size_t firstEntered, const Scope *earlier = nullptr);
 
 } // namespace millrace::authoring::mapping

@@ -5,7 +5,13 @@
 #include "engine/authoring/mapping/row_reader.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/base/literals.h"
+#include "engine/datatype/delimiter.h"
 #include "engine/model/script_elements.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -51,6 +57,21 @@ Format::Kind kindOf(const PropertyTree &transformer, const QByteArray &side)
     if (type == u"JSON")
         return Format::Kind::Json;
     return type == u"DELIMITED" ? Format::Kind::Csv : Format::Kind::Other;
+}
+
+std::optional<QStringList> outboundDelimiters(const PropertyTree &transformer)
+{
+    const QString type = transformer.trimmed("outboundDataType");
+    if (type == u"EDI/X12")
+        return QStringList();
+    if (type != u"NCPDP")
+        return std::nullopt;
+    const auto delimiter = [&](const QByteArray &name, const char *usual) {
+        const QByteArray key = "outboundProperties/deserializationProperties/" + name;
+        return QString::fromUtf8(unescapeDelimiter(transformer.value(key, usual)));
+    };
+    return QStringList{delimiter("segmentDelimiter", "0x1E"), delimiter("groupDelimiter", "0x1D"),
+                       delimiter("fieldDelimiter", "0x1C")};
 }
 
 QString givenName(const PropertyTree &step, const RecognizedStep &recognized)
@@ -159,11 +180,41 @@ QByteArray outboundTemplateOf(const PropertyTree &transformer)
     return (isEncoded ? QByteArray::fromBase64(element->text) : element->text).trimmed();
 }
 
+int maxTemplateItems(const PropertyTree &transformer, const Path &list)
+{
+    MILLRACE_CHECK(!list.empty());
+    const QString text = QString::fromUtf8(outboundTemplateOf(transformer));
+    const QString name = QRegularExpression::escape(list.back().name);
+    const auto count = [&text](const QString &pattern) {
+        return int(text.count(QRegularExpression(pattern)));
+    };
+    switch (kindOf(transformer, "outbound")) {
+    case Format::Kind::Hl7:
+        // MSH-2 has one repetition separator, and each further one adds an item to some field.
+        return list.back().name.contains(u'.') ? int(text.count(text.mid(5, 1)))
+                                               : count(uR"([\r\n]%1)"_s.arg(name));
+    case Format::Kind::Csv: return 1 + count(uR"([\r\n][^\r\n])"_s);
+    case Format::Kind::Json: break;
+    default: return count(uR"((?<![/\w])%1\b)"_s.arg(name));
+    }
+    const QJsonDocument document = QJsonDocument::fromJson(text.toUtf8());
+    QJsonValue value = document.isArray() ? QJsonValue(document.array()) : document.object();
+    for (const PathPart &part : list) {
+        if (!part.name.isEmpty())
+            value = value.toObject().value(part.name);
+        if (part.index != PathPart::single && &part != &list.back())
+            value = value.toArray().at(std::max(part.index, 0));
+    }
+    return int(value.toArray().size());
+}
+
 Table readFormats(const PropertyTree &transformer)
 {
     Table table{{kindOf(transformer, "inbound")},
                 {kindOf(transformer, "outbound")},
                 outboundTemplateOf(transformer).isEmpty()};
+    if (table.targetFormat().kind == Format::Kind::Xml)
+        table.delimiters = outboundDelimiters(transformer);
     if (const PropertyTree *list = transformer.child("elements")) {
         for (const PropertyTree &step : list->children)
             readFormatSettings(step, table);
@@ -190,7 +241,7 @@ Result<void> writeTable(PropertyTree &transformer, const Table &table)
                                 });
     const auto hasSettings = [](const Format &format) { return format != Format{format.kind}; };
     if (writer.needsFunctions() || keepsFunctions || hasSettings(table.inbound)
-        || hasSettings(table.targetFormat()))
+        || hasSettings(table.targetFormat()) || table.outbound.hasHeader)
         RETURN_IF_ERROR(addFunctionsStep(steps, table));
 
     steps = renumbered(std::move(steps));

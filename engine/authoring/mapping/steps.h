@@ -20,6 +20,10 @@ Table readFormats(const PropertyTree &transformer);
 /// Returns the outbound template without the whitespace around it.
 QByteArray outboundTemplateOf(const PropertyTree &transformer);
 
+/// Returns a number that the items of `list` in the outbound template do not exceed. It is exact
+/// for JSON. For other formats, it counts all that have the name of the list.
+int maxTemplateItems(const PropertyTree &transformer, const Path &list);
+
 /// Returns whether `step` is the one that defines the functions, of any version, and is unedited.
 bool isFunctionsStep(const PropertyTree &step);
 

@@ -173,14 +173,17 @@ struct Format
     bool operator==(const Format &) const = default;
 };
 
-/// The steps of a transformer. The kinds of the formats and `isInPlace` follow from its data types
-/// and template, which writing a table does not change.
+/// The steps of a transformer. The kinds of the formats, `isInPlace` and `delimiters` follow from
+/// its data types and template, which writing a table does not change.
 struct Table
 {
     Format inbound;
-    Format outbound; ///< Unused if `isInPlace`.
+    Format outbound; ///< If `isInPlace`, it only waits for a template.
     bool isInPlace = false; ///< There is no outbound template, so targets are in `msg`.
     std::vector<Row> rows = {};
+    /// Set if the outbound data type has no escape sequences: what no value may contain. It is
+    /// empty for X12, where each message has its own delimiters.
+    std::optional<QStringList> delimiters = {};
 
     const Format &targetFormat() const { return isInPlace ? inbound : outbound; }
     bool operator==(const Table &) const = default;

@@ -56,6 +56,11 @@ PropertyTree builder(const char *target, const char *mapping)
                    {{"sequenceNumber", "7"}, {"messageSegment", target}, {"mapping", mapping}});
 }
 
+PropertyTree script(const char *text)
+{
+    return oieStep("plugins.javascriptstep.JavaScriptStep", {{"script", text}});
+}
+
 class TestMappingTable : public QObject
 {
     Q_OBJECT
@@ -120,6 +125,13 @@ private Q_SLOTS:
         row("a Z segment", "OBX", "ZBX/ZBX.1", "OBR| OBX| OBX| ZBX|a OBR| ZBX|b", "- a");
         row("a late group", "IN1", "IN2/IN2.1", "PID| OBX| IN1| IN1| IN2|a", "- a");
         row("notes after a specimen", "OBX", "NTE/NTE.1", "OBR| NTE|a SPM| OBX| OBX| NTE|b", "- b");
+        row("specimens before their orders", "OBR", "SPM/SPM.1",
+            "PID| SPM|a OBR| OBX| OBR| SPM|b OBR|", "a a b");
+        row("an ORC after its OBR", "OBX", "OBR/OBR.1", "SPM| OBR|a ORC| OBX| SPM| OBR|b ORC| OBX|",
+            "a b");
+        row("an ORC after a specimen", "OBR", "ORC/ORC.1", "SPM| ORC|a OBR| ORC|b OBR|", "a b");
+        row("specimens after their orders", "OBR", "SPM/SPM.1", "OBR| SPM|a OBR| OBR| SPM|b",
+            "a - b");
         row("a misplaced segment", "OBR", "PID/PID.1", "PID|a PV1| NK1| OBR|", "a");
     }
 
@@ -162,6 +174,13 @@ private Q_SLOTS:
         QVERIFY(mustAsk(choices) && choices[0].overwrites && !choices[0].mixesRepetitions);
         sex.sources[0].field = path("row[0]/column2");
         QVERIFY(choices[0].table.rows == std::vector<Row>{{sex}}); // The codes are kept.
+        Assignment trimmed = copy("row[0]/column2", "PID/PID.8");
+        trimmed.conversions = {{Conversion::Kind::Trim}};
+        for (const Assignment &other : {constant({}, "PID/PID.8"), trimmed}) {
+            choices = need(planDrop(table, other));
+            QVERIFY(choices[0].table.rows == std::vector<Row>{{other}});
+            QVERIFY(choices[0].earlierConversions == sex.conversions);
+        }
         QVERIFY(need(planDrop(table, constant({}, "PID/PID.8/PID.8.2")))[0].overwrites);
 
         drop(copy("row[0]/column1", "OBX[0]/OBX.3"));
@@ -191,6 +210,140 @@ private Q_SLOTS:
                  u"Cannot set OBX[1]/OBX.1: a counter needs a loop"_s);
         QVERIFY(!moveRow(table, {0}, {0, 1}) && !moveRow(table, {0}, {1, 0}));
         QVERIFY(table == before);
+    }
+
+    void passesOnlyLoopsThatChangeNothing()
+    {
+        start("JSON", "JSON", uR"({"entry":[{},{}]})"_s);
+        table.rows = {{Loop{path("a[*]"), path("entry[*]"), 1}, {{copy("a[*]/x", "entry[*]/x")}}},
+                      {copy("b", "c")},
+                      {copy("a[2]/x", "c")},
+                      {copy("b", "entry[0]/x")}};
+        QCOMPARE(maxTemplateItems(transformer, path("entry[*]")), 2);
+        QVERIFY(passesUnchanged(table, {1}, {0}));
+        QVERIFY(!passesUnchanged(table, {2}, {0}) && !passesUnchanged(table, {3}, {0}));
+        Table moved = table;
+        need(moveRow(moved, {0, 0}, {1}));
+        QVERIFY(moved.rows[1] == Row{copy("a[0]/x", "entry[1]/x")});
+        QVERIFY(passesUnchanged(moved, {1}, {0}));
+        table.rows.push_back({copy("b", "entry[2]/x")});
+        QVERIFY(moveRow(table, {0, 0}, {1}).error().message.contains(u"another entry"));
+    }
+
+    void keepsScriptsWithTheirLoops()
+    {
+        start("JSON", "JSON", u"{}"_s);
+        const Row scriptRow{.content = Script(), .step = script("f(inItem1);")};
+        const Row expression{
+            Assignment{path("n"), {{Source::Kind::Expression, {}, u"itemIndex1"_s}}}};
+        for (const Row &row : {scriptRow, expression}) {
+            table.rows = {
+                {Loop{path("a[*]")}, {row, {Loop{path("b[*]")}}}}, {Loop{path("c[*]")}}, row};
+            QVERIFY(moveRow(table, {0, 0}, {0}).error().message.contains(u"same loop"));
+            QVERIFY(!moveRow(table, {0, 0}, {1, 0}) && !moveRow(table, {0}, {1, 0}));
+            QVERIFY(moveRow(table, {2}, {1, 0}).ok());
+            QVERIFY(moveRow(table, {0, 0}, {0, 1, 0}).ok() && moveRow(table, {0}, {2}).ok());
+        }
+    }
+
+    void keepsFixedIndexes_data()
+    {
+        QTest::addColumn<QByteArray>("code");
+        QTest::addColumn<bool>("isShifted");
+        const auto row = [](const char *code, bool isShifted) {
+            QTest::newRow(code) << QByteArray(code) << isShifted;
+        };
+        row("tmp['OBX'][2]['OBX.5']", true);
+        row("tmp.OBX[1]['OBX.5']", true);
+        row("Mapping.outbound.set(tmp, ['OBX', 2, 'OBX.5'], '')", true);
+        row("tmp['OBX'][0]['OBX.5']", false);
+        row("tmp['NTE'][2]['NTE.3']", false);
+        row("msg['OBX'][2]['OBX.5']", false);
+    }
+
+    void keepsFixedIndexes()
+    {
+        QFETCH(QByteArray, code);
+        QFETCH(bool, isShifted);
+        for (const PropertyTree &step :
+             {script(code.constData()), builder(code.constData(), "'x'")}) {
+            start("HL7V2", "HL7V2", header + u"OBX|1\rOBX|2\rOBX|3\r"_s);
+            steps() = {step};
+            const Table before = table = readTable(transformer);
+            table.rows.push_back({Loop{path("OBX[*]"), path("OBX[*]"), 1}});
+            need(writeTable(transformer, table));
+            Table after = readTable(transformer);
+            QCOMPARE(checkFixedIndexes(before, after).ok(), !isShifted);
+            QCOMPARE(checkFixedIndexes(after, before).ok(), !isShifted);
+            after.rows[0].isEnabled = false;
+            QVERIFY(checkFixedIndexes(before, after).ok());
+        }
+    }
+
+    void noticesValuesThatBecomeText()
+    {
+        const auto becomesText = [this](const char *type, const PropertyTree &step,
+                                        Conversion::Kind added = Conversion::Kind::Trim) {
+            start(type, type);
+            steps() = {step};
+            Table edited = table = readTable(transformer);
+            std::get<Assignment>(edited.rows[0].content).conversions = {{added}};
+            return turnsValueIntoText(table, edited);
+        };
+        const auto mapper = [](const char *mapping) {
+            return oieStep("plugins.mapper.MapperStep", {{"variable", "v"}, {"mapping", mapping}});
+        };
+        QVERIFY(becomesText("HL7V2", mapper("JSON.parse('{}')")));
+        QVERIFY(becomesText("JSON", builder("msg['a']", "5")));
+        QVERIFY(becomesText("JSON", builder("msg['a']", "msg['b']")));
+        QVERIFY(!turnsValueIntoText(table, table));
+        QVERIFY(!becomesText("JSON", builder("msg['a']", "5"), Conversion::Kind::Number));
+        QVERIFY(!becomesText("JSON", builder("msg['a']", "'5'")));
+        QVERIFY(!becomesText("HL7V2", mapper("msg['PID']['PID.8']")));
+        QVERIFY(!becomesText("HL7V2", builder("msg['PID']['PID.8']", "5")));
+    }
+
+    void keepsAHeaderUntilThereIsATemplate()
+    {
+        start("JSON", "DELIMITED");
+        table.outbound.hasHeader = true;
+        need(writeTable(transformer, table));
+        transformer.set("outboundTemplate", "id,name");
+        table = readTable(transformer);
+        drop(copy("a", "row[0]/name"));
+        QCOMPARE(run(uR"({"a":"x"})"_s).simplified(), u"id,name ,x"_s);
+    }
+
+    void keepsTheDigitsOfNumbers()
+    {
+        start("JSON", "JSON");
+        Assignment number = copy("a", "a");
+        number.conversions = {{Conversion::Kind::Number}};
+        table.rows = {{number}};
+        for (const QString &pair :
+             {uR"(9007199254740993 "9007199254740993")"_s, u"9007199254740991 9007199254740991"_s,
+              uR"(0.12345678901234567891 "0.12345678901234567891")"_s, u"-01.50 -1.5"_s,
+              u"100 100"_s, u"0.0 0"_s, u"0.00000012 1.2e-7"_s}) {
+            QCOMPARE(run(uR"({"a":"%1"})"_s.arg(pair.section(u' ', 0, 0))),
+                     uR"({"a":%1})"_s.arg(pair.section(u' ', 1)));
+        }
+    }
+
+    void refusesDelimitersThatCannotBeEscaped()
+    {
+        start("JSON", "EDI/X12", u"NM1*IL*1~"_s);
+        drop(copy("a", "NM1/NM1.01/NM1.01.1"));
+        QCOMPARE(run(uR"({"a":"x|y"})"_s), u"NM1*x|y*1~"_s);
+        QCOMPARE(TransformerRunner::portabilityWarnings(transformer), QStringList());
+        for (const QChar mark : u"*~:"_s)
+            QVERIFY(run(uR"({"a":"x%1y"})"_s.arg(mark)).contains(u"NM1.01.1 contains a delimiter"));
+
+        start("NCPDP", "NCPDP");
+        transformer.set("outboundProperties/deserializationProperties/fieldDelimiter", "!");
+        table = readTable(transformer);
+        drop(constant(u"x!y"_s, "Patient/PatientLastName"));
+        need(writeTable(transformer, table));
+        QVERIFY(steps()[0].value("script").endsWith("(msg, ['\\u001e', '\\u001d', '!']);"));
     }
 
     void keepsStepsFromOie()
@@ -269,9 +422,6 @@ private Q_SLOTS:
     // Users' files have these texts. Do not change them here: keep reading them.
     void readsStepsOfEarlierVersions()
     {
-        const auto script = [](const char *text) {
-            return oieStep("plugins.javascriptstep.JavaScriptStep", {{"script", text}});
-        };
         PropertyTree loop = oieStep(
             "model.IteratorStep",
             {{"properties/target",
@@ -348,6 +498,8 @@ private Q_SLOTS:
                  u"PID OBX[1] AL1[1] IN1[1] IN1[2] IN1[2]/IN2"_s);
         QCOMPARE(paths({}, u"PID ORC RXA ORC RXA OBX"_s),
                  u"PID ORC[1] ORC[1]/RXA ORC[2] ORC[2]/RXA ORC[2]/OBX[1]"_s);
+        QCOMPARE(paths({}, u"SPM OBR OBX SPM OBR"_s),
+                 u"SPM[1] SPM[1]/OBR[1] SPM[1]/OBR[1]/OBX[1] SPM[2] SPM[2]/OBR[1]"_s);
         QCOMPARE(paths({}, u"PID PV1 PID PV1"_s), u"PID[1] PID[1]/PV1 PID[2] PID[2]/PV1"_s);
         for (const QString &version : hl7Versions()) {
             QVERIFY(hl7MessageTypes(version).contains(u"ADT^A08"));
