@@ -35,7 +35,8 @@ class tst_ReprocessDecision : public QObject
 private Q_SLOTS:
     void decides()
     {
-        using enum SendResult;
+        using SendResult::NotSent, SendResult::Accepted, SendResult::Refused,
+            SendResult::MayHaveArrived;
         using enum DestinationFacts::State;
         using enum MessageFacts::State;
         using Request = ReprocessRequest;
