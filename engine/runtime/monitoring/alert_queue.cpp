@@ -28,8 +28,10 @@ AlertQueue::Origin AlertQueue::originOf(const FiredAlert &fired)
 void AlertQueue::add(FiredAlert fired)
 {
     const std::lock_guard lock(m_mutex);
-    FiredAlert *&latest = m_latest[originOf(fired)];
-    if (latest && m_waiting.size() >= m_capacity)
+    if (!fired.condition.isEmpty()) // It is sent only once, so no other alert can stand for it.
+        m_waiting.push_back(std::move(fired));
+    else if (FiredAlert *&latest = m_latest[originOf(fired)];
+             latest && m_waiting.size() >= m_capacity)
         latest->errorCount += fired.errorCount;
     else
         latest = &m_waiting.emplace_back(std::move(fired));
@@ -51,8 +53,9 @@ void AlertQueue::work()
         if (m_waiting.empty())
             return;
         const FiredAlert &fired = m_waiting.front();
-        if (const Origin origin = originOf(fired); m_latest[origin] == &fired)
-            m_latest.erase(origin);
+        if (const auto latest = m_latest.find(originOf(fired));
+            latest != m_latest.end() && latest->second == &fired)
+            m_latest.erase(latest);
         lock.unlock();
         m_sender(fired);
         lock.lock();

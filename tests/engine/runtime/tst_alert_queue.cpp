@@ -23,7 +23,7 @@ private Q_SLOTS:
         QStringList sent;
         const auto send = [&](const FiredAlert &each) {
             released.wait();
-            sent += each.error.channelId + QString::number(each.errorCount);
+            sent += each.error.channelId + each.condition + QString::number(each.errorCount);
         };
         AlertQueue queue(send, 2);
         FiredAlert fired{std::make_shared<Alert>(), {}};
@@ -31,9 +31,13 @@ private Q_SLOTS:
             fired.error.channelId = channel;
             queue.add(fired);
         }
+        for (const char *condition : {"FAILING", "FAILING_ENDED", ""}) {
+            fired.condition = QLatin1String(condition);
+            queue.add(fired);
+        }
         release.set_value();
         queue.flush();
-        QCOMPARE(sent.join(u' '), u"a1 a4 b2"_s);
+        QCOMPARE(sent.join(u' '), u"a1 a4 b3 bFAILING1 bFAILING_ENDED1"_s);
     }
 };
 
