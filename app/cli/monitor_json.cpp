@@ -2,6 +2,7 @@
 #include "app/cli/monitor_json.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_text.h"
 #include "engine/model/message_json.h"
 
 #include <algorithm>
@@ -76,7 +77,11 @@ QString attentionReason(const AttentionItem &item)
         return u"No message within the limit of %1 min"_s.arg(item.limitMinutes);
     if (item.kind == AttentionItem::Kind::Certificate)
         return u"Valid until %1"_s.arg(timestampToJson(item.until).toString());
-    return item.reason;
+    // These errors can quote a message. Scripts log this output, and it has no audit event.
+    const bool mayQuote = item.kind == AttentionItem::Kind::Failing
+        || item.kind == AttentionItem::Kind::Failures
+        || item.kind == AttentionItem::Kind::Postprocessor;
+    return mayQuote ? errorCategory(item.reason) : item.reason;
 }
 
 // Leaves out what does not apply to the kind.

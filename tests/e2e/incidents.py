@@ -86,6 +86,8 @@ def outcomes(box, failed_again=0):
         matches = box.json("messages", "--channel", "lab", "--query", f"outcome:{outcome}")
         expect([each["messageId"] for each in matches], [i for i in found if found[i] == outcome])
     attention = json.loads(box.output("status"))["attention"]
+    for item in attention["items"]:  # The text after the category can quote a message.
+        assert item["reason"].endswith(("error", "Error", "Exception")) or not item["reason"], item
     expect(attention["unresolved"], list(found.values()).count("failed") - failed_again)
     return list(found.values())
 
