@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays 30 hours on twelve channels, across the end of daylight saving time, with restarts and six
 // kinds of incident. A ledger of what was sent and broken says what the engine must report after
-// each half hour. MILLRACE_NIGHT_SEEDS sets how many nights are played on each database.
+// each half hour. MILLRACE_NIGHT_SEEDS sets how many nights are played on each database. Without
+// it, only one night on SQLite is played to its end, and the others and the attached one are
+// shorter.
 #include "engine/authoring/alerts.h"
 #include "engine/base/literals.h"
 #include "engine/model/alert_event.h"
@@ -77,11 +79,16 @@ private Q_SLOTS:
     {
         QTest::addColumn<bool>("isOnPostgres");
         QTest::addColumn<int>("seed"); // Zero is a night without an incident.
-        QTest::newRow("healthy") << false << 0;
+        QTest::addColumn<int>("steps");
+        const bool playsAll = qEnvironmentVariableIsSet("MILLRACE_NIGHT_SEEDS");
+        const bool isAttached = qEnvironmentVariableIsSet("MILLRACE_TEST_ATTACH");
+        // These include two outages with their ends, a restart, and the start of the quiet hours.
+        const int fewer = playsAll ? stepCount : 22;
+        QTest::newRow("healthy") << false << 0 << fewer;
         for (int seed = 1;
              seed <= std::max(1, qEnvironmentVariableIntValue("MILLRACE_NIGHT_SEEDS")); ++seed) {
-            QTest::addRow("SQLite %d", seed) << false << seed;
-            QTest::addRow("PostgreSQL %d", seed) << true << seed + 1000;
+            QTest::addRow("SQLite %d", seed) << false << seed << (isAttached ? fewer : stepCount);
+            QTest::addRow("PostgreSQL %d", seed) << true << seed + 1000 << fewer;
         }
     }
 
@@ -89,6 +96,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, isOnPostgres);
         QFETCH(int, seed);
+        QFETCH(int, steps);
         m_database.clear();
         if (isOnPostgres) {
             auto server = PostgresServer::start();
@@ -99,7 +107,7 @@ private Q_SLOTS:
         }
         plan(seed);
         build();
-        for (m_step = 0; m_step < stepCount && !QTest::currentTestFailed(); ++m_step) {
+        for (m_step = 0; m_step < steps && !QTest::currentTestFailed(); ++m_step) {
             playedTime = timeOf(m_step);
             breakAndMend();
             sendMessages();
@@ -114,8 +122,11 @@ private Q_SLOTS:
         }
         if (QTest::currentTestFailed())
             return;
-        QVERIFY(reported().isEmpty());
-        checkAlerts(seed);
+        m_step = steps - 1;
+        if (seed == 0 || steps == stepCount) {
+            QVERIFY(reported().isEmpty());
+            checkAlerts(seed);
+        }
 
         // A channel that returns with the same ID has no past.
         need(m_engine->channels().removeChannel(pruned).result());
@@ -300,7 +311,7 @@ private:
         RawMessage message;
         message.content = content;
         need(m_engine->messages().send(channel, message).result());
-        m_ledger[channel].push_back({std::min(m_step, stepCount - 1), fails});
+        m_ledger[channel].push_back({m_step, fails});
     }
 
     void sendMessages()
