@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares generated feeds. The generator knows what it has planted, and nothing of how the
-// comparison works. MILLRACE_FEED_PAIRS sets the number of pairs.
+// comparison works. MILLRACE_FEED_PAIRS sets the number of pairs, and MILLRACE_FEED_SEED the first
+// seed.
 #include "engine/base/literals.h"
 #include "engine/messages/field_comparison.h"
 #include "engine/messages/field_counter.h"
@@ -198,7 +199,8 @@ private Q_SLOTS:
             std::max(50, qEnvironmentVariableIntValue("MILLRACE_FEED_PAIRS")));
         QStringList missed;
         QStringList invented;
-        for (quint32 seed = 1; seed <= pairs; ++seed) {
+        const auto first = quint32(std::max(1, qEnvironmentVariableIntValue("MILLRACE_FEED_SEED")));
+        for (quint32 seed = first; seed < first + pairs; ++seed) {
             const bool isJson = seed % 5 == 0;
             std::vector<Plant> plants = isJson ? jsonPlants : hl7Plants;
             std::shuffle(plants.begin(), plants.end(), QRandomGenerator(seed));
