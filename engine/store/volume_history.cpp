@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/statement_list.h"
+#include "engine/store/failures.h"
 #include "engine/store/schema.h"
 
 #include <numeric>
@@ -80,7 +81,7 @@ Result<VolumeBuckets> countVolume(SqlConnection &connection, LocalChannelId loca
                    .arg(earliest);
     };
     const QString errors = rows(from.errors, to.errors)
-        + u" AND c.status = 'E' AND c.status IN ('E', 'F', 'P', 'Q')"_s;
+        + u" AND %1 AND c.status IN ('E', 'F', 'P', 'Q')"_s.arg(isFailedConnector());
     ASSIGN_OR_RETURN(
         QSqlQuery counts,
         connection.query(

@@ -102,8 +102,15 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     if (!query.causes.isEmpty())
         add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, true);
     if (query.hasFailure) {
-        clauses += u"m.id %1 (%2)"_s.arg(*query.hasFailure ? u"IN"_s : u"NOT IN"_s,
-                                         failedMessages(local));
+        const QString isOpenEntry = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
+            int(MessageOutcome::Failed));
+        const QString failed = atConnectors.isEmpty()
+            ? failedMessages(local)
+            : failedConnectorMessages(local) + connectorClause(u"id"_s, query.connectors)
+                + u" UNION "_s
+                + pathEntryMessages(
+                    local, isOpenEntry + connectorClause(u"t.metadata_id"_s, query.connectors));
+        clauses += u"m.id %1 (%2)"_s.arg(*query.hasFailure ? u"IN"_s : u"NOT IN"_s, failed);
     }
     // This only spares keepMatchingOutcomes() from reading the path of every delivered message.
     if (query.outcomes == std::vector{MessageOutcome::Filtered}) {
