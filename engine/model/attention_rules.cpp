@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/condition_alerts.h"
+#include "engine/model/volume.h"
 
 #include <algorithm>
 
@@ -45,7 +46,8 @@ public:
         // An incident that could not be looked for is not over.
         if (!m_seen.work.problem.isEmpty()) {
             for (const auto &[key, since] : m_earlier) {
-                if (key.startsWith(attentionKindName(IncidentKind::Failures)))
+                if (key.startsWith(attentionKindName(IncidentKind::Failures))
+                    || key.startsWith(u"head/"))
                     m_starts.emplace(key, since);
             }
         }
@@ -64,14 +66,19 @@ private:
 
     bool isKnown(const AttentionItem &item) const { return m_earlier.contains(keyOf(item)); }
 
-    // Adds an item that began when it was first seen.
-    void addRemembered(AttentionItem item)
+    // Returns the time that `key` was first given, which is `start` if it is new.
+    Timestamp remember(const QString &key, Timestamp start)
     {
-        const auto earlier = m_earlier.find(keyOf(item));
+        const auto earlier = m_earlier.find(key);
         // The earlier time is in the future if the clock was set back.
-        item.since = earlier == m_earlier.end() ? m_seen.now
-                                                : std::min(earlier->second, m_seen.now);
-        m_starts[keyOf(item)] = item.since;
+        return m_starts[key] = earlier == m_earlier.end() ? start
+                                                          : std::min(earlier->second, m_seen.now);
+    }
+
+    // Adds an item that began when it was first seen.
+    void addRemembered(AttentionItem item, const QString &keyPrefix = {})
+    {
+        item.since = remember(keyPrefix + keyOf(item), m_seen.now);
         m_items.push_back(std::move(item));
     }
 
@@ -111,14 +118,18 @@ private:
         const ChannelSnapshot &now = channel.snapshot;
         AttentionItem item = *itemAt(IncidentKind::NotRunning, now.id);
         item.reason = now.problem;
+        // Channels also look like this while the engine shuts down. So unless one has failed, its
+        // time gets a key that AttentionMonitor does not store.
+        const QString prefix = now.problem.isEmpty() && !isKnown(item) ? u"transient/"_s
+                                                                       : QString();
         const bool shouldRun = channel.wanted == Started || channel.wanted == Paused;
         if (now.state == Undeployed || now.state == Stopped) {
             if (now.enabled && (shouldRun || !now.problem.isEmpty()))
-                addRemembered(item);
+                addRemembered(item, prefix);
         } else if (now.state == Deploying || now.state == Starting) {
             // It is too early to tell whether this attempt succeeds.
-            if (isKnown(item) || !now.problem.isEmpty())
-                addRemembered(item);
+            if (m_earlier.contains(prefix + keyOf(item)) || !now.problem.isEmpty())
+                addRemembered(item, prefix);
         } else if (!now.problem.isEmpty()) {
             item.kind = IncidentKind::ChannelProblem;
             addRemembered(item);
@@ -178,15 +189,65 @@ private:
             item->kind = isFailing ? IncidentKind::Failing : IncidentKind::Backlog;
             item->store = queue.store;
             item->reason = head.error;
-            item->since = head.received;
+            // The message may have waited long before its first attempt. A new one at the head
+            // means that the queue has moved, so its failure is a new one.
+            const QString key = u"head/%1/%2/%3/%4/%5"_s.arg(
+                undeliveredStoreName(queue.store),
+                queue.channelId.isEmpty() ? queue.name : queue.channelId,
+                QString::number(queue.metaDataId), QString::number(head.id),
+                QString::number(head.received));
+            const Timestamp firstFailure = isFailing || m_earlier.contains(key)
+                ? remember(key, m_seen.now)
+                : 0;
+            item->since = isFailing ? firstFailure : head.received;
             item->waiting = queue.waiting;
             m_items.push_back(*item);
         }
     }
 
+    // The success that ended an outage may not be found again: the pruner removes it and keeps the
+    // errors, and the search for it is limited. So this remembers the last recovery of a connector,
+    // and corrects `failures` by it.
+    ConnectorFailures withLastRecovery(ConnectorFailures failures)
+    {
+        const auto key = [&failures](const QString &figure) {
+            return u"%1/%2/%3/%4"_s.arg(attentionKindName(IncidentKind::Failures), figure,
+                                        failures.channelId, QString::number(failures.metaDataId));
+        };
+        const auto earlier = [&](const QString &figure) -> qint64 {
+            const auto found = m_earlier.find(key(figure));
+            return found == m_earlier.end() ? 0 : found->second;
+        };
+        // The time of the recovery, and the newest ID and the number of the failures before it.
+        Timestamp time = earlier(u"recovered"_s);
+        MessageId newestId = earlier(u"newest"_s);
+        qint64 count = earlier(u"count"_s);
+        if (failures.recovered > 0 && failures.newestId > newestId) {
+            time = failures.recovered;
+            newestId = failures.newestId;
+        }
+        if (time == 0)
+            return failures;
+        if (failures.newestId <= newestId) {
+            count = failures.count;
+            failures.errorsInARow = 0;
+            failures.recovered = failures.recovered > 0 ? std::min(failures.recovered, time) : time;
+        } else if (failures.firstInARow < time) { // Two outages look like one.
+            failures.errorsInARow = std::max<qint64>(1, failures.count - count);
+            failures.firstInARow = remember(key(u"after %1"_s.arg(newestId)), failures.last);
+        }
+        m_starts[key(u"recovered"_s)] = time;
+        m_starts[key(u"newest"_s)] = newestId;
+        m_starts[key(u"count"_s)] = count;
+        return failures;
+    }
+
     void addConnectorFailures()
     {
-        for (const ConnectorFailures &failures : m_seen.stored.failures) {
+        for (const ConnectorFailures &stored : m_seen.stored.failures) {
+            if (stored.metaDataId == wholeChannel)
+                continue;
+            const ConnectorFailures failures = withLastRecovery(stored);
             std::optional item = itemAt(IncidentKind::Failures, failures.channelId,
                                         failures.metaDataId);
             if (!item)
@@ -214,16 +275,12 @@ private:
     void addStoreFailures()
     {
         // These have failed further along their path, in a message that has been deleted.
-        for (const ChannelAttention &counts : m_seen.work.channels) {
-            std::optional item = itemAt(IncidentKind::Failures, counts.channelId);
-            if (!item
-                || std::ranges::count(m_seen.stored.failures, counts.channelId,
-                                      &ConnectorFailures::channelId)
-                    > 0)
-                continue;
-            item->failed = counts.failed - counts.failedInTransfer;
-            if (item->failed > 0)
+        for (const ConnectorFailures &failures : m_seen.stored.failures) {
+            std::optional item = itemAt(IncidentKind::Failures, failures.channelId);
+            if (item && failures.metaDataId == wholeChannel) {
+                item->failed = failures.count;
                 addRemembered(*item);
+            }
         }
         for (const UndeliveredItem &each : m_seen.work.items) {
             if (each.failed > 0 && each.channelId.isEmpty()) {

@@ -97,6 +97,23 @@ bool stillHolds(const ActiveCondition &active, const AttentionItem &item,
                                     limits.maxSilentMinutes * millisPerMinute);
 }
 
+// A queue that is failing has the start of its failure, but a backlog is as old as its oldest
+// message.
+AttentionItem itemFor(AlertCondition condition, AttentionItem item, const Observation &seen)
+{
+    if (condition != AlertCondition::Backlog || item.kind != AttentionItem::Kind::Failing)
+        return item;
+    for (const auto &[queue, head] : seen.stored.queues) {
+        if (isSamePlace(item,
+                        {.channelId = queue.channelId,
+                         .metaDataId = queue.metaDataId,
+                         .store = queue.store,
+                         .name = queue.name}))
+            item.since = head.received;
+    }
+    return item;
+}
+
 QString placeName(const AttentionItem &item)
 {
     return item.connectorName.isEmpty() ? item.name : item.name + u" / "_s + item.connectorName;
@@ -174,6 +191,7 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
         if (alert == seen.alerts.end() || !hasLimitFor(alert->conditions, each.condition)
             || !isWatchedBy(each.item, *alert))
             continue;
+        bool canEnd = seen.work.problem.isEmpty(); // Otherwise the figures may be outdated.
         if (!each.item.channelId.isEmpty()) {
             const auto channel = std::ranges::find(
                 seen.channels, each.item.channelId,
@@ -182,11 +200,16 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
                 || (each.condition == Silence && channel->wanted == ChannelState::Undeployed))
                 continue;
             each.item.name = channel->snapshot.name;
+            // A source that does not run cannot show that it works again.
+            if (each.condition == Failing && each.item.metaDataId == sourceMetaDataId
+                && (channel->snapshot.state != ChannelState::Started || channel->isSourceUntried))
+                canEnd = false;
         }
         const auto holds = [&](const AttentionItem &item) {
-            return stillHolds(each, item, alert->conditions, seen.now);
+            return stillHolds(each, itemFor(each.condition, item, seen), alert->conditions,
+                              seen.now);
         };
-        if (std::ranges::any_of(incidents, holds))
+        if (!canEnd || std::ranges::any_of(incidents, holds))
             active.push_back(each);
         else
             notices.push_back(noticeOfEnd(each));
@@ -194,8 +217,9 @@ std::vector<ConditionNotice> updateConditions(const std::vector<AttentionItem> &
     for (const Alert &alert : seen.alerts) {
         if (!alert.conditions.hasLimit() || isQuietAt(alert.conditions.quietHours, seen.now))
             continue;
-        for (const AttentionItem &item : incidents) {
+        for (const AttentionItem &incident : incidents) {
             for (const AlertCondition condition : {Backlog, Failing, Silence}) {
+                const AttentionItem item = itemFor(condition, incident, seen);
                 const auto isSame = [&](const ActiveCondition &other) {
                     return other.alertId == alert.id && other.condition == condition
                         && isSamePlace(other.item, item);

@@ -3,8 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/message.h"
+#include "engine/model/volume.h"
 #include "engine/store/failures.h"
 #include "engine/store/schema.h"
+
+#include <set>
 
 namespace millrace {
 
@@ -36,29 +39,35 @@ Result<void> readRecovery(SqlConnection &connection, LocalChannelId local, Messa
         + (failures.metaDataId == sourceMetaDataId
                ? u" AND status NOT IN ('E', 'R')"_s
                : u" AND status IN ('S', 'E') AND NOT (%1)"_s.arg(isFailedConnector()));
-    ASSIGN_OR_RETURN(const auto lastSuccess,
-                     firstRowNumbers<2>(connection,
-                                        u"SELECT message_id, received_date %1 AND message_id > %2"
-                                        " ORDER BY message_id DESC LIMIT 1"_s.arg(successes)
-                                            .arg(highest - successSearchLength)));
-    if (lastSuccess[0] > failures.newestId) {
-        ASSIGN_OR_RETURN(const auto next,
-                         firstRowNumbers<1>(connection,
-                                            u"SELECT received_date %1 AND message_id > %2"
-                                            " ORDER BY message_id LIMIT 1"_s.arg(successes)
-                                                .arg(failures.newestId)));
-        failures.recovered = next[0];
-        return {};
+    // Returns the ID and the time of the first success in `order` that has an ID above `after`.
+    const auto successAfter = [&](MessageId after, const QString &order) {
+        return firstRowNumbers<2>(
+            connection,
+            u"SELECT message_id, received_date %1 AND message_id > %2 AND message_id <= %3"
+            " ORDER BY message_id %4 LIMIT 1"_s.arg(successes, QString::number(after),
+                                                    QString::number(after + successSearchLength),
+                                                    order));
+    };
+    // A success between these two ranges was seen while it was new, and the rules remember it.
+    for (const MessageId after :
+         std::set{failures.newestId, std::max(failures.newestId, highest - successSearchLength)}) {
+        ASSIGN_OR_RETURN(const auto next, successAfter(after, u"ASC"_s));
+        failures.recovered = next[1];
+        if (next[0] > 0)
+            return {};
     }
+    const MessageId searchedFrom = failures.newestId - successSearchLength;
+    ASSIGN_OR_RETURN(const auto lastSuccess, successAfter(searchedFrom, u"DESC"_s));
     ASSIGN_OR_RETURN(
         const auto errors,
-        firstRowNumbers<2>(connection,
-                           u"SELECT count(*), min(received_date) %1 AND status = 'E' AND status IN"
-                           " ('E', 'F', 'P', 'Q') AND message_id > %2"_s.arg(rows)
-                               .arg(std::max(lastSuccess[0], highest - successSearchLength))));
+        firstRowNumbers<2>(
+            connection,
+            u"SELECT count(*), min(received_date) %1 AND %2 AND status IN ('E', 'F', 'P', 'Q')"
+            " AND message_id > %3 AND (message_id > %4 OR resolved_by IS NULL)"_s.arg(
+                rows, isFailedConnector(), QString::number(lastSuccess[0]),
+                QString::number(searchedFrom))));
     failures.errorsInARow = errors[0];
-    const bool beganEarlier = lastSuccess[0] == 0 && highest > successSearchLength;
-    failures.firstInARow = beganEarlier ? std::min(errors[1], failures.first) : errors[1];
+    failures.firstInARow = errors[1];
     return {};
 }
 
@@ -81,6 +90,20 @@ Result<void> addFailureGroups(SqlConnection &connection, const ChannelId &id, Lo
         RETURN_IF_ERROR(readRecovery(connection, local, highest, failures));
         trouble.failures.push_back(failures);
     }
+    // The messages that have failed only further along their path belong to no connector. Those
+    // with a failed transfer or document are listed with its store.
+    const QString isOpen = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
+        int(MessageOutcome::Failed));
+    ASSIGN_OR_RETURN(
+        const auto later,
+        firstRowNumbers<1>(
+            connection,
+            u"SELECT count(*) FROM d_m%1 WHERE id IN (%2) AND id NOT IN (%3) AND id NOT IN (%4)"_s
+                .arg(QString::number(local), pathEntryMessages(local, isOpen),
+                     pathEntryMessages(local, isOpen + u" AND reference IS NOT NULL"_s),
+                     failedConnectorMessages(local))));
+    if (later[0] > 0)
+        trouble.failures.push_back({id, wholeChannel, later[0]});
     return {};
 }
 

@@ -11,7 +11,8 @@
 
 namespace millrace {
 
-/// Returns all but StoredTrouble::queues. `counts` is the result of countAttention().
+/// Returns all but StoredTrouble::queues. `counts` is the result of countAttention(). Failures
+/// further along a path have the connector `wholeChannel`, and only a count.
 Result<StoredTrouble> readStoredTrouble(SqlConnection &connection,
                                         const std::vector<ChannelAttention> &counts);
 /// Returns the oldest waiting message of `item`. Returns nothing if there is none any more, and for

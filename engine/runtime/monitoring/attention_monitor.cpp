@@ -26,8 +26,10 @@ const QString attentionSetting = u"incidents"_s;
 QString AttentionMonitor::State::toJson() const
 {
     QJsonObject times;
-    for (const auto &[key, since] : starts)
-        times.insert(key, since);
+    for (const auto &[key, since] : starts) {
+        if (!key.startsWith(u"transient/")) // See addChannelState() in attention_rules.cpp.
+            times.insert(key, since);
+    }
     QJsonArray active;
     for (const auto &[alertId, condition, item] : conditions) {
         active.append(QJsonObject{
@@ -96,9 +98,8 @@ Attention AttentionMonitor::check()
     seen.storageProblem = m_sources.status.storageProblem();
     seen.now = QDateTime::currentMSecsSinceEpoch();
     const std::vector<AttentionItem> incidents = findIncidents(seen, m_state.starts);
-    // Outdated figures must not end a condition. And while channels are being deployed, the one
-    // that receives the alert may be missing.
-    if (m_isStarted && seen.work.problem.isEmpty() && !isEngineInTransition(incidents, seen.now)) {
+    // While channels are being deployed, the one that receives the alert may be missing.
+    if (m_isStarted && !isEngineInTransition(incidents, seen.now)) {
         for (const ConditionNotice &notice : updateConditions(incidents, seen, m_state.conditions))
             m_alerts.fire(notice);
     }

@@ -65,6 +65,73 @@ private Q_SLOTS:
         QVERIFY(m_active.empty() && m_starts.empty());
     }
 
+    void aSourceThatDoesNotRunHasNotRecovered()
+    {
+        limits().maxFailingMinutes = 5;
+        lab().connectors[0].isRetrying = true;
+        after(0);
+        QCOMPARE(after(6), u"failing FAILING"_s);
+        lab().connectors[0].isRetrying = false;
+        lab().state = ChannelState::Stopped;
+        lab().problem = u"No such folder"_s;
+        QCOMPARE(after(1), u"not_running"_s);
+        lab().problem.clear();
+        lab().state = m_seen.channels[0].wanted = ChannelState::Paused;
+        QCOMPARE(after(1), QString());
+        lab().state = m_seen.channels[0].wanted = ChannelState::Started;
+        m_seen.channels[0].isSourceUntried = true;
+        QCOMPARE(after(1), QString());
+        m_seen.channels[0].isSourceUntried = false;
+        QCOMPARE(after(1), u"FAILING_ENDED"_s);
+    }
+
+    void outdatedFiguresEndNoCondition()
+    {
+        limits().maxSilentMinutes = 60;
+        lab().lastMessageDate = m_seen.now;
+        m_seen.work.problem = u"The broker does not answer."_s;
+        QCOMPARE(after(61), u"silence SILENCE"_s);
+        lab().lastMessageDate = m_seen.now;
+        QCOMPARE(after(1), u"storage"_s);
+        m_seen.work.problem.clear();
+        QCOMPARE(after(1), u"SILENCE_ENDED"_s);
+    }
+
+    void anOldBacklogHasNotBeenFailingAllTheTime()
+    {
+        limits().maxFailingMinutes = 30;
+        limits().maxWaitingMinutes = 60;
+        m_seen.stored.queues = {{{UndeliveredStore::DestinationQueue, {}, 9, 0, lab().id, 1},
+                                 {m_seen.now - 600 * minute, true, {}, 1}}};
+        QueueHead &head = m_seen.stored.queues[0].second;
+        QCOMPARE(after(0), u"failing BACKLOG"_s);
+        ++head.id;
+        QCOMPARE(after(31), u"failing"_s);
+        QCOMPARE(m_items[0].since, m_seen.now);
+        head.hasFailed = false; // It is being tried again.
+        QCOMPARE(after(1), u"backlog"_s);
+        head.hasFailed = true;
+        QCOMPARE(after(30), u"failing FAILING"_s);
+    }
+
+    void pruningDoesNotReviveAnOutage()
+    {
+        limits().maxFailingMinutes = 30;
+        const Timestamp start = m_seen.now;
+        m_seen.stored.failures = {{lab().id, 1, 3, start, start, 3, {}, true, 0, 0, start + 1}};
+        ConnectorFailures &failures = m_seen.stored.failures[0];
+        QCOMPARE(after(1), u"failures"_s);
+        failures = {lab().id, 1, 3, start, start, 3, {}, true, 3, start};
+        QCOMPARE(after(600), u"failures"_s);
+        QCOMPARE(m_items[0].recovered, start + 1);
+        const Timestamp again = m_seen.now;
+        failures = {lab().id, 1, 4, start, again, 9, {}, false, 4, start};
+        QCOMPARE(after(1), u"failures"_s);
+        failures = {lab().id, 1, 6, start, m_seen.now, 11, {}, false, 6, start};
+        QCOMPARE(after(1), u"failing"_s);
+        QCOMPARE(m_items[0].since, again);
+    }
+
     void onlyAChannelThatShouldRunIsMissed()
     {
         lab().state = m_seen.channels[0].wanted = ChannelState::Stopped;
@@ -72,6 +139,11 @@ private Q_SLOTS:
         m_seen.channels[0].wanted = ChannelState::Started;
         QCOMPARE(after(0), QString());
         QCOMPARE(after(2), u"not_running"_s);
+        // The engine may be shutting down, so the time is stored only if the channel has failed.
+        QVERIFY(m_starts.size() == 1 && m_starts.begin()->first.startsWith(u"transient/"));
+        lab().problem = u"The port is in use"_s;
+        QCOMPARE(after(1), u"not_running"_s);
+        QVERIFY(m_starts.size() == 1 && !m_starts.begin()->first.startsWith(u"transient/"));
     }
 
     void aBacklogThatHoversFiresOnce()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests traces, queue details, waiting channels, alerts and the export of events in a workspace.
 #include "engine/authoring/alerts.h"
+#include "engine/db/sql_connection.h"
 #include "engine/services/engine.h"
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
@@ -119,6 +120,56 @@ private Q_SLOTS:
                  ErrorCode::NotFound);
     }
 
+    void anOutageEndsWithASuccessAndNothingElse()
+    {
+        QVERIFY(m_engine->channels().saveChannel(RelayChannel{"end"}.config()).result());
+        deploy({.name = "in", .targets = {"end"}});
+        send(u"in"_s);
+        QCOMPARE(attention(), u"failing 1"_s);
+        // As if the destination had filtered many messages since.
+        editMessages("INSERT INTO d_m@ (id, server_id, received_date, processed)"
+                     " VALUES (50000, '', 1, TRUE)");
+        QCOMPARE(attention(), u"failing 1"_s);
+        editMessages("DELETE FROM d_m@ WHERE id = 50000");
+        QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, u"end"_s).result());
+        send(u"in"_s);
+        QCOMPARE(attention(), u"failures 1"_s);
+        remove(u"in"_s, 2);
+        QCOMPARE(attention(), u"failures 1"_s);
+
+        // As if message 3 had failed in a later channel, and been pruned there.
+        send(u"in"_s);
+        editMessages("INSERT INTO path_entry (kind, channel_id, message_id, metadata_id, outcome)"
+                     " VALUES (4, 'in', 3, 1, 4)");
+        QCOMPARE(attention(), u"failures 1, failures 1"_s);
+    }
+
+    void aFailureIsChartedAndFoundWhereItIsCounted()
+    {
+        deploy({.name = "end", .step = "throw new Error('no');"});
+        deploy({.name = "in", .targets = {"end", "missing"}});
+        send(u"in"_s);
+        editMessages("UPDATE d_mm@ SET status = 'E', send_result = 4 WHERE id = 1"); // A NACK.
+        const VolumeRequest request{
+            volumeBoundaries(VolumePeriod::Day, QDateTime::currentMSecsSinceEpoch()),
+            {u"in"_s},
+            {u"in"_s}};
+        const auto all = m_engine->monitor().volume(request).result().value();
+        for (const MetaDataId connector : {1, 2}) {
+            const qint64 failed = connector - 1;
+            const auto series = std::ranges::find(all, connector, &VolumeSeries::metaDataId);
+            QCOMPARE(series->intervals.at(0).errors, failed);
+            QCOMPARE(m_engine->monitor().attention().result()->failedIn(u"in"_s, connector),
+                     failed);
+            MessageQuery query;
+            query.channelId = u"in"_s;
+            query.connectors = {connector};
+            query.hasFailure = true;
+            QCOMPARE(m_engine->messages().findMessages(query).result()->messages.size(),
+                     size_t(failed));
+        }
+    }
+
     void redeployNamesTheMessageThatItWaitsFor()
     {
         deploy({.name = "in",
@@ -235,6 +286,30 @@ private:
         request.messages.query.channelId = id;
         request.messages.ids = std::vector{message};
         QCOMPARE(m_engine->messages().deleteMessages(request).result().value(), 1);
+    }
+    // Runs `sql`, in which @ stands for the number of the tables of the channel "in".
+    void editMessages(QByteArray sql)
+    {
+        attention(); // Writes out the journal.
+        const auto database = SqlConnection::open(m_folder->filePath(u"data/millrace.db"_s),
+                                                  DatabaseAccess::ReadWrite)
+                                  .value();
+        QSqlQuery local =
+            database->query(u"SELECT local_channel_id FROM d_channels WHERE channel_id = 'in'"_s)
+                .value();
+        QVERIFY(local.next());
+        sql.replace('@', local.value(0).toByteArray());
+        local.finish();
+        QVERIFY(database->execute(sql));
+    }
+    // Returns the kind and the number of failures of each item.
+    QString attention()
+    {
+        QStringList lines;
+        const Attention now = m_engine->monitor().attention().result().value();
+        for (const AttentionItem &item : now.items)
+            lines << u"%1 %2"_s.arg(attentionKindName(item.kind)).arg(item.failed);
+        return lines.join(u", "_s);
     }
     Result<void> save(const Alert &alert)
     {
