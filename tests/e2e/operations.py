@@ -336,7 +336,8 @@ def shows_failing_sources(binary, folder):
                 assert {
                     labels["channel"] for name, labels, value in samples if name == metric and value
                 } == expected
-            assert ("SOURCE FAILING" in on_terminal(binary, folder, "status")) == bool(names)
+            table = on_terminal(binary, folder, "status")
+            assert set(re.findall(r"^(\S+) +Source +failing ", table, re.MULTILINE)) == names, table
 
         with socket.create_connection(("127.0.0.1", http_port), timeout=60) as stranger:
             stranger.sendall(b"nonsense\r\n\r\n")
