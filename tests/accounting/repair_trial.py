@@ -15,7 +15,7 @@ from .configuration import add_script, assign, is_one_of
 from .model import Rule
 from .repair_peers import BREAKING_TEXT, Behavior, Receiver
 from .scenario import RECOVERING, Channel, Destination, Message, Queue, Scenario, Transport
-from .workspace import Workspace
+from .workspace import StoredMessage, Workspace
 
 MESSAGE_IDS = [f"M{number:03}" for number in range(1, 9)]
 SHORT_TIMEOUT_MS = 500
@@ -81,6 +81,14 @@ class RepairWorkspace(Workspace):
         for each in self.scenario.using(Transport.TCP, Transport.HTTP):
             self.peers[each.name] = Receiver(each, lambda: self.on_request())
             self.callback(self.peers[each.name].set_up, False)
+
+    def search(self, query):
+        """Returns the matching messages by channel and by the engine's ID."""
+        found = collections.defaultdict(dict)
+        for line in self.run("messages", "--all-channels", "--query", query).splitlines():
+            document = json.loads(line)
+            found[document["channel"]][document["messageId"]] = StoredMessage(document)
+        return found
 
     def channel_xml(self, channel):
         root = ET.fromstring(super().channel_xml(channel))
@@ -200,7 +208,7 @@ class RepairTrial:
     def _choose_message(self):
         """Returns a channel, a scenario's ID, and the options that select all its messages there."""
         channel = self.chance.choice(self.channels)
-        rows = self.workspace.messages(channel)
+        rows = self.rows[channel.name]
         failed = [row for row in rows.values() if row.outcome in ("failed", "waiting")]
         if not (candidates := failed or list(rows.values())):
             return channel, None, []
@@ -266,7 +274,7 @@ class RepairTrial:
                     )
 
     def _read_rows(self):
-        self.rows = {channel.name: self.workspace.messages(channel) for channel in self.channels}
+        self.rows = self.workspace.search("id>=1")
 
     def _lacking(self, channel, message_id):
         peers = self.workspace.peers
@@ -323,14 +331,15 @@ class RepairTrial:
     def _check_counts(self):
         workspace, total = self.workspace, 0
         self._read_rows()
+        matches, failures = workspace.search("outcome:failed"), workspace.search("has:failure")
         for channel in self.channels:
             rows = self.rows[channel.name]
-            failed = [key for key, row in rows.items() if row.outcome == "failed"]
-            if (found := workspace.find(channel, "outcome:failed")) != failed:
+            failed = sorted(key for key, row in rows.items() if row.outcome == "failed")
+            if (found := sorted(matches[channel.name])) != failed:
                 yield Rule.OUTCOME, f"{channel.name} has failed {failed}, and finds {found}"
-            counted = [rows[key].id for key in workspace.find(channel, "has:failure")]
+            counted = [row.id for row in failures[channel.name].values()]
             total += len(counted)
-            # Now that all are well, only a final receiver's unclear answer can be left.
+            # Now that all are well, only an unclear answer can be left.
             for message_id in counted:
                 if not any(self._was_unclear(each, message_id) for each in channel.destinations):
                     yield Rule.ONCE, f"{message_id} counts as failed in {channel.name}, where nothing went wrong"
@@ -344,8 +353,10 @@ class RepairTrial:
             yield Rule.ONCE, f"{total} messages have a failure; status and the metrics say {figures}"
 
     def _was_unclear(self, destination, message_id):
-        if destination.target:
-            return False
+        if target := destination.target:  # It answers AR if all its destinations filter a message.
+            return target.reports_destinations and all(
+                message_id in each.filters for each in target.destinations
+            )
         attempts = self.workspace.peers[destination.name].attempts
         return any(
             each == message_id
