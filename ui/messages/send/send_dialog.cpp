@@ -19,6 +19,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QEvent>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -36,6 +37,18 @@
 namespace millrace::ui {
 
 namespace {
+
+// A button takes a double click for two clicks, and a message is sent sooner than the second comes.
+class DoubleClickFilter : public QObject
+{
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        return event->type() == QEvent::MouseButtonDblClick;
+    }
+};
 
 // Returns one line for the first connector that failed, or an empty string.
 QString firstFailure(const Message &message)
@@ -103,6 +116,7 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     m_send->setProperty("primary", true);
     m_send->setToolTip(tr("Send (Ctrl+Enter)"));
     m_send->setAutoDefault(false);
+    m_send->installEventFilter(new DoubleClickFilter(m_send));
     m_response->setObjectName(u"sendResponse"_s);
     m_response->setAccessibleName(tr("Response"));
     m_response->setReadOnly(true);
