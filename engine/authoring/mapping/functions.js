@@ -272,6 +272,15 @@ Mapping.xml = function() {
     return format;
 };
 
+// HL7 writes "" for a value that is to be deleted. In other formats, that is a text.
+Mapping.readNullsAsEmpty = function() {
+    var get = Mapping.inbound.get;
+    Mapping.inbound.get = function(node, path) {
+        var text = get(node, path);
+        return text === '""' ? '' : text;
+    };
+};
+
 // X12 and NCPDP have no escape sequences, so a delimiter in a value would shift the later fields.
 // Without `delimiters`, those of X12 are taken from the root element.
 Mapping.refuseDelimiters = function(root, delimiters) {

@@ -94,6 +94,9 @@ QStringList setupStatements(const Table &table)
                                                                : formatScript(table.outbound))};
     if (table.isInPlace && table.outbound.hasHeader)
         statements << QLatin1String(laterHeaderRemark);
+    if (!table.isInPlace && table.inbound.kind == Format::Kind::Hl7
+        && table.outbound.kind != Format::Kind::Hl7)
+        statements << u"Mapping.readNullsAsEmpty();"_s;
     if (table.delimiters) {
         QStringList literals;
         for (const QString &delimiter : *table.delimiters)

@@ -314,6 +314,17 @@ private Q_SLOTS:
         QCOMPARE(run(uR"({"a":"x"})"_s).simplified(), u"id,name ,x"_s);
     }
 
+    void passesTheNullOfHl7OnlyToHl7()
+    {
+        const QString input = header + u"PID||||||||\"\"\r"_s;
+        start("HL7V2", "JSON", u"{}"_s);
+        drop(copy("PID/PID.8", "sex"));
+        QCOMPARE(run(input), u"{}"_s);
+        start("HL7V2", "HL7V2", header + u"PID|\r"_s);
+        drop(copy("PID/PID.8", "PID/PID.8"));
+        QVERIFY(run(input).contains(u"|\"\""));
+    }
+
     void keepsTheDigitsOfNumbers()
     {
         start("JSON", "JSON");
