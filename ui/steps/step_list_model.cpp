@@ -140,9 +140,12 @@ void StepListModel::setOutcomes(std::map<StepPath, OutcomeText> outcomes)
     if (outcomes == m_outcomes)
         return;
     m_outcomes = std::move(outcomes);
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount({}) - 1),
+    // One signal cannot cover rows that have different parents.
+    for (size_t at = 1; at < m_rows.size(); ++at) {
+        const QModelIndex index = indexOf(m_rows[at].path);
+        Q_EMIT dataChanged(index, index.siblingAtColumn(columnCount({}) - 1),
                            {OutcomeRole, OutcomeColorRole});
+    }
 }
 
 void StepListModel::dimOutcomes()
