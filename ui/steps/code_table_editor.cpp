@@ -101,7 +101,7 @@ void CodeTableEditor::appendRow()
     m_table->insertRow(row);
     for (const int column : {FromColumn, ToColumn, MeaningColumn})
         m_table->setItem(row, column, new QTableWidgetItem);
-    m_table->item(row, MeaningColumn)->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+    m_table->item(row, MeaningColumn)->setFlags(Qt::NoItemFlags); // Tab passes over it.
 }
 
 // Returns the row of `code`, which takes the free one if it has none.
