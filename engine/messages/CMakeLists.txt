@@ -28,4 +28,5 @@ millrace_add_module(millrace_messages COLD
         reprocess_jobs.cpp
         reprocess_planner.cpp
         reprocess_selection.cpp
+        routed_copies.cpp
 )

@@ -608,15 +608,20 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<Reproce
     const std::unique_ptr<MessageReader> reader = m_messages.openReader();
     ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
-    std::vector<ReprocessPlan> plans;
+    std::vector<ReprocessSelection> selections;
     for (const ReprocessRequest &request : requests) {
         ASSIGN_OR_RETURN(ReprocessPlanner planner,
                          plannerFor(*reader, request, request.plannedVersion));
         ASSIGN_OR_RETURN(
-            const ReprocessSelection selection,
+            selections.emplace_back(),
             selectForReprocessing(request, planner, *reader, m_previews, resent, control));
-        plans.push_back(selection.plan);
     }
+    if (requests.size() > 1
+        && requests.front().recipients != ReprocessRequest::Recipients::Undelivered)
+        RETURN_IF_ERROR(leaveOutRoutedAgain(selections, *reader));
+    std::vector<ReprocessPlan> plans;
+    for (const ReprocessSelection &selection : selections)
+        plans.push_back(selection.plan);
     return plans;
 }
 
@@ -634,21 +639,29 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
     StoredJob job{.requests = requests};
-    std::vector<std::deque<ReprocessItem>> lists;
-    qint64 leftOut = 0;
+    std::vector<ReprocessPlanner> planners;
+    std::vector<ReprocessSelection> selections;
     for (const ReprocessRequest &request : requests) {
         ASSIGN_OR_RETURN(ReprocessPlanner planner,
                          plannerFor(*reader, request, ReprocessRequest::Version::Deployed));
         ASSIGN_OR_RETURN(
-            ReprocessSelection selection,
+            selections.emplace_back(),
             selectForReprocessing(request, planner, *reader, m_previews, resent, selecting));
+        planners.push_back(std::move(planner));
+    }
+    if (requests.size() > 1 && !job.isRepair())
+        RETURN_IF_ERROR(leaveOutRoutedAgain(selections, *reader));
+    std::vector<std::deque<ReprocessItem>> lists;
+    qint64 leftOut = 0;
+    for (ReprocessSelection &selection : selections) {
         leftOut += selection.leftOut;
         for (const auto &[destination, count] : selection.plan.sends)
-            job.destinationNames += planner.channel().connector(destination)->name;
+            job.destinationNames += planners[lists.size()].channel().connector(destination)->name;
         for (ReprocessItem &item : selection.items)
             item.request = lists.size();
         lists.emplace_back(selection.items.begin(), selection.items.end());
     }
+    planners.clear();
     reader.reset();
     job.destinationNames.removeDuplicates();
 

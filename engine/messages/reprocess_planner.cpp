@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/messages/reprocess_planner.h"
 
+#include "engine/messages/routed_copies.h"
 #include "engine/model/skipped_destination.h"
 #include "engine/store/message_store.h"
 
@@ -271,7 +272,18 @@ Result<std::vector<Message>> ReprocessPlanner::loadFamily(MessageId id) const
     ASSIGN_OR_RETURN(const Message selected, m_reader.load(m_channel.id, id));
     Family family;
     std::set<MessageId> seen;
-    for (std::vector<MessageId> pending{id}; !pending.empty();) {
+    std::vector<MessageId> pending{id};
+    if (m_request.recipients == ReprocessRequest::Recipients::Undelivered) {
+        ASSIGN_OR_RETURN(const auto twins, twinsOf(m_reader, m_channel.id, id));
+        for (const MessageSummary &twin : twins) {
+            // If the earlier of two had been delivered, the later was a repetition on purpose.
+            const MessageOutcome earlier = twin.messageId < id ? twin.outcome()
+                                                               : selected.outcome();
+            if (earlier == MessageOutcome::Failed && twin.rawSize >= 0 && rawContentOf(selected))
+                pending.push_back(twin.messageId);
+        }
+    }
+    while (!pending.empty()) {
         const MessageId next = pending.back();
         pending.pop_back();
         if (!seen.insert(next).second)

@@ -2,6 +2,7 @@
 #include "engine/messages/reprocess_selection.h"
 
 #include "engine/messages/reprocess_planner.h"
+#include "engine/messages/routed_copies.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/testing/history_check.h"
 #include "engine/testing/output_comparison.h"
@@ -107,7 +108,8 @@ Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &i
 
 void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
                 const ReprocessRequest &request, const ReprocessPlanner &planner,
-                const SendSet &resent, ReprocessSelection &selection)
+                const SendSet &resent, std::set<MessageId> &originals,
+                ReprocessSelection &selection)
 {
     ReprocessPlan &plan = selection.plan;
     Result<ReprocessStep> step = planner.plan(id, destinations);
@@ -125,6 +127,12 @@ void addMessage(MessageId id, const std::vector<MetaDataId> &destinations,
     if (!step) {
         ++plan.unreadable;
         selection.items.push_back({id, id, destinations});
+        return;
+    }
+    // ReprocessPlanner::order() has removed the copies, but not the twins.
+    if (step->decision.skip == ReprocessDecision::Skip::No
+        && !originals.insert(step->original).second) {
+        ++plan.copies;
         return;
     }
     if (step->isRepairedLater && step->decision.skip == ReprocessDecision::Skip::Routed) {
@@ -208,6 +216,47 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
     return requests;
 }
 
+Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, MessageReader &reader)
+{
+    if (std::ranges::count_if(selections, [](const auto &each) { return !each.items.empty(); }) < 2)
+        return {};
+    std::set<std::tuple<ChannelId, MessageId, MetaDataId>> running;
+    for (const ReprocessSelection &selection : selections) {
+        for (const ReprocessItem &item : selection.items) {
+            running.emplace(selection.plan.channelId, item.original, sourceMetaDataId);
+            for (const MetaDataId destination : item.destinations)
+                running.emplace(selection.plan.channelId, item.original, destination);
+        }
+    }
+    const auto runsAgain = [&running](const MessageOrigin &place) {
+        return running.contains({place.channelId, place.messageId, place.metaDataId});
+    };
+    for (ReprocessSelection &selection : selections) {
+        ReprocessPlan &plan = selection.plan;
+        for (ReprocessItem &item : std::exchange(selection.items, {})) {
+            ASSIGN_OR_RETURN(const auto route, routeOf(reader, plan.channelId, item.messageId));
+            if (std::ranges::none_of(route, runsAgain)) {
+                selection.items.push_back(std::move(item));
+                continue;
+            }
+            ++selection.leftOut;
+            ++plan.copies;
+            if (item.received == 0) { // It could not be planned.
+                --plan.unreadable;
+                continue;
+            }
+            --plan.messages;
+            for (auto *counts : {&plan.sends, &plan.repeats}) {
+                for (const MetaDataId destination : item.destinations) {
+                    if (--(*counts)[destination] <= 0)
+                        counts->erase(destination);
+                }
+            }
+        }
+    }
+    return {};
+}
+
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
@@ -234,10 +283,11 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
             findChangedOutputs(ids, request.ignored, planner, reader, previews, control, plan));
     }
     const std::vector<MetaDataId> requested = planner.requestedDestinations();
+    std::set<MessageId> originals;
     for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
         if (!compares || changed.contains(*id))
             addMessage(*id, compares ? changed[*id] : requested, request, planner, resent,
-                       selection);
+                       originals, selection);
     }
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};

@@ -47,6 +47,11 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
                                                          MessageReader &reader,
                                                          const std::stop_token &stop);
 
+/// Removes from a resend the messages that it will route again from an earlier channel, so that
+/// their receivers get them once. Blocks, and fails with the errors of `reader`.
+Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections,
+                                 MessageReader &reader);
+
 /// Plans all messages of `request`, for which `planner` must have been made. `resent` has the sends
 /// of unfinished jobs.
 ///

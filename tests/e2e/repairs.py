@@ -182,6 +182,23 @@ def a_routed_failure_is_repaired_where_it_happened(box):
 
 
 @check
+def a_failure_that_was_routed_twice_is_repaired_once(box):
+    peer = Peer(box, Mllp)
+    inbound = box.channel(
+        "in", destination=("Channel Writer", "VmDispatcher", {"channelId": "out"})
+    )
+    box.serve(inbound, tcp_channel(box, peer.port))
+    peer.answer = b"MSA|AE|1"
+    box.send_all("in", "ab")
+    box.run("reprocess", "--channel", "in", "--id", 1, "--resend")
+    peer.answer, peer.received = b"MSA|AA|1", []
+    expect(repair(box, "--dry-run")[0]["messages"], 2)
+    repair(box, name="in")
+    expect(peer.received, [b"a", b"b"])
+    expect(json.loads(box.run("status").stdout)["attention"]["unresolved"], 0)
+
+
+@check
 def a_refusal_has_the_reason_of_the_receiver(box):
     peer = Peer(box, Mllp)
     box.serve(tcp_channel(box, peer.port))

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void reprocessesAsNewMessages();
     void reprocessesInPlace();
     void resendsEachOriginalOnce();
+    void resendsARoutedMessageOnce();
     void keepsALimitedNumberOfJobs();
     void findsMessagesByRevision();
     void reprocessesChannelsInOrderOfReceipt();
@@ -187,6 +188,26 @@ void TestMessageJobs::reprocessesChannelsInOrderOfReceipt()
     }
     QCOMPARE(m_engine->messages().reprocessChannels(requests).result()->done, 4);
     QCOMPARE(load(4).connectorMessages[0].channelMap.value(u"order"_s).toText(), u"abcdabcd"_s);
+}
+
+void TestMessageJobs::resendsARoutedMessageOnce()
+{
+    const ChannelId target = m_id;
+    QByteArray xml = channelXml();
+    xml.replace(m_id.toUtf8(), "sender").replace("<name>raw_raw<", "<name>sender<");
+    xml.replace("channelMap.put('keys', ",
+                "router.routeMessage('raw_raw', msg); channelMap.put('keys', ");
+    m_id = m_engine->channels().importXml(xml).result()->channels.front();
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_id).result());
+    send("one");
+    send("two");
+    std::vector<ReprocessRequest> requests{{named({1})}};
+    m_id = target;
+    requests.push_back({named({1, 2})});
+    const ReprocessPlan plan = m_engine->messages().planReprocess(requests).result()->back();
+    QCOMPARE(std::tuple(plan.messages, plan.copies, plan.sends.at(1)), std::tuple(1, 1, 1));
+    QCOMPARE(m_engine->messages().reprocessChannels(requests).result()->done, 2);
+    QCOMPARE(snapshot().statistics.current.received, 4);
 }
 
 void TestMessageJobs::resendsEachOriginalOnce()
