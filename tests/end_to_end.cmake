@@ -39,7 +39,7 @@ millrace_add_test(accounting LABEL e2e
         --shim $<TARGET_FILE:disk_shim> --seeds 1-32)
 millrace_add_test(accounting_of_repairs LABEL e2e
     COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
-        --shim $<TARGET_FILE:disk_shim> --repairs --seeds 1-4)
+        --shim $<TARGET_FILE:disk_shim> --repairs --seeds 1-3,217)
 set_tests_properties(accounting accounting_of_repairs PROPERTIES WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_script_test(case_runner cases e2e/test_run_cases.py)
 add_script_test(kill_under_load e2e tools/kill_under_load.py --runs 2)

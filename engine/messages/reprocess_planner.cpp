@@ -75,6 +75,11 @@ bool isOutsideDestinationSet(const ConnectorMessage &source, MetaDataId destinat
 // Returns whether a destination got the message, although it has no row: the user has deleted that.
 bool wasDeletedAt(const Message &message, MetaDataId destination)
 {
+    if (std::ranges::any_of(message.continuations, [destination](const Continuation &next) {
+            return next.kind == Continuation::Kind::Removed && next.connector == destination;
+        }))
+        return true;
+    // Only a failed or waiting row leaves that record, and none did in earlier versions.
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
     if (!source || source->status != MessageStatus::Transformed || !message.processed
         || isOutsideDestinationSet(*source, destination))
