@@ -197,7 +197,10 @@ private:
         }
         bool isNumber = false;
         const int number = name.toInt(&isNumber);
-        return isNumber && m_channel.connector(number) ? std::optional(number) : std::nullopt;
+        // A destination that was removed has left its messages behind.
+        const bool hasExisted = number >= 0 && number < m_channel.nextMetaDataId;
+        return isNumber && (hasExisted || m_channel.connector(number)) ? std::optional(number)
+                                                                       : std::nullopt;
     }
 
     QString noConnector(const QString &name) const
