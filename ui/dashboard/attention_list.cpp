@@ -252,7 +252,8 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
                                                        : onChannel(tr("Deploy"), Command::Deploy);
     }
     if (isAtRest(channel) || item.kind == ItemKind::ChannelProblem
-        || item.kind == ItemKind::NotRunning)
+        || item.kind == ItemKind::NotRunning
+        || (item.waiting == 0 && item.metaDataId == sourceMetaDataId))
         return open(tr("Open channel"), {PageId::Channel, item.channelId});
     if (item.waiting == 0)
         return open(tr("Show connections"), {PageId::Connections});
