@@ -9443,8 +9443,8 @@
         <translation>Insgesamt empfangen</translation>
     </message>
     <message>
-        <source>Messages, failures and deployments</source>
-        <translation>Nachrichten, Fehler, Bereitstellungen</translation>
+        <source>History</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>

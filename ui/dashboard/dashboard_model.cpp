@@ -666,7 +666,7 @@ QVariant DashboardModel::headerData(int section, Qt::Orientation orientation, in
     case Queued: return tr("Queued");
     case Sent: return tr("Sent");
     case Errors: return tr("Errors");
-    case History: return tr("Messages, failures and deployments");
+    case History: return tr("History");
     case LastMessage: return tr("Last message");
     case Revision: return tr("Revision");
     case Deployed: return tr("Last deployed");
