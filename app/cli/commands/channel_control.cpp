@@ -57,11 +57,15 @@ Result<ExitCode> send(const CommandLine &line, EngineAccess &engine)
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     ASSIGN_OR_RETURN(const auto outcome,
                      awaitResult(services.messages.send(channel, std::move(message))));
-    // A channel that stores no messages has no outcome.
-    const Result<Message> stored = awaitResult(
-        services.messages.loadMessage(channel, outcome.messageId));
+    // Unlike the message, its trace has no content, so reading it is not audited as a view. A
+    // channel that stores no messages has no outcome.
+    const Result<MessageTrace> trace = awaitResult(
+        services.monitor.trace(channel, outcome.messageId));
     printJson({{u"messageId"_s, outcome.messageId},
-               {u"outcome"_s, stored ? QJsonValue(outcomeName(stored->outcome())) : QJsonValue()},
+               {u"outcome"_s,
+                trace ? QJsonValue(outcomeName(
+                            trace->messages[size_t(trace->requested)].summary.outcome()))
+                      : QJsonValue()},
                {u"status"_s, statusName(outcome.status)},
                {u"response"_s,
                 outcome.response ? QJsonValue(responseToJson(*outcome.response)) : QJsonValue()}});
