@@ -173,12 +173,12 @@ def stored_and_parked_documents(box):
     run(box, "broker", "online")
     arrived = "broker", "queue://client.lab", 1, 0
     expect_undelivered(box, ("outbound_store", "local", 0, 1), arrived)
-    expect_reported(box, "Document parked", 1)
     expect(outcomes(), ["failed", "delivered"])
     expect(json.loads(run(box, "status"))["attention"]["unresolved"], 1)
     run(box, "resolve", "--channel", "out", "--id", "1", "--note", "Sent by fax")
     expect_undelivered(box, arrived)
     expect(outcomes(), ["resolved", "delivered"])
+    expect_reported(box, "Document parked", 1)
 
 
 @check

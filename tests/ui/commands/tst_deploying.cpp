@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
+#include <QTreeWidget>
 
 namespace tst_deploying {
 
@@ -209,7 +210,10 @@ private Q_SLOTS:
         // The Dashboard still has it after the notice is gone.
         QVERIFY(window.find<MessageBar>("notice")->cancel());
         QVERIFY(window.open(u"dashboard"_s, {first}) && window.open(u"dashboard"_s, {window.id()}));
-        QCOMPARE(reports(), 1);
+        const auto *attention = window.find<QTreeWidget>("dashboardAttention");
+        QTRY_COMPARE(attention->findItems(problem, Qt::MatchContains, 1).size(), 1);
+        QVERIFY(attention->isVisible());
+        QCOMPARE(reports(), 0);
     }
 };
 
