@@ -278,7 +278,7 @@ void tst_MessageFilter::reportsErrors_data()
     row("connector:", "not a connector of this channel");
     row("-id:5", "not id:");
     row("after:someday", "after: expects a time: today, yesterday");
-    row("has:nothing", "has: expects error, warning or attachment");
+    row("has:nothing", "has: expects error, failure, warning or attachment");
     row("processed:perhaps", "yes or no");
     row("attempts:-1", "expects a number");
     row("raw:", "raw: expects search text");
