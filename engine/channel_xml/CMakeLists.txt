@@ -24,5 +24,6 @@ millrace_add_module(millrace_channel_xml
         server_configuration.cpp
         workspace_parts.cpp
         workspace_xml.cpp
+        xml_edits.cpp
         xml_tree.cpp
 )
