@@ -45,7 +45,7 @@ public:
     virtual QFuture<Result<void>> setAside(const QString &item) = 0;
     /// Stores what tests need of `folder` without review, and neither links nor changes it. This is
     /// meant for a temporary workspace. Fails with Invalid at the first item that cannot be used.
-    virtual QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) = 0;
+    virtual QFuture<Result<void>> load(const QString &folder) = 0;
 
 Q_SIGNALS:
     void statusChanged();

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/export_file.h"
 
+#include "engine/authoring/document_fields.h"
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/plain_files.h"
+#include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/xml_tree.h"
 
 #include <QDir>
@@ -38,9 +40,7 @@ Result<QByteArray> readBelow(const QDir &folder, const QString &path, qint64 max
     return readRegularFile(real, maxBytes);
 }
 
-} // namespace
-
-Result<QByteArray> readExportFile(const QString &path)
+Result<QByteArray> readWithScripts(const QString &path)
 {
     QFile file(path);
     const QByteArray xml = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -68,6 +68,46 @@ Result<QByteArray> readExportFile(const QString &path)
     // A linked folder leaves out the numbers of steps.
     const bool isOwnChannel = document.name == "channel" && xml.contains(fileAttribute);
     return writeProperties(isOwnChannel ? withStepNumbers(std::move(document)) : document);
+}
+
+// Replaces the IDs in mirthSync's file of a library with the templates in `folder`.
+Result<QByteArray> withListedTemplates(PropertyTree library, const QDir &folder)
+{
+    for (const QFileInfo &file :
+         folder.entryInfoList({u"*.xml"_s}, QDir::Files | QDir::NoSymLinks)) {
+        const Result<QByteArray> xml = readWithScripts(file.filePath());
+        const Result<PropertyTree> code = xml ? readXml(*xml) : xml.error();
+        if (!code)
+            return Error{code.error().code, u"%1: %2"_s.arg(file.fileName(), code.error().message)};
+        for (PropertyTree &member : library.child("codeTemplates")->children) {
+            if (member.name == code->name && member.trimmed("id") == code->trimmed("id"))
+                member = *code;
+        }
+    }
+    return writeProperties(library);
+}
+
+} // namespace
+
+Result<QByteArray> readExportFile(const QString &path)
+{
+    ASSIGN_OR_RETURN(const QByteArray xml, readWithScripts(path));
+    const QFileInfo file(path);
+    if (file.fileName() != u"index.xml")
+        return xml;
+    const Result<PropertyTree> root = readXml(xml);
+    const PropertyTree *first = root ? root->find("codeTemplates/codeTemplate") : nullptr;
+    return first && !first->child("name") ? withListedTemplates(*root, file.dir()) : xml;
+}
+
+QStringList settingsWithoutSecret(const PropertyTree &channel)
+{
+    QStringList titles;
+    for (const DocumentField &field : documentFields(channel)) {
+        if (field.secret.contains(secretPlaceholder))
+            titles << field.title;
+    }
+    return titles;
 }
 
 } // namespace millrace::authoring

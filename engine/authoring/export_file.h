@@ -7,16 +7,21 @@
 /// docs/reference/channel_files.md. The functions block and are thread-safe.
 
 #include "engine/base/result.h"
+#include "engine/model/property_tree.h"
 
-#include <QByteArray>
+#include <QStringList>
 
 namespace millrace::authoring {
 
 /// Returns the content of the file at `path`, with the scripts and templates that it refers to
-/// inserted. A file without references is returned unchanged, even if it is not XML.
+/// inserted. mirthSync's index.xml of a library gets the code templates beside it. A file without
+/// references is returned unchanged, even if it is not XML.
 ///
 /// Fails with Io if the file cannot be read, and with Invalid if a file that it refers to is
 /// missing, unreadable, too large or outside its folder. The caller adds `path` to the error.
 Result<QByteArray> readExportFile(const QString &path);
+
+/// Returns the titles of the settings of a `<channel>` that have a placeholder instead of a secret.
+QStringList settingsWithoutSecret(const PropertyTree &channel);
 
 } // namespace millrace::authoring

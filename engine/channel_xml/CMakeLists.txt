@@ -19,6 +19,7 @@ millrace_add_module(millrace_channel_xml
         migration/version2.cpp
         migration/version2_connectors.cpp
         millrace_settings.cpp
+        mirth_sync_files.cpp
         plain_files.cpp
         secrets.cpp
         server_configuration.cpp

@@ -73,6 +73,17 @@ PropertyTree withoutRevisions(PropertyTree document)
     return document;
 }
 
+PropertyTree withFirstRevision(PropertyTree document)
+{
+    auto &children = document.children;
+    auto position = std::ranges::find(children, "sourceConnector", &PropertyTree::name);
+    if (const auto name = std::ranges::find(children, "name", &PropertyTree::name);
+        position == children.end() && name != children.end())
+        position = name + 1;
+    children.insert(position, {"revision", {}, "1", {}});
+    return document;
+}
+
 PropertyTree globalScriptsDocument(const ChannelScripts &scripts)
 {
     PropertyTree document = element("globalScripts");

@@ -19,6 +19,8 @@ bool isDataTypeElement(const PropertyTree &element);
 
 /// Returns `document` without the revision numbers and modification times that each save changes.
 PropertyTree withoutRevisions(PropertyTree document);
+/// Returns a channel, group, library or template that has no `<revision>` with the revision 1.
+PropertyTree withFirstRevision(PropertyTree document);
 
 /// Returns a `<globalScripts>` element whose children are named like the scripts of a channel.
 PropertyTree globalScriptsDocument(const ChannelScripts &scripts);

@@ -293,27 +293,6 @@ Result<QByteArray> readWithoutConflict(const QString &path, const FileSource &re
     return checked ? content : checked.error();
 }
 
-// Returns the file that `element` refers to, relative to the folder of `mainFile`.
-Result<QString> referencedPath(const PropertyTree &element, const QString &mainFile)
-{
-    if (QString name = QString::fromUtf8(element.attribute(mirthSyncFileAttribute));
-        !name.isEmpty()) {
-        if (!name.endsWith(u".js"))
-            return invalid(u"%1: \"%2\" is not a .js file"_s.arg(mainFile, name));
-        // mirthSync encodes slashes like this, so a name cannot leave its folder.
-        name.replace(u'/', u"%2F"_s).replace(u'\\', u"%5C"_s);
-        return QString(mainFile.left(mainFile.lastIndexOf(u'.')) + u'/' + name);
-    }
-    static const QRegularExpression allowed(
-        uR"(\A(?!tests/)(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt|xsd|json)\z)"_s);
-    const QString path = QString::fromUtf8(element.attribute(fileAttribute));
-    if (!path.contains(allowed)) {
-        return invalid(
-            u"%1: \"%2\" is not a .js or .txt file of this folder"_s.arg(mainFile, path));
-    }
-    return path;
-}
-
 Result<QByteArray> referencedText(const PropertyTree &element, const QString &mainFile,
                                   const FileSource &read)
 {
@@ -397,6 +376,26 @@ PropertyTree withStepNumbers(PropertyTree channel)
 {
     forEachStepList(channel, [](PropertyTree &list) { addStepNumbers(list, {}); });
     return channel;
+}
+
+Result<QString> referencedPath(const PropertyTree &element, const QString &mainFile)
+{
+    if (QString name = QString::fromUtf8(element.attribute(mirthSyncFileAttribute));
+        !name.isEmpty()) {
+        if (!name.endsWith(u".js"))
+            return invalid(u"%1: \"%2\" is not a .js file"_s.arg(mainFile, name));
+        // mirthSync encodes slashes like this, so a name cannot leave its folder.
+        name.replace(u'/', u"%2F"_s).replace(u'\\', u"%5C"_s);
+        return QString(mainFile.left(mainFile.lastIndexOf(u'.')) + u'/' + name);
+    }
+    static const QRegularExpression allowed(
+        uR"(\A(?!tests/)(?:[^./\\][^/\\]*/)*[^./\\][^/\\]*\.(?:js|txt|xsd|json)\z)"_s);
+    const QString path = QString::fromUtf8(element.attribute(fileAttribute));
+    if (!path.contains(allowed)) {
+        return invalid(
+            u"%1: \"%2\" is not a .js or .txt file of this folder"_s.arg(mainFile, path));
+    }
+    return path;
 }
 
 Result<PropertyTree> joinDocument(const QString &mainFile, const FileSource &read)

@@ -36,6 +36,10 @@ PropertyTree withoutStepNumbers(PropertyTree channel);
 /// Millrace 1.0 wrote it, is first sorted by these.
 PropertyTree withStepNumbers(PropertyTree channel);
 
+/// Returns the path of the file that `element` in `mainFile` refers to, as joinDocument() would
+/// read it. Fails with Invalid if it refers to none, or to one that is not allowed.
+Result<QString> referencedPath(const PropertyTree &element, const QString &mainFile);
+
 /// Returns the content of the file at a relative path.
 using FileSource = std::function<Result<QByteArray>(const QString &path)>;
 /// Reverses splitDocument(). Fails with the error of `read`, or with Invalid, starting with the

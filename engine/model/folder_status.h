@@ -78,7 +78,8 @@ struct FolderStatus
     QString folder; ///< An absolute path. Empty if the workspace is not linked to a folder.
     QString error; ///< Why nothing is synchronized at present.
     std::vector<FolderIssue> issues;
-    /// The lines of scripts that probably contain a secret, as "path:line" relative to `folder`.
+    /// The lines of scripts that probably contain a secret, and of settings to which Millrace has
+    /// written one, as "path:line" relative to `folder`.
     QStringList possibleSecrets = {};
     FolderTrust trust = FolderTrust::Untrusted;
 
@@ -91,17 +92,5 @@ struct FolderStatus
     }
     bool operator==(const FolderStatus &) const = default;
 };
-
-/// Says which file of a folder holds a script.
-struct ScriptFile
-{
-    ChannelId channel; ///< Empty for a code template or a global script.
-    ProblemLocation location; ///< Without a line. Not set for a code template.
-    QString templateId;
-    QString path; ///< Relative to the folder.
-};
-
-/// The file that marks a folder as holding a workspace's files.
-inline constexpr char16_t folderMarkerName[] = u"millrace.json";
 
 } // namespace millrace

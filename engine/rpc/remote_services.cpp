@@ -506,10 +506,7 @@ public:
         return call(__func__, item, version, side, undelivered);
     }
     QFuture<Result<void>> setAside(const QString &item) override { return call(__func__, item); }
-    QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) override
-    {
-        return call(__func__, folder);
-    }
+    QFuture<Result<void>> load(const QString &folder) override { return call(__func__, folder); }
 };
 
 class RemoteMonitorService final : public MonitorService, private Proxy

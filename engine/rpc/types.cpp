@@ -444,7 +444,6 @@ STRUCT(Revision, number, time, name, cause, needsReview);
 STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace, files,
        changedTests, canKeepWorkspace, canTakeFiles, changedFiles, channels);
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust);
-STRUCT(ScriptFile, channel, location, templateId, path);
 STRUCT(PendingChange, name, before, after);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);

@@ -6,6 +6,8 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/model/publisher.h"
 #include "engine/services/request_runner.h"
+#include "engine/workspace_files/millrace_layout.h"
+#include "engine/workspace_files/project_folder.h"
 
 #include <QDir>
 
@@ -105,7 +107,7 @@ void LocalFolderService::poll()
 {
     if (!m_sync)
         return;
-    const QByteArray fingerprint = m_sync->tree().fingerprint(folderEntries());
+    const QByteArray fingerprint = layoutFingerprint(m_sync->tree());
     if (fingerprint == std::exchange(m_polledFingerprint, fingerprint)
         && (fingerprint != m_syncedFingerprint || m_items.version() != m_syncedVersion))
         synchronizeNow();
@@ -115,7 +117,7 @@ void LocalFolderService::synchronizeNow()
 {
     if (!m_sync)
         return;
-    m_syncedFingerprint = m_sync->tree().fingerprint(folderEntries());
+    m_syncedFingerprint = layoutFingerprint(m_sync->tree());
     m_syncedVersion = m_items.version();
     setStatus(m_sync->synchronize(FolderSync::Direction::Both));
 }
@@ -176,13 +178,19 @@ QFuture<Result<void>> LocalFolderService::link(const QString &folder)
                          u"%1 contains the workspace's database and key, which must stay out of "
                          "version control. Choose another folder."_s.arg(tree.root())};
         }
-        RETURN_IF_ERROR(markFolder(tree));
-        RETURN_IF_ERROR(readFolder(tree));
-        if (const Result<void> added = addEditorSupport(tree); !added) // It may be read-only.
+        if (!hasLayout(tree))
+            RETURN_IF_ERROR(MillraceLayout::mark(tree));
+        ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(tree.root()));
+        if (const Result<void> added = layoutOf(tree)->prepare(); !added) // It may be read-only.
             Log::warning("engine", u"Editors get no completion. "_s + added.error().message);
         const std::lock_guard syncing(m_syncMutex);
         if (!m_sync || m_sync->tree().root() != tree.root())
             RETURN_IF_ERROR(saveLink(tree.root()));
+        if (const auto taken = m_items.importSettings(project.settings(),
+                                                      FolderItems::Consent::None);
+            !taken)
+            Log::warning("engine",
+                         u"The folder's settings were not read. "_s + taken.error().message);
         synchronizeNow();
         return {};
     };
@@ -224,7 +232,7 @@ QStringList LocalFolderService::readDifferences(const std::vector<ChannelId> &id
     for (int reading = 0; reading < maxReadings; ++reading) {
         synchronizeNow();
         // Otherwise git may have been writing, and what was read may be a part of two commits.
-        if (!m_sync || m_sync->tree().fingerprint(folderEntries()) == m_syncedFingerprint)
+        if (!m_sync || layoutFingerprint(m_sync->tree()) == m_syncedFingerprint)
             return knownDifferences(ids);
     }
     return {m_sync->tree().root() + u": the files keep changing"_s};
@@ -306,34 +314,30 @@ QFuture<Result<void>> LocalFolderService::resolve(const QString &item, const QBy
     return m_runner.change(folderChangeKey, {name, {{u"item"_s, item}}}, work);
 }
 
-QFuture<Result<std::vector<ScriptFile>>> LocalFolderService::load(const QString &folder)
+QFuture<Result<void>> LocalFolderService::load(const QString &folder)
 {
-    const auto work = [this, folder]() -> Result<std::vector<ScriptFile>> {
-        ASSIGN_OR_RETURN(auto all, readFolder(FolderTree(folder)));
-        std::set<FolderKey> loaded;
-        std::vector<ScriptFile> scripts;
-        for (FoundItem &found : all) {
-            if (!found.item)
-                return found.item.error();
+    const auto work = [this, folder]() -> Result<void> {
+        ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(folder));
+        if (!project.errors().empty())
+            return project.errors().front();
+        RETURN_IF_ERROR(m_items.importSettings(project.settings(), FolderItems::Consent::Given));
+        for (FoundItem found : project.items()) {
             if (found.key.kind == FolderItemKind::As4) // A profile could start to pull messages.
                 continue;
             if (found.key.kind == FolderItemKind::DocumentTypes) { // The files have no connections.
                 for (PropertyTree &type : found.item->document.children)
                     type.set("connection", publisher::localConnection.latin1());
             }
-            std::ranges::move(scriptFilesOf(found), std::back_inserter(scripts));
-            const QString file = found.folder + mainFileOf(found.key.kind);
-            if (!loaded.insert(found.key).second)
-                return Error{ErrorCode::Invalid, u"%1: the <id> is not unique"_s.arg(file)};
             Result<std::optional<FolderItem>> current = m_items.find(found.key);
             const auto stored = current
                 ? m_items.store(found.key, *found.item, FolderItems::Consent::Given,
                                 FolderTrust::Untrusted, *current)
                 : current.error();
             if (!stored)
-                return Error{stored.error().code, u"%1: %2"_s.arg(file, stored.error().message)};
+                return Error{stored.error().code,
+                             u"%1: %2"_s.arg(found.mainPath(), stored.error().message)};
         }
-        return scripts;
+        return {};
     };
     return m_runner.change(folderChangeKey, {u"Load folder"_s, {{u"path"_s, folder}}}, work);
 }

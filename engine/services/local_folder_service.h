@@ -41,7 +41,7 @@ public:
     QFuture<Result<void>> resolve(const QString &item, const QByteArray &version, FolderSide side,
                                   UndeliveredMessages undelivered) override;
     QFuture<Result<void>> setAside(const QString &item) override;
-    QFuture<Result<std::vector<ScriptFile>>> load(const QString &folder) override;
+    QFuture<Result<void>> load(const QString &folder) override;
 
     /// Like differences(), but blocks. If a folder is linked, the result begins with
     /// FolderItems::endangeredQueues(), because branches give their destinations the same numbers.

@@ -3,6 +3,7 @@ millrace_add_module(millrace_workspace_files COLD
     DEPENDS
         millrace_authoring
         millrace_messages
+        millrace_testing
     SOURCES
         folder_items.cpp
         folder_layout.cpp
@@ -10,6 +11,11 @@ millrace_add_module(millrace_workspace_files COLD
         folder_tree.cpp
         import_screen.cpp
         messaging_items.cpp
+        millrace_layout.cpp
+        mirth_sync_format.cpp
+        mirth_sync_layout.cpp
+        mirth_sync_writer.cpp
+        project_folder.cpp
         script_secrets.cpp
         type_definitions.cpp
         workspace_files.cpp

@@ -173,7 +173,8 @@ Result<std::optional<FolderItem>> FolderItems::find(const FolderKey &key) const
     if (!channel)
         return std::optional<FolderItem>();
     ASSIGN_OR_RETURN(const FileSet tests, m_sources.tests.read(key.id));
-    return std::optional(FolderItem{withoutRevisions(channel->document), tests});
+    return std::optional(FolderItem{withoutRevisions(channel->document), tests,
+                                    tagsOf(m_sources.workspace.tags(), key.id)});
 }
 
 std::vector<ChannelId> FolderItems::channelsAffectedBy(
@@ -279,6 +280,9 @@ Result<FolderItems::Outcome> FolderItems::store(const FolderKey &key, const Fold
         return outcome;
     }
     RETURN_IF_ERROR(storeChannel(key.id, proposed.document, trust, current));
+    if (proposed.tags)
+        RETURN_IF_ERROR(storeTags(key.id, *proposed.tags));
+    current->tags = tagsOf(m_sources.workspace.tags(), key.id);
     if (proposed.tests == current->tests)
         return Outcome::Stored;
     const auto replaced = m_sources.tests.modify(key.id, [&](FileSet &tests) -> Result<void> {
@@ -305,10 +309,7 @@ Result<void> FolderItems::storeChannel(const ChannelId &id, PropertyTree documen
     if (current && withoutStepNumbers(document) == withoutStepNumbers(current->document))
         return {};
 
-    auto &children = document.children;
-    children.insert(std::ranges::find(children, "sourceConnector", &PropertyTree::name),
-                    {"revision", {}, "1", {}});
-    ASSIGN_OR_RETURN(ReadChannel read, readChannel(std::move(document)));
+    ASSIGN_OR_RETURN(ReadChannel read, readChannel(withFirstRevision(std::move(document))));
     // The repository would store them without review.
     if (ChannelConfig copy = read.channel; !takeBundledParts(copy).isEmpty()) {
         return Error{ErrorCode::Invalid,
@@ -325,6 +326,31 @@ Result<void> FolderItems::storeChannel(const ChannelId &id, PropertyTree documen
         return changedMeanwhile();
     current = FolderItem{withoutRevisions(stored->document), current ? current->tests : FileSet()};
     return isOwn ? m_sources.channels.approve(*stored) : Result<void>();
+}
+
+// A channel's file decides only whether that channel has a tag.
+Result<void> FolderItems::storeTags(const ChannelId &id, std::vector<ChannelTag> tags)
+{
+    const std::vector<ChannelTag> before = m_sources.workspace.tags();
+    std::vector<ChannelTag> all = before;
+    for (ChannelTag &tag : all)
+        tag.channels.erase(id);
+    for (ChannelTag &tag : tags)
+        tag.channels = {id};
+    mergeTags(all, tags);
+    return all == before ? Result<void>() : m_sources.workspace.saveTags(all, before);
+}
+
+Result<void> FolderItems::importSettings(const PropertyTree &settings, Consent consent)
+{
+    if (settings.children.empty())
+        return {};
+    const ImportParts accepted = consent == Consent::Given
+        ? ImportParts{ImportPart::ConfigurationMap, ImportPart::Resources}
+        : ImportParts();
+    RETURN_IF_ERROR(m_sources.imports.importXml(
+        writeProperties(settings), ChannelRepository::Origin::UntrustedFile, accepted));
+    return {};
 }
 
 Result<void> FolderItems::approve(const ChannelId &id)

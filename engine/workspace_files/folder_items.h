@@ -70,6 +70,9 @@ public:
     /// Invalid.
     Result<Outcome> store(const FolderKey &key, const FolderItem &proposed, Consent consent,
                           FolderTrust trust, std::optional<FolderItem> &current);
+    /// Imports a result of FolderLayout::readSettings(). Without consent, it skips what an import
+    /// would hold back, such as another value for a key. Fails like WorkspaceFiles::importXml().
+    Result<void> importSettings(const PropertyTree &settings, Consent consent);
     /// Ends a channel's need for review, unless that would change its pruning or disable it.
     Result<void> approve(const ChannelId &id);
     /// Deletes an item. A channel is undeployed and loses its messages. Fails with Conflict if
@@ -83,6 +86,7 @@ private:
     Result<void> checkNothingUndelivered(const ChannelId &id) const;
     Result<void> storeChannel(const ChannelId &id, PropertyTree document, FolderTrust trust,
                               std::optional<FolderItem> &current);
+    Result<void> storeTags(const ChannelId &id, std::vector<ChannelTag> tags);
     void restoreSecretsFromHistory(const ChannelId &id, PropertyTree &document) const;
     Result<Outcome> storeShared(FolderItemKind kind, const PropertyTree &document, Consent consent);
     Result<void> replaceAlerts(const std::vector<Alert> &alerts);

@@ -2,16 +2,21 @@
 #include "engine/workspace_files/folder_sync.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/channel_xml/combined_edits.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/events/event_bus.h"
 #include "engine/workspace/event_log.h"
 #include "engine/workspace_files/script_secrets.h"
 
 #include <QCryptographicHash>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+
+#include <ranges>
 
 namespace millrace {
 
@@ -46,17 +51,6 @@ QString settingNameOf(const FolderKey &key)
     return QString::fromLatin1(contentDigest(key.toString().toUtf8()));
 }
 
-QByteArray digestOf(const FolderKey &key, const std::optional<FolderItem> &item)
-{
-    return item ? fileSetDigest(numberedFilesOf(key.kind, *item)) : QByteArray();
-}
-
-// Returns what the files can say about a document.
-PropertyTree asInFiles(const PropertyTree &document)
-{
-    return withoutStepNumbers(withoutSecrets(document));
-}
-
 QStringList differingPaths(const FileSet &ours, const FileSet &theirs)
 {
     QStringList paths = ours.keys() + theirs.keys();
@@ -73,23 +67,52 @@ FileSet filesOf(const std::optional<FoundItem> &found)
     return found ? found->files : FileSet();
 }
 
-QString channelFolderStem(const QString &name)
+// Returns the XML files of an item that are not part of a test.
+QStringList definitionsIn(const std::optional<FoundItem> &found)
 {
-    return safeFileName(name, u"channel"_s);
+    QStringList paths = filesOf(found).keys();
+    paths.removeIf([&found](const QString &path) {
+        return !path.endsWith(u".xml")
+            || (!found->testsFolder.isEmpty() && path.startsWith(found->testsFolder));
+    });
+    return paths;
 }
 
 FolderIssue strayChannel(const FoundItem &found, const QString &error)
 {
     FolderIssue issue;
-    issue.path = found.folder.chopped(1);
+    issue.path = found.path;
     issue.item = issue.path;
     issue.error = error;
     return issue;
 }
 
-QStringList possibleSecretsIn(const FoundItem &found)
+// Returns the line and the digest of each secret that a channel's file has in clear.
+std::vector<std::pair<QString, QString>> clearSecretsIn(const FoundItem &found)
+{
+    std::vector<std::pair<QString, QString>> secrets;
+    const Result<PropertyTree> document = readXmlWithLines(found.files.value(found.mainFile));
+    if (!document)
+        return secrets;
+    for (const ChannelSecret &secret : findSecrets(*document)) {
+        if (!secret.isMissing()) {
+            secrets.emplace_back(QString::fromLatin1(secret.element->attribute(lineAttribute)),
+                                 QString::fromLatin1(contentDigest(secret.element->text)));
+        }
+    }
+    return secrets;
+}
+
+// Of the secrets in settings, only `added` ones are news. The others were committed by the user.
+QStringList possibleSecretsIn(const FoundItem &found, const QStringList &added)
 {
     QStringList places;
+    if (!added.isEmpty()) {
+        for (const auto &[line, digest] : clearSecretsIn(found)) {
+            if (added.contains(digest))
+                places << found.mainPath() + u':' + line;
+        }
+    }
     for (auto file = found.files.begin(); file != found.files.end(); ++file) {
         if (!file.key().endsWith(u".js"))
             continue;
@@ -97,6 +120,35 @@ QStringList possibleSecretsIn(const FoundItem &found)
             places << found.folder + file.key() + u':' + QString::number(line);
     }
     return places;
+}
+
+// Returns the digests of the secrets in `after` that are among `added`, or that `before` lacks.
+QStringList addedSecrets(const std::optional<FoundItem> &before, const FoundItem &after,
+                         const QStringList &added)
+{
+    const auto known = clearSecretsIn(before.value_or(FoundItem()));
+    QStringList digests;
+    for (const auto &[line, digest] : clearSecretsIn(after)) {
+        const bool isNew = std::ranges::count(known, digest, &std::pair<QString, QString>::second)
+            == 0;
+        if (isNew) {
+            Log::warning(
+                "engine",
+                u"A password or other secret was written to %1:%2"_s.arg(after.mainPath(), line));
+        }
+        if (isNew || added.contains(digest))
+            digests << digest;
+    }
+    return digests;
+}
+
+// Sorts so that no file refers to one that comes later: scripts, their XML, and then any index.
+void sortByReferences(QStringList &paths, const FoundItem &item)
+{
+    std::ranges::stable_sort(paths, {}, [&item](const QString &path) {
+        return path == item.mainFile || path.endsWith(u"/index.xml") ? 2
+                                                                     : int(path.endsWith(u".xml"));
+    });
 }
 
 // The repository's error would not say that the other channel is one of another branch.
@@ -142,29 +194,36 @@ Result<StoredSettings> FolderSync::resetChanges(ConfigurationStore &store)
 }
 
 // Adds an issue to `strays` for each channel folder that belongs to no item.
-Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays) const
+Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays)
 {
+    m_layout = layoutOf(m_tree);
     ASSIGN_OR_RETURN(const auto stored, m_store.settings(agreedItemsCategory));
     Pairs pairs;
-    std::map<QString, ChannelId> idsByFolder;
+    std::map<QString, ChannelId> idsByPath;
     for (const auto &[name, text] : stored) {
         const QJsonObject object = QJsonDocument::fromJson(text.toUtf8()).object();
         const FolderKey key{FolderItemKind(object["kind"_L1].toInt()), object["id"_L1].toString()};
-        Agreed agreed{object["folder"_L1].toString(),
+        if (!m_layout->holds(key.kind))
+            continue;
+        const QString folder = object["folder"_L1].toString();
+        Agreed agreed{folder,
+                      object["path"_L1].toString(folder.left(folder.size() - 1)),
                       object["name"_L1].toString(),
                       object["workspace"_L1].toString().toLatin1(),
-                      {}};
+                      {},
+                      object["secrets"_L1].toVariant().toStringList()};
         const QJsonObject files = object["files"_L1].toObject();
         for (const QString &path : files.keys())
             agreed.files.insert(path, files[path].toString().toLatin1());
-        idsByFolder[agreed.folder] = key.id;
+        if (key.kind == FolderItemKind::Channel)
+            idsByPath[agreed.path] = key.id;
         pairs[key] = {{}, {}, agreed, agreed};
     }
 
-    ASSIGN_OR_RETURN(std::vector<FoundItem> all, readFolder(m_tree));
+    ASSIGN_OR_RETURN(std::vector<FoundItem> all, m_layout->read());
     for (FoundItem &found : all) {
         if (found.key.kind == FolderItemKind::Channel && !found.item) {
-            found.key.id = idsByFolder[found.folder];
+            found.key.id = idsByPath[found.path];
             if (found.key.id.isEmpty()) {
                 strays.push_back(strayChannel(found, found.item.error().message));
                 continue;
@@ -175,14 +234,15 @@ Result<FolderSync::Pairs> FolderSync::readPairs(std::vector<FolderIssue> &strays
             pair.found = std::move(found);
             continue;
         }
-        if (found.folder == pair.agreed.folder) // The other one is the copy.
+        if (found.path == pair.agreed.path) // The other one is the copy.
             std::swap(found, *pair.found);
-        strays.push_back(strayChannel(found,
-                                      u"%1channel.xml: the <id> is also used in %2"_s.arg(
-                                          found.folder, pair.found->folder.chopped(1))));
+        strays.push_back(strayChannel(
+            found, u"%1: the <id> is also used in %2"_s.arg(found.mainPath(), pair.found->path)));
     }
 
     for (const FolderKey &key : m_items.keys()) {
+        if (!m_layout->holds(key.kind))
+            continue;
         ASSIGN_OR_RETURN(std::optional<FolderItem> item, m_items.find(key));
         pairs[key].workspace = std::move(item);
     }
@@ -202,6 +262,8 @@ Result<void> FolderSync::saveAgreed(const Pairs &pairs)
         const QJsonObject object{{u"kind"_s, int(key.kind)},
                                  {u"id"_s, key.id},
                                  {u"folder"_s, agreed.folder},
+                                 {u"path"_s, agreed.path},
+                                 {u"secrets"_s, QJsonArray::fromStringList(agreed.secrets)},
                                  {u"name"_s, agreed.name},
                                  {u"workspace"_s, QLatin1String(agreed.workspace)},
                                  {u"files"_s, files}};
@@ -213,7 +275,7 @@ Result<void> FolderSync::saveAgreed(const Pairs &pairs)
         changes.push_back({agreedDocumentsCategory, settingNameOf(key), std::nullopt});
         if (pair.workspace && agreed.workspace == digestOf(key, pair.workspace))
             changes.back().value = QString::fromUtf8(
-                writeProperties(asInFiles(pair.workspace->document)));
+                writeProperties(asInFiles(key, *pair.workspace).document));
     }
     return m_store.saveSettings(changes);
 }
@@ -229,8 +291,12 @@ FolderStatus FolderSync::synchronize(Direction direction)
             status.issues.push_back(std::move(*issue));
         if (pair.workspace)
             m_seen.insert(key);
+    }
+    if (const Result<void> moved = followGroups(*pairs); !moved)
+        status.error = moved.error().message;
+    for (const auto &[key, pair] : *pairs) {
         if (pair.found)
-            status.possibleSecrets += possibleSecretsIn(*pair.found);
+            status.possibleSecrets += possibleSecretsIn(*pair.found, pair.agreed.secrets);
     }
     explainNamesSetAside(status.issues);
     if (const Result<void> saved = saveAgreed(*pairs); !saved)
@@ -251,10 +317,9 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
     const FileSet theirs = filesOf(pair.found);
     const bool isWorkspaceChanged = ours != pair.agreed.workspace;
     const bool areFilesChanged = fileDigests(theirs) != pair.agreed.files;
-    const auto differsOnlyInLayout = [&pair] {
-        return pair.workspace && pair.found && pair.found->item->tests == pair.workspace->tests
-            && withoutStepNumbers(pair.found->item->document)
-            == asInFiles(pair.workspace->document);
+    const auto differsOnlyInLayout = [&] {
+        return pair.workspace && pair.found
+            && m_layout->normalized(key.kind, *pair.found->item) == asInFiles(key, *pair.workspace);
     };
     if ((!isWorkspaceChanged && !areFilesChanged) || ours == fileSetDigest(theirs)
         || differsOnlyInLayout()) {
@@ -307,17 +372,20 @@ std::optional<FolderItem> FolderSync::combined(const FolderKey &key, const Pair 
     const FolderItem &ours = *pair.workspace;
     const FolderItem &theirs = *pair.found->item;
     const Result<PropertyTree> base = readXml((*xml)->toUtf8());
-    // A new secret shows in neither version. Storing restores the workspace's.
-    const std::optional<PropertyTree> document = base
-        ? combineEdits(*base, asInFiles(ours.document), withoutStepNumbers(theirs.document))
+    // A new secret that the files leave out shows in neither version. Storing restores it.
+    const FolderItem first = asInFiles(key, ours);
+    const FolderItem second = m_layout->normalized(key.kind, theirs);
+    const std::optional<PropertyTree> document = base && first.tags == second.tags
+        ? combineEdits(*base, first.document, second.document)
         : std::nullopt;
     if (!document)
         return std::nullopt;
     const auto hasAgreedTests = [&pair](const FolderItem &side) {
+        const QString &folder = pair.found->testsFolder;
         QMap<QString, QByteArray> agreed;
         for (auto file = pair.agreed.files.begin(); file != pair.agreed.files.end(); ++file) {
-            if (file.key().startsWith(u"tests/"))
-                agreed.insert(file.key().section(u'/', 1), file.value());
+            if (!folder.isEmpty() && file.key().startsWith(folder))
+                agreed.insert(file.key().sliced(folder.size()), file.value());
         }
         return fileDigests(side.tests) == agreed;
     };
@@ -350,11 +418,27 @@ std::optional<FolderIssue> FolderSync::combine(const FolderKey &key, Pair &pair)
         : std::optional(describe(key, pair, FolderIssue::Kind::Error, written.error().message));
 }
 
-void FolderSync::markAgreed(const FolderKey &key, Pair &pair)
+void FolderSync::markAgreed(const FolderKey &key, Pair &pair) const
 {
     pair.agreed = {pair.found ? pair.found->folder : QString(),
+                   pair.found ? pair.found->path : QString(),
                    pair.workspace ? pair.workspace->name() : QString(),
-                   digestOf(key, pair.workspace), fileDigests(filesOf(pair.found))};
+                   digestOf(key, pair.workspace),
+                   fileDigests(filesOf(pair.found)),
+                   pair.found ? pair.agreed.secrets : QStringList()};
+}
+
+QByteArray FolderSync::digestOf(const FolderKey &key, const std::optional<FolderItem> &item) const
+{
+    return item ? fileSetDigest(m_layout->digestedForm(key.kind, *item)) : QByteArray();
+}
+
+// Returns what the files can say about an item of the workspace.
+FolderItem FolderSync::asInFiles(const FolderKey &key, FolderItem item) const
+{
+    if (!m_layout->keepsSecrets())
+        item.document = withoutSecrets(std::move(item.document));
+    return m_layout->normalized(key.kind, std::move(item));
 }
 
 // Leaves the files as they are, even if Millrace would format them differently, so that a checkout
@@ -372,64 +456,77 @@ Result<FolderItems::Outcome> FolderSync::takeFiles(const FolderKey &key, Pair &p
                                     {{u"item"_s, key.toString()}}));
     }
     if (!outcome) {
-        return Error{
-            outcome.error().code,
-            u"%1%2: %3"_s.arg(pair.found->folder, mainFileOf(key.kind), outcome.error().message)};
+        return Error{outcome.error().code,
+                     u"%1: %2"_s.arg(pair.found->mainPath(), outcome.error().message)};
     }
     if (*outcome != FolderItems::Outcome::Stored)
         return outcome;
     markAgreed(key, pair);
     // A secret that was typed into a file has now moved to the workspace.
-    if (withoutSecrets(proposed.document) != proposed.document)
+    if (!m_layout->keepsSecrets() && withoutSecrets(proposed.document) != proposed.document)
         RETURN_IF_ERROR(writeFiles(key, pair, Overwrite::Unchanged));
     return outcome;
 }
 
-// Returns the item's folder, after renaming it if the channel was renamed in the workspace.
-Result<QString> FolderSync::prepareFolder(const FolderKey &key, Pair &pair) const
+Result<FoundItem> FolderSync::arrange(const FolderKey &key, const Pair &pair,
+                                      const FolderItem *item) const
 {
-    const QString parent = folderOf(key.kind);
-    if (key.kind != FolderItemKind::Channel)
-        return parent;
-    if (!pair.workspace)
-        return pair.found ? pair.found->folder : pair.agreed.folder;
-    const QString stem = channelFolderStem(pair.workspace->name());
-    const bool keepsName = pair.agreed.name.isEmpty()
-        || stem == channelFolderStem(pair.agreed.name);
-    if (pair.found && (keepsName || pair.found->folder == parent + stem + u'/'))
-        return pair.found->folder;
-    if (const QString &old = pair.agreed.folder; !pair.found && !old.isEmpty() && keepsName) {
-        if (const auto left = m_tree.names(old); left && !left->contains(mainFileOf(key.kind)))
-            return old;
+    return m_layout->arrange(key, item, pair.found ? &*pair.found : nullptr,
+                             {pair.agreed.folder, pair.agreed.name, pair.agreed.files.keys()});
+}
+
+// Moves the files of channels if the groups have just been written. Their content stays as it is,
+// so this also suits a channel that has a conflict.
+Result<void> FolderSync::followGroups(Pairs &pairs) const
+{
+    const auto groups = pairs.find({FolderItemKind::Groups});
+    if (groups == pairs.end() || !groups->second.replaced)
+        return {};
+    for (auto &[key, pair] : pairs) {
+        if (key.kind != FolderItemKind::Channel || !pair.found || !pair.found->item)
+            continue;
+        FoundItem &found = *pair.found;
+        const QMap<QString, QString> moves = m_layout->movesBetweenGroups(
+            found, *groups->second.replaced, filesOf(groups->second.found));
+        QStringList paths = moves.keys();
+        sortByReferences(paths, found);
+        for (const QString &path : std::as_const(paths))
+            RETURN_IF_ERROR(m_tree.write(found.folder + moves[path], found.files[path]));
+        for (const QString &path : std::as_const(paths) | std::views::reverse) {
+            RETURN_IF_ERROR(m_tree.remove(found.folder + path));
+            found.files.insert(moves[path], found.files.take(path));
+            if (pair.agreed.files.contains(path))
+                pair.agreed.files.insert(moves[path], pair.agreed.files.take(path));
+        }
+        if (moves.contains(found.mainFile)) {
+            found.mainFile = moves[found.mainFile];
+            pair.agreed.path = found.path = found.mainPath();
+        }
     }
-    const Result<QStringList> taken = m_tree.names(parent);
-    if (!taken)
-        return taken.error();
-    const QString folder = parent
-        + unusedFileName(stem, {},
-                         [&taken](const QString &name) {
-                             return taken->contains(name, Qt::CaseInsensitive);
-                         })
-        + u'/';
-    if (pair.found) {
-        RETURN_IF_ERROR(m_tree.rename(pair.found->folder, folder));
-        pair.found->folder = folder;
-    }
-    return folder;
+    return {};
 }
 
 Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite)
 {
-    ASSIGN_OR_RETURN(const QString folder, prepareFolder(key, pair));
+    ASSIGN_OR_RETURN(FoundItem arranged,
+                     arrange(key, pair, pair.workspace ? &*pair.workspace : nullptr));
+    const QString folder = arranged.folder;
+    if (pair.found && pair.found->folder != folder) {
+        RETURN_IF_ERROR(m_tree.rename(pair.found->folder, folder));
+        pair.found->folder = folder;
+        pair.found->path = arranged.path;
+    }
     const FileSet seen = filesOf(pair.found);
-    const FileSet wanted = pair.workspace ? filesOf(key.kind, *pair.workspace, seen) : FileSet();
+    const FileSet wanted = arranged.files;
     const QMap<QString, QByteArray> &owned = pair.agreed.files;
-    const QString mainFile = mainFileOf(key.kind);
 
     // Everything is checked before anything changes.
     QStringList writes;
     QStringList removals;
     QStringList paths = wanted.keys() + owned.keys();
+    // Otherwise a channel or template that was renamed in the files would be there twice.
+    if (overwrite == Overwrite::Changed)
+        paths += definitionsIn(pair.found);
     paths.removeDuplicates();
     for (const QString &path : std::as_const(paths)) {
         const Result<QByteArray> present = m_tree.read(folder + path);
@@ -446,22 +543,22 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
         }
         (wanted.contains(path) ? writes : removals) << path;
     }
-    // This order keeps the XML from referring to a file that does not exist.
-    if (writes.removeOne(mainFile))
-        writes.append(mainFile);
-    if (removals.removeOne(mainFile))
-        removals.prepend(mainFile);
+    sortByReferences(writes, arranged);
+    sortByReferences(removals, arranged);
+    std::ranges::reverse(removals);
 
-    Result<void> state = wanted.isEmpty() ? Result<void>() : protectLineEndings(m_tree, key.kind);
+    Result<void> state = wanted.isEmpty() ? Result<void>() : m_layout->prepareWriting(key.kind);
     for (const QString &path : std::as_const(writes))
         state = state ? m_tree.write(folder + path, wanted[path]) : state;
     for (const QString &path : std::as_const(removals))
         state = state ? m_tree.remove(folder + path) : state;
     if (!state)
         return state;
-    pair.found.reset();
-    if (pair.workspace)
-        pair.found = FoundItem{key, folder, wanted, *pair.workspace};
+    if (m_layout->keepsSecrets())
+        pair.agreed.secrets = addedSecrets(pair.found, arranged, pair.agreed.secrets);
+    arranged.item = pair.workspace.value_or(FolderItem());
+    pair.replaced = seen;
+    pair.found = wanted.isEmpty() ? std::nullopt : std::optional(std::move(arranged));
     markAgreed(key, pair);
     return {};
 }
@@ -471,15 +568,16 @@ FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderI
 {
     const FolderItem *theirs = pair.found && pair.found->item ? &*pair.found->item : nullptr;
     const FolderItem *ours = pair.workspace ? &*pair.workspace : nullptr;
-    const QString folder = pair.found ? pair.found->folder : pair.agreed.folder;
     FolderIssue issue;
     issue.kind = kind;
     issue.itemKind = key.kind;
     issue.item = key.toString();
     issue.name = ours ? ours->name() : theirs ? theirs->name() : pair.agreed.name;
-    issue.path = folderOf(key.kind).isEmpty()
-        ? mainFileOf(key.kind)
-        : (folder.isEmpty() ? folderOf(key.kind) : folder).chopped(1);
+    issue.path = pair.found ? pair.found->path : pair.agreed.path;
+    if (issue.path.isEmpty()) {
+        if (const Result<FoundItem> place = arrange(key, pair, nullptr))
+            issue.path = place->path;
+    }
     issue.error = error;
     issue.version = digestOf(key, pair.workspace) + '/' + fileSetDigest(filesOf(pair.found));
     if (ours)
@@ -488,10 +586,11 @@ FolderIssue FolderSync::describe(const FolderKey &key, const Pair &pair, FolderI
         issue.files = std::make_shared<PropertyTree>(withoutSecrets(theirs->document));
     if (ours && theirs) {
         issue.changedTests = differingPaths(ours->tests, theirs->tests);
-        const FileSet &present = pair.found->files;
+        const Result<FoundItem> first = arrange(key, pair, ours);
+        const Result<FoundItem> second = arrange(key, pair, theirs);
         for (const QString &path :
-             differingPaths(filesOf(key.kind, *ours, present), filesOf(key.kind, *theirs, present)))
-            issue.changedFiles << folder + path;
+             first &&second ? differingPaths(first->files, second->files) : QStringList())
+            issue.changedFiles << pair.found->folder + path;
     }
     issue.channels = m_items.channelsAffectedBy(
         key, pair.found && !theirs ? pair.found->item.error() : Result<const FolderItem *>(theirs));
@@ -545,7 +644,9 @@ Result<void> FolderSync::decide(
         if (key.toString() != issue.item
             || describe(key, pair, issue.kind).version != issue.version)
             continue;
-        const Result<void> state = action(key, pair);
+        Result<void> state = action(key, pair);
+        if (state)
+            state = followGroups(pairs);
         const Result<void> saved = saveAgreed(pairs);
         return state ? saved : state;
     }

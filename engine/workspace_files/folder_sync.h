@@ -44,10 +44,13 @@ private:
     struct Agreed
     {
         QString folder;
+        QString path; ///< As in FoundItem.
         QString name;
         QByteArray workspace;
         /// Only these files are ever deleted. A channel that is set aside has none.
         QMap<QString, QByteArray> files;
+        /// The digests of the secrets that Millrace has added to the files.
+        QStringList secrets;
 
         bool operator==(const Agreed &) const = default;
     };
@@ -58,12 +61,13 @@ private:
         std::optional<FoundItem> found;
         Agreed agreed;
         Agreed stored; ///< `agreed` as it is in the database.
+        std::optional<FileSet> replaced = {}; ///< The files before they were written, if they were.
     };
     using Pairs = std::map<FolderKey, Pair>;
     /// Whether the user has chosen to overwrite changed files.
     enum class Overwrite { Unchanged, Changed };
 
-    Result<Pairs> readPairs(std::vector<FolderIssue> &strays) const;
+    Result<Pairs> readPairs(std::vector<FolderIssue> &strays);
     Result<void> saveAgreed(const Pairs &pairs);
     std::optional<FolderIssue> reconcile(const FolderKey &key, Pair &pair, Direction direction);
     std::optional<FolderIssue> combine(const FolderKey &key, Pair &pair);
@@ -74,12 +78,16 @@ private:
     Result<FolderItems::Outcome> takeFiles(const FolderKey &key, Pair &pair,
                                            FolderItems::Consent consent);
     Result<void> writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite);
-    Result<QString> prepareFolder(const FolderKey &key, Pair &pair) const;
-    static void markAgreed(const FolderKey &key, Pair &pair);
+    Result<FoundItem> arrange(const FolderKey &key, const Pair &pair, const FolderItem *item) const;
+    Result<void> followGroups(Pairs &pairs) const;
+    void markAgreed(const FolderKey &key, Pair &pair) const;
+    QByteArray digestOf(const FolderKey &key, const std::optional<FolderItem> &item) const;
+    FolderItem asInFiles(const FolderKey &key, FolderItem item) const;
     FolderIssue describe(const FolderKey &key, const Pair &pair, FolderIssue::Kind kind,
                          const QString &error = {}) const;
 
     const FolderTree m_tree;
+    std::unique_ptr<FolderLayout> m_layout; ///< As of the latest readPairs().
     FolderItems &m_items;
     ConfigurationStore &m_store;
     EventBus &m_events;

@@ -18,10 +18,11 @@ Error treeError(const QString &path, const QString &reason)
     return {ErrorCode::Io, u"%1: %2"_s.arg(path, reason)};
 }
 
-QStringList visibleNames(const QString &folder)
+QStringList namesIn(const QString &folder, FolderTree::Hidden hidden)
 {
-    return QDir(folder).entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot,
-                                  QDir::Name);
+    QDir::Filters filters = QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot;
+    filters.setFlag(QDir::Hidden, hidden == FolderTree::Hidden::Included);
+    return QDir(folder).entryList(filters, QDir::Name);
 }
 
 void addFingerprint(const QString &path, QCryptographicHash &hash)
@@ -36,7 +37,7 @@ void addFingerprint(const QString &path, QCryptographicHash &hash)
     hash.addData(name);
     hash.addData(QByteArrayView(reinterpret_cast<const char *>(values), sizeof values));
     if (S_ISDIR(status.st_mode)) {
-        for (const QString &child : visibleNames(path))
+        for (const QString &child : namesIn(path, FolderTree::Hidden::Excluded))
             addFingerprint(path + u'/' + child, hash);
     }
 }
@@ -73,13 +74,24 @@ Result<QByteArray> FolderTree::read(const QString &path) const
     return content;
 }
 
-Result<QStringList> FolderTree::names(const QString &folder) const
+Result<QStringList> FolderTree::names(const QString &folder, Hidden hidden) const
 {
     ASSIGN_OR_RETURN(const QString located, locate(folder));
     // Otherwise its files would seem to be deleted.
     if (const QFileInfo info(located); info.isDir() && !(info.isReadable() && info.isExecutable()))
         return treeError(folder, u"the folder can't be read"_s);
-    return visibleNames(located);
+    return namesIn(located, hidden);
+}
+
+bool FolderTree::exists(const QString &path) const
+{
+    const QFileInfo info(m_root + u'/' + path);
+    return info.exists() || info.isSymbolicLink();
+}
+
+bool FolderTree::isFolder(const QString &path) const
+{
+    return QFileInfo(m_root + u'/' + path).isDir();
 }
 
 Result<QStringList> FolderTree::filesBelow(const QString &folder) const
@@ -89,7 +101,7 @@ Result<QStringList> FolderTree::filesBelow(const QString &folder) const
         return children;
     QStringList paths;
     for (const QString &child : *children) {
-        if (!QFileInfo(m_root + u'/' + folder + u'/' + child).isDir()) {
+        if (!isFolder(folder + u'/' + child)) {
             paths << child;
             continue;
         }

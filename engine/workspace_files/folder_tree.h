@@ -20,8 +20,14 @@ public:
 
     /// Returns the content of a regular file. Fails with NotFound if there is none.
     Result<QByteArray> read(const QString &path) const;
-    /// Returns the sorted names in a folder, without hidden ones. A missing folder has none.
-    Result<QStringList> names(const QString &folder) const;
+    /// Whether names that start with a dot are listed.
+    enum class Hidden { Excluded, Included };
+    /// Returns the sorted names in a folder. A missing folder has none.
+    Result<QStringList> names(const QString &folder, Hidden hidden = Hidden::Excluded) const;
+    /// Returns whether there is a file, folder or link at `path`.
+    bool exists(const QString &path) const;
+    /// Returns whether `path` is a folder, or a link to one.
+    bool isFolder(const QString &path) const;
     /// Like names(), for the paths of all files below a folder, relative to it.
     Result<QStringList> filesBelow(const QString &folder) const;
     /// Returns a value that changes whenever a file or folder in or below `paths` does.

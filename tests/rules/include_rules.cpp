@@ -145,6 +145,7 @@ const std::vector<Module> modules = {
      publicEngine
          + QStringList{"engine/rpc/", "engine/services/engine.h",
                        "engine/services/workspace_damage.h", "engine/metrics/metrics_server.h",
+                       "engine/workspace_files/project_folder.h", "engine/script/near_miss.h",
                        "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},
 };

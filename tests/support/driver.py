@@ -11,7 +11,7 @@ import time
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 NOT_DEPLOYED = 3  # exit code of `millrace serve`
-PROTOCOL = 7  # the version for session.open
+PROTOCOL = 8  # the version for session.open
 PATIENCE = 90  # seconds
 _reservations = []
 

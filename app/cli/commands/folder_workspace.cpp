@@ -11,31 +11,6 @@ namespace millrace::commands {
 
 namespace {
 
-// Returns the nearest folder at or above `start` that has the marker file.
-std::optional<QDir> enclosingFolder(const QDir &start)
-{
-    if (!start.exists())
-        return std::nullopt;
-    for (QDir folder(start.canonicalPath());;) {
-        if (folder.exists(QString::fromUtf16(folderMarkerName)))
-            return folder;
-        if (folder.isRoot() || !folder.cdUp())
-            return std::nullopt;
-    }
-}
-
-// Returns the ID of the channel whose folder is or contains `start`, or an empty one.
-Result<ChannelId> enclosingChannel(const QDir &root, const QDir &start)
-{
-    const QStringList parts = root.relativeFilePath(start.canonicalPath()).split(u'/');
-    if (parts.size() < 2 || parts[0] != u"channels")
-        return ChannelId();
-    ASSIGN_OR_RETURN(const QByteArray xml,
-                     readInput(root.filePath(u"channels/%1/channel.xml"_s.arg(parts[1]))));
-    ASSIGN_OR_RETURN(const PropertyTree document, authoring::readElement(xml));
-    return document.trimmed("id");
-}
-
 // Returns the ID of the --channel, or none for all channels.
 Result<std::vector<ChannelId>> channelsToCheck(const CommandLine &line,
                                                const EngineServices &services)
@@ -127,8 +102,8 @@ Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAcces
 Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine)
 {
     const QDir start(line.value(u"--folder"_s));
-    const std::optional<QDir> found = enclosingFolder(start);
-    if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || !found)) {
+    const QString found = ProjectFolder::find(start.absolutePath());
+    if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || found.isEmpty())) {
         ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
         return OpenedWorkspace{services};
     }
@@ -137,10 +112,10 @@ Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAcc
     if (line.has(u"--ssh"_s))
         return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
-    const QDir root = found.value_or(start);
-    ASSIGN_OR_RETURN(const auto scriptFiles, services.folder.load(root.absolutePath()).result());
-    ASSIGN_OR_RETURN(const ChannelId channel, enclosingChannel(root, start));
-    return OpenedWorkspace{services, channel, scriptFiles};
+    const QString root = found.isEmpty() ? start.absolutePath() : found;
+    RETURN_IF_ERROR(services.folder.load(root).result());
+    ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(root));
+    return OpenedWorkspace{services, project.channelAt(start.absolutePath()), project};
 }
 
 } // namespace millrace::commands

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/cli/commands/engine_access.h"
+#include "engine/workspace_files/project_folder.h"
 
 namespace millrace::commands {
 
@@ -11,7 +12,7 @@ struct OpenedWorkspace
     EngineServices services;
     ChannelId currentChannel = {}; ///< The one in whose folder of plain files the command started.
     /// Set if it was loaded from plain files.
-    std::optional<std::vector<ScriptFile>> scriptFiles = {};
+    std::optional<ProjectFolder> project = {};
 };
 
 /// Reads the linked folder, if there is one, unless `--ignore-files` is given. Fails with Conflict,

@@ -8,9 +8,10 @@ namespace millrace::commands {
 
 namespace {
 
-QString errorAtLine(const QString &place, int line, const QString &text)
+// Returns "file:line", or nothing unless that is a line of the script.
+QString scriptPlaceText(const std::optional<FilePlace> &place)
 {
-    return u"%1:%2: %3"_s.arg(place, QString::number(line), text);
+    return place && place->isInScript ? place->toString() : QString();
 }
 
 ProblemLocation scriptNamed(const QString &name)
@@ -20,36 +21,34 @@ ProblemLocation scriptNamed(const QString &name)
 
 } // namespace
 
-QString ScriptCheck::fileOf(const ChannelId &channel, const ProblemLocation &location,
-                            const QString &templateId) const
+QString ScriptCheck::placeOf(const ChannelId &channel, ProblemLocation location, int line) const
 {
-    if (!m_workspace.scriptFiles)
-        return {};
-    for (const ScriptFile &file : *m_workspace.scriptFiles) {
-        const ProblemLocation &own = file.location;
-        if (file.channel == channel && file.templateId == templateId
-            && (!templateId.isEmpty()
-                || (own.connector == location.connector && own.part == location.part
-                    && own.item == location.item)))
-            return file.path;
-    }
-    return {};
+    location.line = line;
+    return m_workspace.project ? scriptPlaceText(m_workspace.project->placeOf(channel, location))
+                               : QString();
 }
 
-QString ScriptCheck::fileOf(const ChannelConfig &channel, const ScriptPosition &position) const
+QString ScriptCheck::placeOfTemplate(const QString &id, int line) const
+{
+    return m_workspace.project ? scriptPlaceText(m_workspace.project->placeOfTemplate(id, line))
+                               : QString();
+}
+
+QString ScriptCheck::placeOf(const ChannelConfig &channel, const ScriptPosition &position) const
 {
     const SourceLocation &at = position.location;
     if (at.kind == SourceLocation::Kind::CodeTemplate) {
         const auto libraries = m_workspace.services.configuration.codeTemplateLibraries();
         const auto code = findItemBy(codeTemplatesOf(libraries), &CodeTemplate::name, at.name);
-        return code ? fileOf({}, {}, code->id) : QString();
+        return code ? placeOfTemplate(code->id, at.line) : QString();
     }
     const ConnectorConfig *connector = channel.connector(position.connector);
     if (!connector)
         return {};
     const auto step = [&](ProblemPart part, const std::vector<ScriptElement> &steps) {
         return size_t(at.index) < steps.size()
-            ? fileOf(channel.id, {position.connector, part, steps[size_t(at.index)].sequenceNumber})
+            ? placeOf(channel.id,
+                      {position.connector, part, steps[size_t(at.index)].sequenceNumber}, at.line)
             : QString();
     };
     if (at.kind == SourceLocation::Kind::Rule)
@@ -63,13 +62,18 @@ QString ScriptCheck::fileOf(const ChannelConfig &channel, const ScriptPosition &
             ? step(ProblemPart::ResponseTransformer, connector->responseTransformer->steps)
             : QString();
     case CodeContext::DestinationDispatcher:
-        return fileOf(channel.id, {position.connector, ProblemPart::Properties, u"script"_s});
-    case CodeContext::Deploy: return fileOf(channel.id, scriptNamed(u"Deploy"_s));
-    case CodeContext::Preprocessor: return fileOf(channel.id, scriptNamed(u"Preprocessor"_s));
-    case CodeContext::Postprocessor: return fileOf(channel.id, scriptNamed(u"Postprocessor"_s));
-    case CodeContext::GlobalDeploy: return fileOf({}, scriptNamed(u"Deploy"_s));
-    case CodeContext::GlobalPreprocessor: return fileOf({}, scriptNamed(u"Preprocessor"_s));
-    case CodeContext::GlobalPostprocessor: return fileOf({}, scriptNamed(u"Postprocessor"_s));
+        return placeOf(channel.id, {position.connector, ProblemPart::Properties, u"script"_s},
+                       at.line);
+    case CodeContext::Deploy: return placeOf(channel.id, scriptNamed(u"Deploy"_s), at.line);
+    case CodeContext::Preprocessor:
+        return placeOf(channel.id, scriptNamed(u"Preprocessor"_s), at.line);
+    case CodeContext::Postprocessor:
+        return placeOf(channel.id, scriptNamed(u"Postprocessor"_s), at.line);
+    case CodeContext::GlobalDeploy: return placeOf({}, scriptNamed(u"Deploy"_s), at.line);
+    case CodeContext::GlobalPreprocessor:
+        return placeOf({}, scriptNamed(u"Preprocessor"_s), at.line);
+    case CodeContext::GlobalPostprocessor:
+        return placeOf({}, scriptNamed(u"Postprocessor"_s), at.line);
     default: return {};
     }
 }
@@ -83,9 +87,8 @@ QStringList ScriptCheck::channelErrors(const ChannelConfig &channel) const
         if (!problem.isError()
             || (problem.kind != ProblemKind::Script && problem.kind != ProblemKind::Step))
             continue;
-        const int line = problem.location.line;
-        const QString file = line > 0 ? fileOf(channel.id, problem.location) : QString();
-        errors << (file.isEmpty() ? problem.sentence() : errorAtLine(file, line, problem.text));
+        const QString place = placeOf(channel.id, problem.location, problem.location.line);
+        errors << (place.isEmpty() ? problem.sentence() : u"%1: %2"_s.arg(place, problem.text));
     }
     return errors;
 }
@@ -93,25 +96,34 @@ QStringList ScriptCheck::channelErrors(const ChannelConfig &channel) const
 QStringList ScriptCheck::sharedErrors() const
 {
     QStringList errors;
-    const auto check = [&errors](const QString &file, const QString &name, const QString &script) {
-        if (const std::optional<ScriptProblem> problem = authoring::checkScript(script))
-            errors << errorAtLine(file.isEmpty() ? name : file, problem->line, problem->text);
+    const auto check = [&errors](const QString &name, const QString &script,
+                                 const std::function<QString(int line)> &placeOfLine) {
+        const std::optional<ScriptProblem> problem = authoring::checkScript(script);
+        if (!problem)
+            return;
+        const QString place = placeOfLine(problem->line);
+        errors << u"%1: %2"_s.arg(
+            place.isEmpty() ? u"%1:%2"_s.arg(name, QString::number(problem->line)) : place,
+            problem->text);
     };
     const ConfigurationService &configuration = m_workspace.services.configuration;
     for (const CodeTemplate &code : codeTemplatesOf(configuration.codeTemplateLibraries()))
-        check(fileOf({}, {}, code.id), code.name, QString::fromUtf8(code.code));
+        check(code.name, QString::fromUtf8(code.code),
+              [&](int line) { return placeOfTemplate(code.id, line); });
     const ChannelScripts scripts = configuration.globalScripts();
     for (const auto &[name, script] :
          {std::pair(u"Deploy"_s, scripts.deploy), std::pair(u"Undeploy"_s, scripts.undeploy),
           std::pair(u"Preprocessor"_s, scripts.preprocessing),
           std::pair(u"Postprocessor"_s, scripts.postprocessing)})
-        check(fileOf({}, scriptNamed(name)), u"Global "_s + name.toLower(), script);
+        check(
+            u"Global "_s + name.toLower(), script,
+            [this, location = scriptNamed(name)](int line) { return placeOf({}, location, line); });
     return errors;
 }
 
 QString ScriptCheck::thrownError(PreviewSetup setup, const ChannelTest &test) const
 {
-    if (!m_workspace.scriptFiles || setup.allowed) // What really happens must not happen twice.
+    if (!m_workspace.project || setup.allowed) // What really happens must not happen twice.
         return {};
     setup.replies = test.replies;
     setup.maps = PreviewMaps::Empty;
@@ -123,8 +135,8 @@ QString ScriptCheck::thrownError(PreviewSetup setup, const ChannelTest &test) co
     if (!result || result->errors.empty())
         return {};
     const PreviewScriptError &error = result->errors.front();
-    const QString file = fileOf(setup.channel, error.position);
-    return file.isEmpty() ? QString() : errorAtLine(file, error.position.location.line, error.text);
+    const QString place = placeOf(setup.channel, error.position);
+    return place.isEmpty() ? QString() : u"%1: %2"_s.arg(place, error.text);
 }
 
 } // namespace millrace::commands

@@ -21,9 +21,9 @@ public:
     QString thrownError(PreviewSetup setup, const ChannelTest &test) const;
 
 private:
-    QString fileOf(const ChannelId &channel, const ProblemLocation &location,
-                   const QString &templateId = {}) const;
-    QString fileOf(const ChannelConfig &channel, const ScriptPosition &position) const;
+    QString placeOf(const ChannelId &channel, ProblemLocation location, int line) const;
+    QString placeOfTemplate(const QString &id, int line) const;
+    QString placeOf(const ChannelConfig &channel, const ScriptPosition &position) const;
 
     const OpenedWorkspace &m_workspace;
 };

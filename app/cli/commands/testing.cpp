@@ -85,7 +85,7 @@ Result<ChannelOutcomes> runAndPrintTests(const OpenedWorkspace &workspace,
 
 Result<void> loadConfigurationMap(const QString &path, const OpenedWorkspace &workspace)
 {
-    if (!workspace.scriptFiles) {
+    if (!workspace.project) {
         return Error{
             ErrorCode::Invalid,
             u"--configuration-map is for a folder of files; a workspace has its own map"_s};

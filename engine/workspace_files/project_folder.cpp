@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/workspace_files/project_folder.h"
+
+#include "engine/authoring/document_fields.h"
+#include "engine/base/literals.h"
+#include "engine/channel_xml/document_parts.h"
+#include "engine/channel_xml/file_references.h"
+#include "engine/channel_xml/mirth_sync_files.h"
+#include "engine/channel_xml/workspace_xml.h"
+#include "engine/channel_xml/xml_edits.h"
+#include "engine/testing/test_files.h"
+#include "engine/workspace_files/folder_tree.h"
+
+#include <QDir>
+
+namespace millrace {
+
+namespace {
+
+// Returns the element with this name and ID, unless it only refers to one that is elsewhere.
+const PropertyTree *findDefinition(const PropertyTree &tree, QByteArrayView name, const QString &id)
+{
+    if (tree.name == name && tree.trimmed("id") == id && tree.child("name"))
+        return &tree;
+    for (const PropertyTree &child : tree.children) {
+        if (const PropertyTree *found = findDefinition(child, name, id))
+            return found;
+    }
+    return nullptr;
+}
+
+// `element` is from readXmlWithLines() for the file `xmlPath` of `found`. `line` may be zero.
+FilePlace placeOfElement(const FoundItem &found, const QString &xmlPath,
+                         const PropertyTree &element, int line)
+{
+    if (const Result<QString> script = referencedPath(element, xmlPath); script && line > 0)
+        return {found.folder + *script, line, true};
+    const int first = std::max(1, element.attribute(lineAttribute).toInt());
+    return {found.folder + xmlPath, first + std::max(0, line - 1), line > 0};
+}
+
+QStringList xmlFilesOf(const FoundItem &found)
+{
+    return found.mainFile.isEmpty() ? found.files.keys().filter(u".xml"_s, Qt::CaseInsensitive)
+                                    : QStringList(found.mainFile);
+}
+
+// Gives mirthSync's map of global scripts the form of globalScriptsDocument().
+PropertyTree withScriptElements(PropertyTree map)
+{
+    static const QMap<QString, QByteArray> names{{u"Deploy"_s, "deployScript"},
+                                                 {u"Undeploy"_s, "undeployScript"},
+                                                 {u"Preprocessor"_s, "preprocessingScript"},
+                                                 {u"Postprocessor"_s, "postprocessingScript"}};
+    for (PropertyTree &entry : map.children) {
+        if (entry.name == "entry" && entry.children.size() == 2) {
+            const QByteArray name = names.value(entry.trimmed("string"), entry.name);
+            entry = PropertyTree(entry.children[1]);
+            entry.name = name;
+        }
+    }
+    return map;
+}
+
+// Returns how well a field fits a location. Zero means not at all.
+int closeness(const authoring::DocumentField &field, const PropertyTree &element,
+              const ProblemLocation &wanted)
+{
+    const ProblemLocation &own = field.location;
+    if (own.connector != wanted.connector)
+        return 0;
+    if (own.part != wanted.part)
+        return 1;
+    if (own.item != wanted.item)
+        return 2;
+    const bool isMeant = wanted.field.isEmpty()
+        ? field.kind == authoring::DocumentField::Kind::Script
+        : element.name == wanted.field;
+    return isMeant ? 4 : 3;
+}
+
+void appendList(PropertyTree &parent, const QByteArray &name, std::vector<PropertyTree> elements)
+{
+    if (!parent.child(name))
+        parent.set(name, {});
+    std::ranges::move(elements, std::back_inserter(parent.child(name)->children));
+}
+
+} // namespace
+
+bool ProjectFolder::isProject(const QString &folder)
+{
+    return hasLayout(FolderTree(folder));
+}
+
+QString ProjectFolder::find(const QString &start)
+{
+    if (!QDir(start).exists())
+        return {};
+    for (QDir folder(QDir(start).canonicalPath());;) {
+        if (isProject(folder.path()))
+            return folder.path();
+        if (folder.isRoot() || !folder.cdUp())
+            return {};
+    }
+}
+
+QByteArray ProjectFolder::fingerprint(const QString &root)
+{
+    return layoutFingerprint(FolderTree(root));
+}
+
+Result<ProjectFolder> ProjectFolder::read(const QString &root)
+{
+    const std::unique_ptr<FolderLayout> layout = layoutOf(FolderTree(root));
+    ASSIGN_OR_RETURN(std::vector<FoundItem> all, layout->read());
+    ProjectFolder project;
+    project.m_root = root;
+    for (FoundItem &found : all) {
+        if (!found.item) {
+            project.m_errors.push_back(found.item.error());
+        } else if (const FoundItem *other = project.item(found.key)) {
+            project.m_errors.push_back({ErrorCode::Invalid,
+                                        u"%1: the <id> is not unique; it is also used in %2"_s.arg(
+                                            found.mainPath(), other->path)});
+        } else {
+            project.m_items.push_back(std::move(found));
+        }
+    }
+    if (const Result<PropertyTree> settings = layout->readSettings())
+        project.m_settings = *settings;
+    else
+        project.m_errors.push_back(settings.error());
+    return project;
+}
+
+const FoundItem *ProjectFolder::item(const FolderKey &key) const
+{
+    const auto found = std::ranges::find(m_items, key, &FoundItem::key);
+    return found == m_items.end() ? nullptr : &*found;
+}
+
+ChannelId ProjectFolder::channelAt(const QString &path) const
+{
+    const QString relative =
+        QDir(QDir(m_root).canonicalPath()).relativeFilePath(QDir(path).canonicalPath()) + u'/';
+    for (const FoundItem &found : m_items) {
+        if (found.key.kind == FolderItemKind::Channel
+            && (relative.startsWith(found.folder + found.scriptsFolder)
+                || relative.startsWith(found.folder + found.testsFolder)))
+            return found.key.id;
+    }
+    return {};
+}
+
+std::optional<FilePlace> ProjectFolder::placeOf(const ChannelId &channel,
+                                                const ProblemLocation &location) const
+{
+    const FoundItem *found = item(
+        {channel.isEmpty() ? FolderItemKind::GlobalScripts : FolderItemKind::Channel, channel});
+    if (!found)
+        return std::nullopt;
+    const QString xmlPath = xmlFilesOf(*found).value(0);
+    const Result<PropertyTree> root = readXmlWithLines(found->files.value(xmlPath));
+    if (!root)
+        return std::nullopt;
+    PropertyTree document = withScriptElements(*root);
+    if (const PropertyTree *definition = findDefinition(*root, "channel", channel))
+        document = *definition;
+    // Locations have the numbers of steps, which Millrace's layout leaves out.
+    if (withStepNumbers(found->item->document) == found->item->document)
+        document = withStepNumbers(std::move(document));
+
+    FilePlace place = placeOfElement(*found, xmlPath, document, 0);
+    int best = 0;
+    for (const authoring::DocumentField &field : authoring::documentFields(document)) {
+        const PropertyTree *element = &document;
+        for (const size_t index : field.path)
+            element = &element->children[index];
+        const int fit = field.path.empty() ? 0 : closeness(field, *element, location);
+        if (fit <= best)
+            continue;
+        best = fit;
+        const bool isScript = fit == 4 && field.kind == authoring::DocumentField::Kind::Script;
+        place = placeOfElement(*found, xmlPath, *element, isScript ? location.line : 0);
+    }
+    return place;
+}
+
+std::optional<FilePlace> ProjectFolder::placeOfTemplate(const QString &id, int line) const
+{
+    const FoundItem *found = item({FolderItemKind::CodeTemplates});
+    for (const QString &xmlPath : found ? xmlFilesOf(*found) : QStringList()) {
+        const Result<PropertyTree> root = readXmlWithLines(found->files.value(xmlPath));
+        if (const PropertyTree *code = root ? findDefinition(*root, "codeTemplate", id) : nullptr) {
+            const PropertyTree *script = code->find("properties/code");
+            return placeOfElement(*found, xmlPath, script ? *script : *code, script ? line : 0);
+        }
+    }
+    return std::nullopt;
+}
+
+QByteArray ProjectFolder::toServerConfiguration() const
+{
+    PropertyTree root{
+        "serverConfiguration", {{"version", writtenVersion}}, {}, m_settings.children};
+    for (const FoundItem &found : m_items) {
+        PropertyTree document = found.item->document;
+        switch (found.key.kind) {
+        case FolderItemKind::Channel:
+            appendList(root, "channels", {withFirstRevision(std::move(document))});
+            for (ChannelTag tag : found.item->tags.value_or(std::vector<ChannelTag>())) {
+                tag.channels = {found.key.id};
+                appendList(root, "channelTags", {writeChannelTag(tag)});
+            }
+            break;
+        case FolderItemKind::GlobalScripts:
+            if (const Result<ChannelScripts> scripts = readGlobalScriptsDocument(document))
+                appendList(root, "globalScripts", withGlobalScripts({}, *scripts).children);
+            break;
+        case FolderItemKind::CodeTemplates:
+            appendList(root, "codeTemplateLibraries", document.children);
+            break;
+        case FolderItemKind::Alerts: appendList(root, "alerts", document.children); break;
+        case FolderItemKind::Groups: appendList(root, "channelGroups", document.children); break;
+        case FolderItemKind::Tags: appendList(root, "channelTags", document.children); break;
+        case FolderItemKind::DocumentTypes:
+        case FolderItemKind::As4: break;
+        }
+    }
+    return writeProperties(root);
+}
+
+Result<QString> ProjectFolder::saveTest(const ChannelId &channel, const ChannelTest &test)
+{
+    const auto found = std::ranges::find(m_items, FolderKey{FolderItemKind::Channel, channel},
+                                         &FoundItem::key);
+    if (found == m_items.end())
+        return Error{ErrorCode::NotFound, u"The folder has no channel with the id "_s + channel};
+    FileSet &present = found->item->tests;
+    FileSet wanted = present;
+    ASSIGN_OR_RETURN(const QString name, writeTest(wanted, test));
+    const FolderTree tree(m_root);
+    const QString folder = found->folder + found->testsFolder;
+    for (auto file = wanted.cbegin(); file != wanted.cend(); ++file) {
+        if (!present.contains(file.key()) || present.value(file.key()) != file.value())
+            RETURN_IF_ERROR(tree.write(folder + file.key(), file.value()));
+    }
+    for (const QString &path : present.keys()) {
+        if (!wanted.contains(path))
+            RETURN_IF_ERROR(tree.remove(folder + path));
+    }
+    present = wanted;
+    return QString(folder + name);
+}
+
+} // namespace millrace
