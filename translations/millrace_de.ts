@@ -11120,12 +11120,12 @@
 
 Passwords in settings, the configuration map and stored messages stay in the workspace. Message templates and the messages of saved tests are written to the files.
 
-Choose an empty folder, or a clone of one that Millrace wrote.</source>
+Choose an empty folder, or a clone of one that Millrace or mirthSync wrote. The files of mirthSync keep their passwords.</source>
         <translation>Ein verknüpfter Ordner enthält Kanäle, Skripte, Codevorlagen und Tests als einfache Dateien, für Git oder einen anderen Editor. Änderungen erreichen die jeweils andere Seite in Sekunden, und nichts wird bereitgestellt.
 
 Passwörter in Einstellungen, die Konfigurations-Map und gespeicherte Nachrichten bleiben im Arbeitsbereich. Nachrichtenvorlagen und die Nachrichten gespeicherter Tests werden in die Dateien geschrieben.
 
-Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschrieben hat.</translation>
+Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mirthSync geschrieben hat. In den Dateien von mirthSync bleiben die Passwörter stehen.</translation>
     </message>
     <message>
         <source>The workspace and the files in %1 are the same.</source>
@@ -12739,8 +12739,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace geschri
         <translation>Arbeitsbereich ö&amp;ffnen…</translation>
     </message>
     <message>
-        <source>Open another workspace folder</source>
-        <translation>Anderen Arbeitsbereich-Ordner öffnen</translation>
+        <source>Open another workspace, or a clone that Millrace or mirthSync wrote</source>
+        <translation>Anderen Arbeitsbereich oder einen Klon von Millrace oder mirthSync öffnen</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -20565,8 +20565,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Arbeitsbereich und seine Dateien weichen voneinander ab.</translation>
     </message>
     <message>
-        <source>A script in the files for git may contain a password.</source>
-        <translation>Ein Skript in den Dateien für Git enthält möglicherweise ein Passwort.</translation>
+        <source>The files for git may contain a password.</source>
+        <translation>Die Dateien für Git enthalten möglicherweise ein Passwort.</translation>
     </message>
     <message>
         <source>Show files</source>

@@ -12,6 +12,7 @@
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/workspace_damage.h"
+#include "engine/workspace_files/project_folder.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
@@ -48,6 +49,19 @@ QString askForAnotherFolder(const QString &folder, const QString &reason)
     return box.clickedButton() == choose
         ? QFileDialog::getExistingDirectory(nullptr, Application::tr("Open a workspace"), folder)
         : QString();
+}
+
+// Returns the folder of the workspace to open for `folder`. A repository gets one that is outside
+// it, because the database and the key must stay out of version control.
+QString workspaceFolderFor(const QString &folder)
+{
+    if (QDir(folder).exists(u"millrace.db"_s) || !ProjectFolder::isProject(folder))
+        return folder;
+    const QString path = QDir(folder).canonicalPath();
+    const QByteArray digest = QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha256);
+    return u"%1/projects/%2/%3"_s.arg(
+        QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation),
+        QString::fromLatin1(digest.toHex().left(16)), QDir(path).dirName());
 }
 
 // This file exists from the opening of a workspace until its channels are deployed and checked.
@@ -162,8 +176,11 @@ void Application::close()
     m_localFolderLock.reset();
 }
 
-Result<void> Application::openWorkspace(const QString &folder, const QString &keyFile)
+Result<void> Application::openWorkspace(const QString &chosen, const QString &keyFile)
 {
+    const QString folder = workspaceFolderFor(chosen);
+    if (folder != chosen)
+        RETURN_IF_ERROR(createFolders(folder, FileAccess::OwnerOnly));
     EngineOptions options;
     options.dataDir = folder;
     options.keyFile = keyFile;
@@ -179,6 +196,12 @@ Result<void> Application::openWorkspace(const QString &folder, const QString &ke
     }
     if (!opened)
         return opened.error();
+    if (FolderService &files = (*opened)->folder(); folder != chosen) {
+        const QString project = QDir(chosen).canonicalPath();
+        RETURN_IF_ERROR(
+            (files.status().folder == project ? files.synchronize() : files.link(project))
+                .result());
+    }
 
     const bool isSafeStart = QFile::exists(startMarkerIn(folder)) && asksForSafeStart();
     close();
@@ -321,7 +344,10 @@ void Application::showWindow()
 
 void Application::openAnother(const QString &folder)
 {
-    if (m_engine && QDir(folder) == QDir(m_engine->dataDir()))
+    const QString linked = m_engine ? m_engine->folder().status().folder : QString();
+    if (m_engine
+        && (QDir(workspaceFolderFor(folder)) == QDir(m_engine->dataDir())
+            || (!linked.isEmpty() && QDir(folder) == QDir(linked))))
         return;
     if (const auto opened = openWorkspace(QDir::cleanPath(folder)); !opened)
         QMessageBox::warning(m_window.get(), u"Millrace"_s, opened.error().message);

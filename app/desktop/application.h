@@ -36,11 +36,13 @@ public:
     Application();
     ~Application() override;
 
-    /// Opens the workspace in `folder`, or attaches to the engine that is running it. Then closes
+    /// Opens the workspace in `chosen`, or attaches to the engine that is running it. Then closes
     /// the previous one and shows the main window. On failure, such as Busy if another user's
     /// engine has the folder, the previous workspace stays open. `keyFile` is as in EngineOptions.
     /// If the last start did not finish, asks whether to deploy and check the channels.
-    Result<void> openWorkspace(const QString &folder, const QString &keyFile = {});
+    ///
+    /// If `chosen` is a ProjectFolder, opens a workspace that is linked to it, in the user's data.
+    Result<void> openWorkspace(const QString &chosen, const QString &keyFile = {});
     /// Like openWorkspace(), for an engine on another machine. Fails with Stopped if the user
     /// cancels.
     Result<void> attachThroughSsh(const ui::RemoteAddress &address);

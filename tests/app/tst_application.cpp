@@ -43,6 +43,32 @@ private Q_SLOTS:
         }));
     }
 
+    void opensACloneWithAWorkspaceOutsideIt()
+    {
+        const QTemporaryDir home;
+        ui::test::Workspace::useSettings(home.filePath(u"settings"_s));
+        const QByteArray dataHome = qgetenv("XDG_DATA_HOME");
+        const auto restore = qScopeGuard([dataHome] { qputenv("XDG_DATA_HOME", dataHome); });
+        qputenv("XDG_DATA_HOME", QFile::encodeName(home.filePath(u"data"_s)));
+        const QString clone = home.filePath(u"clone"_s);
+        for (const QByteArray &name : QByteArrayList{"First", "Pulled"}) {
+            putContent(clone + u"/Channels/Default Group/A.xml"_s,
+                       writeProperties(sampleChannel("a", name)));
+            const auto files = contentsBelow(clone);
+            {
+                Application application;
+                QVERIFY(application.openWorkspace(clone));
+            }
+            QCOMPARE(contentsBelow(clone), files);
+            const QStringList databases =
+                contentsBelow(home.path()).keys().filter(QRegularExpression(u"/millrace.db$"_s));
+            QCOMPARE(databases.size(), 1);
+            const auto engine = require(
+                Engine::open({.dataDir = QFileInfo(home.filePath(databases[0])).path()}));
+            QCOMPARE(engine->channels().channelIdByName(QString::fromLatin1(name)), u"a"_s);
+        }
+    }
+
     void offersASafeStartAfterACrash()
     {
         TestWorkspace workspace;

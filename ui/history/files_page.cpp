@@ -234,7 +234,8 @@ void FilesPage::reload()
                "Passwords in settings, the configuration map and stored messages stay in the "
                "workspace. Message templates and the messages of saved tests are written to the "
                "files.\n\n"
-               "Choose an empty folder, or a clone of one that Millrace wrote."));
+               "Choose an empty folder, or a clone of one that Millrace or mirthSync wrote. "
+               "The files of mirthSync keep their passwords."));
     } else {
         m_summary->setText(m_status.issues.empty()
                                ? tr("The workspace and the files in %1 are the same.").arg(folder)

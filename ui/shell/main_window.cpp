@@ -297,10 +297,10 @@ void MainWindow::makeCommands()
                     {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
                      tr("Import channel files from OIE or Mirth Connect")},
                     [this] { m_dialogs->chooseImport(); });
-    m_registry->add(
-        u"file.openWorkspace"_s,
-        {tr("&Open workspace…"), u"folder"_s, u"Ctrl+O"_s, tr("Open another workspace folder")},
-        [this] { chooseWorkspace(); });
+    m_registry->add(u"file.openWorkspace"_s,
+                    {tr("&Open workspace…"), u"folder"_s, u"Ctrl+O"_s,
+                     tr("Open another workspace, or a clone that Millrace or mirthSync wrote")},
+                    [this] { chooseWorkspace(); });
     m_registry->add(u"file.attach"_s,
                     {tr("Attach to &remote engine…"),
                      {},

@@ -174,7 +174,7 @@ void WorkspaceCommands::showFolderStatus()
         return;
     m_notice.show(MessageBar::Kind::Warning,
                   differs ? tr("The workspace and its files differ.")
-                          : tr("A script in the files for git may contain a password."),
+                          : tr("The files for git may contain a password."),
                   status.error, {{tr("Show files"), [this, filesPage] {
                                       m_notice.dismiss();
                                       Q_EMIT navigationRequested(filesPage);
