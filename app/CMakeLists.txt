@@ -22,6 +22,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/broker.cpp
         cli/commands/certificates.cpp
         cli/commands/channel_control.cpp
+        cli/commands/channels.cpp
         cli/commands/connector_action.cpp
         cli/commands/console.cpp
         cli/commands/engine_access.cpp
@@ -37,6 +38,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/message_jobs.cpp
         cli/commands/message_queries.cpp
         cli/commands/message_reports.cpp
+        cli/commands/names.cpp
         cli/commands/preview.cpp
         cli/commands/preview_options.cpp
         cli/commands/progress_line.cpp
@@ -50,6 +52,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD UNITY_PER_FOLDER
         cli/commands/terminal.cpp
         cli/commands/test_peer.cpp
         cli/commands/test_report.cpp
+        cli/commands/test_updates.cpp
         cli/commands/testing.cpp
         cli/commands/text_table.cpp
         cli/commands/workspace.cpp

@@ -4,6 +4,7 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/table_layouts.h"
 #include "engine/base/literals.h"
+#include "engine/script/near_miss.h"
 
 #include <QDir>
 #include <QStandardPaths>
@@ -26,6 +27,13 @@ public:
     std::string make_usage(const CLI::App *, std::string) const override
     {
         return "Usage: millrace " + m_usage + "\n";
+    }
+
+    // Which options exclude each other is said when they are combined.
+    std::string make_option_opts(const CLI::Option *option) const override
+    {
+        const std::string text = CLI::Formatter::make_option_opts(option);
+        return text.substr(0, text.find(" Excludes:"));
     }
 
 private:
@@ -53,11 +61,21 @@ std::vector<std::string> toCliArguments(const QStringList &arguments)
     return {result.rbegin(), result.rend()};
 }
 
+Error unknownCommand(const CLI::App &program, const QString &name)
+{
+    QStringList names;
+    for (const CLI::App *command : program.get_subcommands({}))
+        names << QString::fromStdString(command->get_name());
+    return usageError(u"unknown command \"%1\"%2"_s.arg(name, suggestionFor(name, names)));
+}
+
 // Copies the options and positional arguments of the program or of its command into `line`.
 Result<void> collectArguments(const CLI::App &app, CommandLine &line)
 {
+    QStringList names;
     for (const CLI::Option *option : app.get_options()) {
         const QString name = QString::fromStdString(option->get_name());
+        names << name;
         for (const std::string &value : option->results())
             line.options[name] << QString::fromStdString(value);
         // CLI11 records "true" for a flag without a value.
@@ -72,11 +90,13 @@ Result<void> collectArguments(const CLI::App &app, CommandLine &line)
     for (const std::string &leftover : app.remaining()) {
         const QString argument = QString::fromStdString(leftover);
         if (argument.startsWith(u"--")) {
-            const QString text = u"unknown option "_s + argument.section(u'=', 0, 0);
-            return usageError(isCommand ? u"%1 of %2"_s.arg(text, line.command) : text);
+            const QString name = argument.section(u'=', 0, 0);
+            return usageError(u"unknown option %1%2%3"_s.arg(
+                name, isCommand ? u" of %1"_s.arg(line.command) : QString(),
+                suggestionFor(name, names)));
         }
         if (!isCommand)
-            return usageError(u"unknown command \"%1\""_s.arg(argument));
+            return unknownCommand(app, argument);
         line.files << argument;
     }
     return {};
@@ -89,19 +109,22 @@ public:
 
     Result<CommandLine> parse(const QStringList &arguments);
     QString help(const QString &command) const;
-    CommandFunction functionOf(const QString &command) const
-    {
-        return m_commands.at(command).function;
-    }
 
-private:
     struct Definition
     {
         const CLI::App *app = nullptr;
         Operands operands;
         CommandFunction function;
+        CommandDetails details = {};
     };
+    // Returns null for an unknown command.
+    const Definition *find(const QString &command) const
+    {
+        const auto found = m_commands.find(command);
+        return found == m_commands.end() ? nullptr : &found->second;
+    }
 
+private:
     OptionBuilder add(Topic topic, const char *name, CommandFunction function, const char *help,
                       Operands operands) override;
     QString selectedCommand() const;
@@ -121,6 +144,7 @@ CommandParser::CommandParser()
     commands::addServeCommands(*this);
     commands::addRelayCommands(*this);
     commands::addChannelControlCommands(*this);
+    commands::addChannelCommands(*this);
     commands::addImportCommands(*this);
     commands::addWorkspaceCommands(*this);
     commands::addConnectorActionCommands(*this);
@@ -143,7 +167,7 @@ CommandParser::CommandParser()
     commands::addAboutCommands(*this);
     for (const QString &name : commands::commandsWithTables()) {
         OptionBuilder{m_app.get_subcommand(name.toStdString())}.flag(
-            "--json", "Print JSON instead of a table, even on a terminal");
+            "--json", "Print JSON even on a terminal");
     }
 
     // Set last, because commands inherit the footer when they are added.
@@ -164,8 +188,8 @@ OptionBuilder CommandParser::add(Topic topic, const char *name, CommandFunction 
     CLI::App *app = m_app.add_subcommand(name, help)->group(topics.at(size_t(topic)));
     app->formatter(
         std::make_shared<UsageFormatter>(std::string(name) + " [OPTIONS]" + operands.usage));
-    m_commands[QString::fromLatin1(name)] = {app, operands, function};
-    const OptionBuilder options = OptionBuilder{app}.dataDir();
+    Definition &definition = m_commands[QString::fromLatin1(name)] = {app, operands, function};
+    const OptionBuilder options = OptionBuilder{app, &definition.details}.dataDir();
     return std::holds_alternative<ServiceCommand>(function) ? options.ssh() : options;
 }
 
@@ -205,11 +229,14 @@ Result<CommandLine> CommandParser::parse(const QStringList &arguments)
 
 Result<void> CommandParser::checkRequirements(const CommandLine &line) const
 {
-    const auto &[app, operands, function] = m_commands.at(line.command);
+    const auto &[app, operands, function, details] = m_commands.at(line.command);
     if (line.files.size() < operands.min) {
         const bool isAction = QByteArrayView(operands.usage).startsWith(" ACTION");
-        return usageError(
-            u"%1 needs %2"_s.arg(line.command, isAction ? u"an action"_s : u"a file"_s));
+        return usageError(u"%1 needs %2"_s.arg(line.command,
+                                               isAction ? u"an action"_s
+                                                   : operands.min > 1
+                                                   ? QString::fromLatin1(operands.usage).trimmed()
+                                                   : u"a file"_s));
     }
     if (line.files.size() > operands.max) {
         return usageError(
@@ -219,18 +246,28 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
     if (channel && channel->get_description().ends_with("(required)")
         && line.value(u"--channel"_s).isEmpty() && !line.has(u"--resume"_s)) // A job has its own.
         return usageError(u"%1 needs --channel NAME"_s.arg(line.command));
+    const auto isGiven = [&line](const QString &option) { return !line.value(option).isEmpty(); };
+    if (!details.alternatives.isEmpty() && std::ranges::none_of(details.alternatives, isGiven)) {
+        return usageError(
+            u"%1 needs %2 NAME"_s.arg(line.command, details.alternatives.join(u" NAME or "_s)));
+    }
     if (app->get_option_no_throw("--alias") && line.value(u"--alias"_s).isEmpty())
         return usageError(u"%1 needs --alias NAME"_s.arg(line.command));
     if (line.command == u"help" && !line.files.isEmpty() && !m_commands.contains(line.files[0]))
-        return usageError(u"unknown command \"%1\""_s.arg(line.files[0]));
+        return unknownCommand(m_app, line.files[0]);
     return {};
 }
 
 QString CommandParser::help(const QString &command) const
 {
-    const auto found = m_commands.find(command);
-    const CLI::App &app = found == m_commands.end() ? m_app : *found->second.app;
-    return QString::fromStdString(app.help()).trimmed();
+    const Definition *definition = find(command);
+    QString text = QString::fromStdString((definition ? *definition->app : m_app).help()).trimmed();
+    if (definition && !definition->details.examples.isEmpty()) {
+        text += u"\n\nExamples:"_s;
+        for (const QString &example : definition->details.examples)
+            text += u"\n  millrace "_s + example;
+    }
+    return text;
 }
 
 } // namespace
@@ -244,6 +281,25 @@ OptionBuilder OptionBuilder::option(const char *name, const char *valueName, con
 OptionBuilder OptionBuilder::flag(const char *name, const char *help) const
 {
     app->add_flag(name)->description(help)->take_all();
+    return *this;
+}
+
+OptionBuilder OptionBuilder::choices(const char *values) const
+{
+    const QString option = QString::fromStdString(app->get_options().back()->get_name());
+    details->choices[option] = QString::fromLatin1(values).split(u' ');
+    return *this;
+}
+
+OptionBuilder OptionBuilder::example(const char *arguments) const
+{
+    details->examples << QString::fromUtf8(arguments);
+    return *this;
+}
+
+OptionBuilder OptionBuilder::success(const char *text) const
+{
+    details->successText = QString::fromUtf8(text);
     return *this;
 }
 
@@ -312,11 +368,14 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
     Result<CommandLine> line = parser.parse(arguments);
     if (!line)
         return line;
-    if (!line->command.isEmpty())
-        line->function = parser.functionOf(line->command);
-    const QString folder = line->has(u"--data-dir"_s)
-        ? line->value(u"--data-dir"_s)
-        : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+    if (const CommandParser::Definition *definition = parser.find(line->command)) {
+        line->function = definition->function;
+        line->successText = definition->details.successText;
+    }
+    QString defaultFolder = qEnvironmentVariable("MILLRACE_DATA_DIR");
+    if (defaultFolder.isEmpty())
+        defaultFolder = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+    const QString folder = line->value(u"--data-dir"_s, defaultFolder);
     if (folder.isEmpty())
         return usageError(u"--data-dir is empty"_s);
     if (line->has(u"--key-file"_s) && line->value(u"--key-file"_s).isEmpty())
@@ -336,6 +395,33 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
 QString helpText(const QString &command)
 {
     return CommandParser().help(command);
+}
+
+bool hasOption(const QString &command, const QString &option)
+{
+    const CommandParser parser;
+    const CommandParser::Definition *definition = parser.find(command);
+    return definition && definition->app->get_option_no_throw(option.toStdString());
+}
+
+QStringList choicesOf(const QString &command, const QString &option)
+{
+    const CommandParser parser;
+    const CommandParser::Definition *definition = parser.find(command);
+    return definition && definition->details.choices.contains(option)
+        ? definition->details.choices.at(option)
+        : QStringList();
+}
+
+QString suggestionFor(const QString &typed, const QStringList &names)
+{
+    constexpr qsizetype shortestPart = 3;
+    QString nearest = nearMiss(typed, names);
+    // The user may have typed only a part of a long name.
+    if (const QStringList longer = names.filter(typed, Qt::CaseInsensitive);
+        nearest.isEmpty() && typed.size() >= shortestPart && longer.size() == 1)
+        nearest = longer.first();
+    return nearest.isEmpty() ? QString() : u"; did you mean \"%1\"?"_s.arg(nearest);
 }
 
 } // namespace millrace

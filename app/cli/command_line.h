@@ -34,9 +34,10 @@ struct CommandLine
 {
     QString command; ///< Empty to start the UI.
     CommandFunction function; ///< Runs `command`.
-    QString dataDir; ///< The absolute path of the workspace.
+    QString dataDir; ///< The absolute path of the workspace, by default $MILLRACE_DATA_DIR.
     QStringList files; ///< The positional arguments.
     std::map<QString, QStringList> options; ///< Keyed by name, such as "--channel".
+    QString successText; ///< Printed on a terminal if the command succeeds.
     std::shared_ptr<Keyring> keyring; ///< Set by runProgram(); null in millrace-server.
 
     bool has(const QString &option) const { return options.contains(option); }
@@ -57,5 +58,12 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments);
 
 /// Returns the help for `command`, or the list of commands if `command` is empty or unknown.
 QString helpText(const QString &command);
+/// Returns whether `command` exists and has `option`, such as "--folder".
+bool hasOption(const QString &command, const QString &option);
+/// Returns the values that a shell should offer for an option, if they are a fixed set.
+QStringList choicesOf(const QString &command, const QString &option);
+
+/// Returns `; did you mean "NAME"?` with the nearest of `names`, or nothing if none is near.
+QString suggestionFor(const QString &typed, const QStringList &names);
 
 } // namespace millrace

@@ -38,6 +38,15 @@ struct Operands
 
 inline constexpr Operands fileList{" FILE...", 1, std::numeric_limits<int>::max()};
 
+/// What the declaration of a command says beyond what CLI11 knows.
+struct CommandDetails
+{
+    QStringList examples;
+    std::map<QString, QStringList> choices; ///< By option.
+    QStringList alternatives; ///< The options of which at least one is required, if any.
+    QString successText;
+};
+
 /// Adds options to one command.
 struct OptionBuilder
 {
@@ -46,7 +55,17 @@ struct OptionBuilder
 
     OptionBuilder flag(const char *name, const char *help) const;
 
-    /// Sets the text that ends the help.
+    /// Lists the values of the last option for completion, separated by spaces. The command still
+    /// has to check the value.
+    OptionBuilder choices(const char *values) const;
+
+    /// Adds an example to the help: what follows "millrace" in a shell. Every command needs one.
+    OptionBuilder example(const char *arguments) const;
+
+    /// Sets the line that a command without other output prints on a terminal when it succeeds.
+    OptionBuilder success(const char *text) const;
+
+    /// Sets the text that follows the options in the help.
     OptionBuilder footer(const std::string &text) const;
 
     OptionBuilder exclusive(const char *first, const char *second) const;
@@ -59,7 +78,7 @@ struct OptionBuilder
 
     OptionBuilder dataDir() const
     {
-        return option("--data-dir", "DIR", "The workspace folder")
+        return option("--data-dir", "DIR", "The workspace folder, instead of $MILLRACE_DATA_DIR")
             .option("--key-file", "FILE", "The workspace key, if it is kept outside that folder");
     }
     OptionBuilder ssh() const
@@ -69,12 +88,34 @@ struct OptionBuilder
                     "How to run Millrace there as the engine's user");
     }
     OptionBuilder channel() const { return option("--channel", "NAME", "The channel (required)"); }
+    /// For selectedChannels(). At least one of the options is required.
+    OptionBuilder channels() const
+    {
+        details->alternatives = QStringList{QStringLiteral("--channel"), QStringLiteral("--group"),
+                                            QStringLiteral("--tag")};
+        return option("--channel", "NAME", "This channel (repeatable)")
+            .option("--group", "NAME", "The channels of this group (repeatable)")
+            .option("--tag", "NAME", "The channels with this tag (repeatable)");
+    }
+    /// For openWorkspaceOrFolder().
+    OptionBuilder folder() const
+    {
+        return option("--folder", "DIR",
+                      "Use these plain files; by default, those at or above here")
+            .exclusive("--folder", "--data-dir");
+    }
+    OptionBuilder configurationMap() const
+    {
+        return option("--configuration-map", "FILE",
+                      "With plain files: the map, as KEY=VALUE lines");
+    }
     OptionBuilder alias() const { return option("--alias", "NAME", "The certificate (required)"); }
 
     OptionBuilder allow() const
     {
         return option("--allow", "KIND",
-                      "Let scripts use files, network, processes or jvm (repeatable)");
+                      "Let scripts use files, network, processes or jvm (repeatable)")
+            .choices("files network processes jvm");
     }
 
     OptionBuilder channelOrEdited() const
@@ -109,6 +150,7 @@ struct OptionBuilder
             .option("--id", "N", "The message with this ID (repeatable)")
             .option("--since", "N", "Messages with this ID or a higher one")
             .option("--status", "STATUS", "Messages with this status (repeatable)")
+            .choices("RECEIVED FILTERED TRANSFORMED SENT QUEUED ERROR PENDING")
             .option("--connector", "N", "Apply filters to this connector (repeatable)")
             .option("--from", "TIME", "Messages received at or after this time")
             .option("--before", "TIME", "Messages received before this time")
@@ -133,6 +175,7 @@ struct OptionBuilder
     }
 
     CLI::App *app;
+    CommandDetails *details = nullptr; ///< Null for the options of the program itself.
 };
 
 /// Receives the declarations of the commands.

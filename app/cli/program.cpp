@@ -44,6 +44,8 @@ int runProgram(int argc, char **argv, const char *version, DefaultCommand defaul
     if (!line->command.isEmpty()) {
         QCoreApplication application(argc, argv);
         ExitCode code = runCommand(*line);
+        if (code == ExitCode::Done && !line->successText.isEmpty())
+            commands::printSuccess(line->successText);
         if (code == ExitCode::Done && (std::fflush(stdout) != 0 || std::ferror(stdout))) {
             commands::printError(u"the output could not be written"_s);
             code = ExitCode::Failed;

@@ -22,6 +22,8 @@ private Q_SLOTS:
     void refuses();
     void keepsValuesVerbatim();
     void hasHelpPerCommand();
+    void everyCommandHasExamplesThatParse();
+    void takesTheWorkspaceFromTheEnvironment();
     void selectsMessages();
     void refusesUnclearSelections_data();
     void refusesUnclearSelections();
@@ -93,11 +95,44 @@ void TestCommandLine::hasHelpPerCommand()
     QVERIFY(helpText({}).contains(u"pruner-settings"));
 }
 
+void TestCommandLine::everyCommandHasExamplesThatParse()
+{
+    const QRegularExpression listed(u"^  ([a-z][a-z0-9-]*) "_s,
+                                    QRegularExpression::MultilineOption);
+    int count = 0;
+    for (auto matches = listed.globalMatch(helpText({})); matches.hasNext(); ++count) {
+        const QString command = matches.next().captured(1);
+        const QString help = helpText(command);
+        QVERIFY2(!help.contains(u"Excludes:"), qPrintable(command));
+        const QStringList examples =
+            help.section(u"\nExamples:"_s, 1).split(u"\n  millrace "_s, Qt::SkipEmptyParts);
+        QVERIFY2(!examples.isEmpty(), qPrintable(command + u" needs an example()"_s));
+        for (const QString &example : examples) {
+            const QString words = example.section(u" > "_s, 0, 0).replace(u'\'', u'"');
+            const auto line = parseCommandLine(QProcess::splitCommand(words));
+            QVERIFY2(line, line ? "" : qPrintable(example + u": "_s + line.error().message));
+            QCOMPARE(line->command, command);
+        }
+    }
+    QVERIFY(count > 60);
+}
+
+void TestCommandLine::takesTheWorkspaceFromTheEnvironment()
+{
+    qputenv("MILLRACE_DATA_DIR", "/srv/a");
+    const auto restore = qScopeGuard([] { qunsetenv("MILLRACE_DATA_DIR"); });
+    QCOMPARE(parseCommandLine({u"status"_s})->dataDir, u"/srv/a"_s);
+    QCOMPARE(parseCommandLine({u"status"_s, u"--data-dir=/srv/b"_s})->dataDir, u"/srv/b"_s);
+}
+
 void TestCommandLine::refuses_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("named"); // Must appear in the error message.
     QTest::newRow("unknown command") << "dance" << "dance";
+    QTest::newRow("near a command") << "stauts" << "did you mean \"status\"?";
+    QTest::newRow("near a help topic") << "help deplyo" << "did you mean \"deploy\"?";
+    QTest::newRow("near an option") << "deploy --chanel A" << "did you mean \"--channel\"?";
     QTest::newRow("unknown option") << "status --fast" << "--fast";
     QTest::newRow("option of another command") << "status --channel A" << "--channel";
     QTest::newRow("no value") << "status --data-dir" << "--data-dir";

@@ -29,9 +29,10 @@ ExitCode help(const CommandLine &line)
 
 void addAboutCommands(CommandList &list)
 {
-    list.add(Topic::Other, "version", version, "Print the versions of Millrace, Qt and SQLite");
-    list.add(Topic::Other, "help", help, "List the commands, or describe one",
-             {" [COMMAND]", 0, 1});
+    list.add(Topic::Other, "version", version, "Print the versions of Millrace, Qt and SQLite")
+        .example("version");
+    list.add(Topic::Other, "help", help, "List the commands, or describe one", {" [COMMAND]", 0, 1})
+        .example("help deploy");
 }
 
 } // namespace millrace::commands

@@ -120,9 +120,11 @@ struct ActionTable
     /// Checks the name of an action and the number of its arguments. Fails with Invalid.
     Result<const Action *> find(const QStringList &arguments) const
     {
+        QStringList names;
         for (const Action &action : actions) {
             const QString usage = QString::fromLatin1(action.usage);
             const QStringList words = usage.split(u' ');
+            names << words.front();
             if (words.front() != arguments.value(0))
                 continue;
             if (arguments.size() < words.size() - usage.count(u'[')
@@ -130,9 +132,12 @@ struct ActionTable
                 return Error{ErrorCode::Invalid, u"usage: millrace %1 %2"_s.arg(command, usage)};
             return &action;
         }
+        const QString suggestion = suggestionFor(arguments.value(0), names);
         return Error{
             ErrorCode::Invalid,
-            u"%1 has no action \"%2\"; see millrace help %1"_s.arg(command, arguments.value(0))};
+            u"%1 has no action \"%2\"%3"_s.arg(
+                command, arguments.value(0),
+                suggestion.isEmpty() ? u"; see millrace help %1"_s.arg(command) : suggestion)};
     }
 
     QString command;

@@ -238,7 +238,9 @@ void addAs4Commands(CommandList &list)
              {" ACTION [ARGUMENT...]", 1, fileList.max})
         .footer(as4Actions().help()
                 + "\n\nTransfers are filtered by direction, state, profile, before (an ID) "
-                  "and limit.");
+                  "and limit.")
+        .example("as4 import partners.json")
+        .example("as4 transfers direction=outbound");
 }
 
 } // namespace millrace::commands

@@ -201,7 +201,9 @@ void addBrokerCommands(CommandList &list)
         .footer(brokerActions().help()
                 + "\n\nADDRESS is queue://NAME or topic://NAME. TARGET is an ADDRESS or the "
                   "ID of a subscription.\n"
-                  "With keep, messages move to the dead message queue, queue://mq.sys.dmq.");
+                  "With keep, messages move to the dead message queue, queue://mq.sys.dmq.")
+        .example("broker status")
+        .example("broker browse queue://orders");
 }
 
 } // namespace millrace::commands

@@ -108,23 +108,31 @@ Result<ExitCode> removeCertificate(const CommandLine &line, EngineAccess &engine
 
 void addCertificateCommands(CommandList &list)
 {
-    list.add(Topic::Certificate, "certificates", certificates, "Print the certificate store");
+    list.add(Topic::Certificate, "certificates", certificates, "Print the certificate store")
+        .example("certificates");
     list.add(Topic::Certificate, "import-certificate", importCertificate,
              "Import PEM files, or a DER, PKCS #12 or JKS file", fileList)
         .alias()
         .option("--password-file", "FILE", "The password, then any key password on a second line")
         .option("--key-name", "NAME", "The private key to import, if there are several")
-        .flag("--replace", "Replace the certificate that has this alias");
+        .flag("--replace", "Replace the certificate that has this alias")
+        .success("Imported the certificate")
+        .example("import-certificate --alias lab certificate.pem key.pem");
     list.add(Topic::Certificate, "create-certificate", createCertificate,
              "Create a self-signed certificate for development")
         .alias()
-        .option("--host", "NAME", "A host name or address instead of localhost (repeatable)");
+        .option("--host", "NAME", "A host name or address instead of localhost (repeatable)")
+        .success("Created the certificate")
+        .example("create-certificate --alias development --host localhost");
     list.add(Topic::Certificate, "export-certificate", exportCertificate,
              "Print a certificate as PEM, without its key")
-        .alias();
+        .alias()
+        .example("export-certificate --alias lab > lab.pem");
     list.add(Topic::Certificate, "remove-certificate", removeCertificate,
              "Remove a certificate and its key")
-        .alias();
+        .alias()
+        .success("Removed the certificate")
+        .example("remove-certificate --alias lab");
 }
 
 } // namespace millrace::commands

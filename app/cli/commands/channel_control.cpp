@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
+#include "app/cli/commands/names.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
 #include "engine/base/literals.h"
@@ -19,20 +20,23 @@ namespace millrace::commands {
 
 namespace {
 
-// Until it is destroyed, the thread tells the user whenever the channel waits for something else.
+// Until it is destroyed, the thread tells the user whenever the channels wait for something else.
 std::jthread reportWaiting(const EngineAccess &engine, const ChannelService &channels,
-                           const ChannelId &id)
+                           const std::vector<ChannelId> &ids)
 {
-    return std::jthread([&engine, &channels, id](const std::stop_token &stop) {
-        for (QString reported; sleepUnlessStopped(std::chrono::seconds(2), stop);) {
+    return std::jthread([&engine, &channels, ids](const std::stop_token &stop) {
+        for (std::map<ChannelId, QString> reported;
+             sleepUnlessStopped(std::chrono::seconds(2), stop);) {
             engine.refresh();
-            const auto channel = findItemBy(channels.snapshots(), &ChannelSnapshot::id, id);
-            if (!channel)
-                return;
-            const QString work =
-                QJsonValue(waitingForJson(*channel)).toVariant().toStringList().join(u"; "_s);
-            if (!work.isEmpty() && std::exchange(reported, work) != work)
-                printError(u"waiting for %1; \"millrace halt\" interrupts it"_s.arg(work));
+            for (const ChannelSnapshot &channel : channels.snapshots()) {
+                const QString work =
+                    QJsonValue(waitingForJson(channel)).toVariant().toStringList().join(u"; "_s);
+                if (work.isEmpty() || std::ranges::count(ids, channel.id) == 0
+                    || std::exchange(reported[channel.id], work) == work)
+                    continue;
+                const QString prefix = ids.size() == 1 ? QString() : u"%1: "_s.arg(channel.name);
+                printError(prefix + u"waiting for %1; \"millrace halt\" interrupts it"_s.arg(work));
+            }
         }
     });
 }
@@ -95,47 +99,128 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
     return ExitCode::Done;
 }
 
+QString pastTenseOf(ChannelAction action)
+{
+    switch (action) {
+    case ChannelAction::Deploy: return u"Deployed"_s;
+    case ChannelAction::Undeploy: return u"Undeployed"_s;
+    case ChannelAction::Start: return u"Started"_s;
+    case ChannelAction::Pause: return u"Paused"_s;
+    case ChannelAction::Halt: return u"Halted"_s;
+    default: return u"Stopped"_s;
+    }
+}
+
+// Names each failure of an action on the channels `ids`, and counts the others.
+ExitCode reportOutcomes(const EngineAccess &engine, ChannelAction action,
+                        const std::vector<ChannelId> &ids,
+                        const std::vector<ChannelFailure> &failures)
+{
+    engine.refresh();
+    const std::vector<ChannelSnapshot> channels = engine.services().channels.snapshots();
+    std::set<ChannelId> failedIds;
+    for (const ChannelFailure &failure : failures) {
+        const auto channel = findItemBy(channels, &ChannelSnapshot::id, failure.id);
+        const QString &text = failure.error.message;
+        printError(!channel || text.contains(u'"' + channel->name + u'"')
+                       ? text
+                       : u"%1: %2"_s.arg(channel->name, text));
+        failedIds.insert(failure.id);
+    }
+    QStringList done;
+    qsizetype started = 0;
+    for (const ChannelSnapshot &channel : channels) {
+        if (std::ranges::count(ids, channel.id) > 0 && !failedIds.contains(channel.id)) {
+            done << channel.name;
+            started += channel.state == ChannelState::Started;
+        }
+    }
+    QString summary = pastTenseOf(action) + u' '
+        + (ids.size() == 1 && done.size() == 1 ? done.first() : counted(done.size(), u"channel"_s));
+    if (action == ChannelAction::Deploy && (ids.size() > 1 || started == 0))
+        summary += u"; %1 started"_s.arg(started);
+    if (failures.empty()) {
+        printSuccess(summary);
+        return ExitCode::Done;
+    }
+    return failed(
+        {ErrorCode::Invalid, u"%1, %2 failed"_s.arg(summary, QString::number(failedIds.size()))});
+}
+
+Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction action,
+                                 const std::vector<ChannelId> &ids)
+{
+    const EngineServices &services = engine.services();
+    std::vector<ChannelFailure> failures;
+    {
+        std::jthread reporter;
+        if (action != ChannelAction::Halt)
+            reporter = reportWaiting(engine, services.channels, ids);
+        if (ids.size() == 1) {
+            RETURN_IF_ERROR(awaitResult(services.deployment.apply(action, ids.front())));
+        } else {
+            ASSIGN_OR_RETURN(failures, awaitResult(services.deployment.applyToSet(action, ids)));
+        }
+    }
+    return reportOutcomes(engine, action, ids, failures);
+}
+
 Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
     RETURN_IF_ERROR(checkBeforeDeploying(line, services));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
-    const std::jthread reporter = reportWaiting(engine, services.channels, channel);
-    RETURN_IF_ERROR(awaitResult(services.deployment.apply(ChannelAction::Deploy, channel)));
-    ASSIGN_OR_RETURN(const ChannelConfig config, services.channels.channelConfig(channel));
-    ASSIGN_OR_RETURN(const auto problems, awaitResult(services.channels.checkChannel(config)));
-    for (const ChannelProblem &problem : problems) {
-        if (problem.kind == ProblemKind::Setting)
-            printError(u"warning: "_s + problem.sentence());
+    ASSIGN_OR_RETURN(const auto ids, selectedChannels(line, services, DisabledMembers::Skipped));
+    ASSIGN_OR_RETURN(const ExitCode code, applyToChannels(engine, ChannelAction::Deploy, ids));
+    for (const ChannelId &id : ids) {
+        ASSIGN_OR_RETURN(const ChannelConfig config, services.channels.channelConfig(id));
+        ASSIGN_OR_RETURN(const auto problems, awaitResult(services.channels.checkChannel(config)));
+        const QString prefix = ids.size() == 1 ? u"warning: "_s
+                                               : u"warning: %1: "_s.arg(config.name);
+        for (const ChannelProblem &problem : problems) {
+            if (problem.kind == ProblemKind::Setting
+                && (code == ExitCode::Done || !problem.isError()))
+                printError(prefix + problem.sentence());
+        }
     }
-    return ExitCode::Done;
+    return code;
 }
 
 Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::RunningEngine));
     RETURN_IF_ERROR(checkBeforeDeploying(line, services));
+    std::vector<ChannelId> enabled;
+    for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+        if (channel.enabled)
+            enabled.push_back(channel.id);
+    }
     ASSIGN_OR_RETURN(const auto failures, awaitResult(services.deployment.redeployAll()));
-    return failures.empty() ? ExitCode::Done : failed(failures.front().error);
+    return reportOutcomes(engine, ChannelAction::Deploy, enabled, failures);
 }
 
 // Starting a channel that is not deployed deploys it.
 Result<void> checkStartMayDeploy(const CommandLine &line, const EngineServices &services,
-                                 const ChannelId &id)
+                                 const std::vector<ChannelId> &ids)
 {
-    const auto snapshot = [&] {
-        return findItemBy(services.channels.snapshots(), &ChannelSnapshot::id, id)
-            .value_or(ChannelSnapshot());
+    const auto undeployed = [&] {
+        std::vector<ChannelSnapshot> channels = services.channels.snapshots();
+        std::erase_if(channels, [&ids](const ChannelSnapshot &channel) {
+            return channel.state != ChannelState::Undeployed
+                || std::ranges::count(ids, channel.id) == 0;
+        });
+        return channels;
     };
-    if (snapshot().state != ChannelState::Undeployed)
+    if (undeployed().empty())
         return {};
     RETURN_IF_ERROR(checkBeforeDeploying(line, services));
-    if (!snapshot().needsReview)
-        return {};
-    return Error{
-        ErrorCode::Invalid,
-        u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(snapshot().name)};
+    for (const ChannelSnapshot &channel : undeployed()) {
+        if (channel.needsReview) {
+            return Error{ErrorCode::Invalid,
+                         u"channel \"%1\" was only imported; review it, then use deploy"_s.arg(
+                             channel.name)};
+        }
+    }
+    return {};
 }
 
 template<ChannelAction action>
@@ -144,24 +229,36 @@ Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
     const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return misused(destinations.error());
+    const bool hasSeveral = selectsSeveralChannels(line);
+    if (hasSeveral && !destinations->empty())
+        return misused({ErrorCode::Invalid, u"--destination goes with one --channel"_s});
     const bool mayDeploy = action == ChannelAction::Start && destinations->empty();
     using enum rpc::Subscription;
-    ASSIGN_OR_RETURN(const EngineServices services,
-                     engine.open(Need::RunningEngine, mayDeploy ? Everything : Status));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
+    ASSIGN_OR_RETURN(
+        const EngineServices services,
+        engine.open(Need::RunningEngine, mayDeploy || hasSeveral ? Everything : Status));
+    ASSIGN_OR_RETURN(
+        std::vector<ChannelId> ids,
+        selectedChannels(line, services,
+                         mayDeploy ? DisabledMembers::Skipped : DisabledMembers::Included));
     if (mayDeploy)
-        RETURN_IF_ERROR(checkStartMayDeploy(line, services, channel));
-    std::jthread reporter;
-    if (action != ChannelAction::Halt)
-        reporter = reportWaiting(engine, services.channels, channel);
+        RETURN_IF_ERROR(checkStartMayDeploy(line, services, ids));
+    if (hasSeveral && !mayDeploy) { // Otherwise one that is not deployed would count as a failure.
+        for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+            if (channel.state == ChannelState::Undeployed)
+                std::erase(ids, channel.id);
+        }
+    }
     if (destinations->empty())
-        return exitCodeOf(awaitResult(services.deployment.apply(action, channel)));
-    if (action == ChannelAction::Start)
-        return exitCodeOf(
-            awaitResult(services.deployment.startConnector(channel, destinations->back())));
-    return exitCodeOf(
-        awaitResult(services.deployment.stopConnector(channel, destinations->back())));
+        return applyToChannels(engine, action, ids);
+
+    const std::jthread reporter = reportWaiting(engine, services.channels, ids);
+    const MetaDataId destination = destinations->back();
+    RETURN_IF_ERROR(awaitResult(action == ChannelAction::Start
+                                    ? services.deployment.startConnector(ids.front(), destination)
+                                    : services.deployment.stopConnector(ids.front(), destination)));
+    printSuccess(u"%1 destination %2"_s.arg(pastTenseOf(action)).arg(destination));
+    return ExitCode::Done;
 }
 
 Result<ExitCode> queues(const CommandLine &line, EngineAccess &engine)
@@ -207,40 +304,59 @@ void addChannelControlCommands(CommandList &list)
 {
     list.add(Topic::Channel, "status", status,
              "Print what needs attention, and the channels' states")
-        .flag("--threads", "Print the engine's threads instead");
-    list.add(Topic::Channel, "deploy", deploy, "Deploy a channel").channel().ignoreFiles();
-    list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy a channel")
-        .channel();
+        .flag("--threads", "Print the engine's threads instead")
+        .example("status")
+        .example("status --ssh millrace@server --json");
+    list.add(Topic::Channel, "deploy", deploy, "Deploy channels")
+        .channels()
+        .ignoreFiles()
+        .example("deploy --channel ADT --channel Results")
+        .example("deploy --group Laboratory");
+    list.add(Topic::Channel, "undeploy", applyAction<ChannelAction::Undeploy>, "Undeploy channels")
+        .channels()
+        .example("undeploy --channel ADT");
     list.add(Topic::Channel, "redeploy", redeploy,
              "Undeploy all channels and deploy the enabled ones")
-        .ignoreFiles();
+        .ignoreFiles()
+        .example("redeploy");
     list.add(Topic::Channel, "start", applyAction<ChannelAction::Start>,
-             "Start a channel or destination")
-        .channel()
+             "Start channels or a destination")
+        .channels()
         .option("--destination", "N", "Start only this destination")
-        .ignoreFiles();
+        .ignoreFiles()
+        .example("start --tag inbound")
+        .example("start --channel ADT --destination 2");
     list.add(Topic::Channel, "stop", applyAction<ChannelAction::Stop>,
-             "Stop a channel or destination")
-        .channel()
-        .option("--destination", "N", "Stop only this destination; it must have a queue");
+             "Stop channels or a destination")
+        .channels()
+        .option("--destination", "N", "Stop only this destination; it must have a queue")
+        .example("stop --group Laboratory")
+        .example("stop --channel ADT --destination 2");
     list.add(Topic::Channel, "pause", applyAction<ChannelAction::Pause>,
-             "Stop a channel's source connector")
-        .channel();
+             "Stop the source connectors of channels")
+        .channels()
+        .example("pause --channel ADT");
     list.add(Topic::Channel, "halt", applyAction<ChannelAction::Halt>,
-             "Stop a channel, interrupting its messages")
-        .channel();
+             "Stop channels, interrupting their messages")
+        .channels()
+        .example("halt --channel ADT");
     list.add(Topic::Channel, "timings", timings, "Print the time spent in each stage and step")
-        .option("--channel", "NAME", "Print only this channel");
+        .option("--channel", "NAME", "Print only this channel")
+        .example("timings --channel ADT");
     list.add(Topic::Queue, "queues", queues,
-             "Print the queues with their last errors and next attempts");
+             "Print the queues with their last errors and next attempts")
+        .example("queues");
     list.add(Topic::Queue, "retry", retry, "Make a destination's queue try again now")
         .channel()
-        .option("--destination", "N", "The destination (required)");
+        .option("--destination", "N", "The destination (required)")
+        .success("The queue tries again now")
+        .example("retry --channel ADT --destination 2");
     list.add(Topic::Message, "send", send, "Send a file or standard input to a channel",
              {" FILE|-", 1, 1})
         .channel()
         .destinations()
-        .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)");
+        .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)")
+        .example("send --channel ADT admission.hl7");
 }
 
 } // namespace millrace::commands

@@ -13,6 +13,7 @@ namespace millrace::commands {
 void addServeCommands(CommandList &list);
 void addRelayCommands(CommandList &list);
 void addChannelControlCommands(CommandList &list);
+void addChannelCommands(CommandList &list);
 void addImportCommands(CommandList &list);
 void addWorkspaceCommands(CommandList &list);
 void addConnectorActionCommands(CommandList &list);

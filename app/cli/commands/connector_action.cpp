@@ -134,7 +134,8 @@ void addConnectorActionCommands(CommandList &list)
              {" [ACTION [ANSWER...]]", 0, std::numeric_limits<int>::max()})
         .channel()
         .option("--connector", "N", "The connector; the source is 0 (required)")
-        .flag("--save", "Save the settings that the action fills in");
+        .flag("--save", "Save the settings that the action fills in")
+        .example("connector-action --channel ADT --connector 1 test-connection");
 }
 
 } // namespace millrace::commands

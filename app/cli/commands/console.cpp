@@ -14,6 +14,7 @@
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <cerrno>
 #include <cstdio>
@@ -27,6 +28,24 @@ void printOut(const QByteArray &text)
     std::fwrite(text.constData(), 1, size_t(text.size()), stdout);
     std::fputc('\n', stdout);
     std::fflush(stdout);
+}
+
+void printSuccess(const QString &text)
+{
+    if (::isatty(STDOUT_FILENO))
+        printOut(escapedForTerminal(text).toUtf8());
+}
+
+QString counted(qsizetype count, const QString &noun)
+{
+    static const QRegularExpression finalY(u"(?<=[^aeiou])y$"_s);
+    return QString::number(count) + u' '
+        + (count == 1 ? noun : QString(QString(noun).replace(finalY, u"ie"_s) + u's'));
+}
+
+bool printsText(const CommandLine &line)
+{
+    return !line.has(u"--json"_s) && ::isatty(STDOUT_FILENO);
 }
 
 namespace {

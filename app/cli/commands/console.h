@@ -18,6 +18,12 @@ namespace millrace::commands {
 
 /// Writes `text` and a newline to stdout, and flushes.
 void printOut(const QByteArray &text);
+/// Prints a line that says what a command has done, but only if stdout is a terminal.
+void printSuccess(const QString &text);
+/// Returns `count` and the English `noun`, in its regular plural unless the count is 1.
+QString counted(qsizetype count, const QString &noun);
+/// Returns whether stdout is a terminal and `--json` is not given.
+bool printsText(const CommandLine &line);
 /// Prints `object` on one line. On a terminal, all control characters are escaped.
 void printJson(const QJsonObject &object);
 /// Like printJson(), but always escapes Unicode line separators.

@@ -95,9 +95,13 @@ EngineOptions workspaceOptions(const CommandLine &line)
 Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name)
 {
     const ChannelId id = channelService.channelIdByName(name);
-    if (id.isEmpty())
-        return Error{ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)};
-    return id;
+    if (!id.isEmpty())
+        return id;
+    QStringList names;
+    for (const ChannelSnapshot &channel : channelService.snapshots())
+        names << channel.name;
+    return Error{ErrorCode::NotFound,
+                 u"there is no channel named \"%1\"%2"_s.arg(name, suggestionFor(name, names))};
 }
 
 Result<QString> enginePath(const CommandLine &line, const QString &path)

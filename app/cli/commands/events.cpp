@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/terminal.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
@@ -24,6 +25,18 @@ QJsonObject settingsJson(const WorkspaceSettings &settings)
                                                : QJsonValue(text));
     }
     return values;
+}
+
+void printSettingsText(const WorkspaceSettings &settings)
+{
+    qsizetype width = 0;
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        width = std::max(width, QString(setting.name).size());
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        const QString text = QString(setting.name).leftJustified(width + 2)
+            + escapedForTerminal(setting.shownText(settings));
+        printOut(text.trimmed().toUtf8());
+    }
 }
 
 QJsonObject alertConditionsJson(const AlertConditions &conditions)
@@ -220,8 +233,10 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
     }
     if (!values.isEmpty()) {
         ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
-        return exitCodeOf(
+        RETURN_IF_ERROR(
             retryOnConflict([&] { return changeSettings(services.configuration, values); }));
+        printSuccess(u"Changed "_s + values.keys().join(u", "_s));
+        return ExitCode::Done;
     }
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     ConfigurationService &service = services.configuration;
@@ -229,7 +244,10 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
         const Result<void> sent = service.sendTestEmail(service.workspaceSettings()).result();
         return sent ? ExitCode::Done : failed(sent.error());
     }
-    printJson(settingsJson(service.workspaceSettings()));
+    if (printsText(line))
+        printSettingsText(service.workspaceSettings());
+    else
+        printJson(settingsJson(service.workspaceSettings()));
     return ExitCode::Done;
 }
 
@@ -239,7 +257,9 @@ void addEventCommands(CommandList &list)
 {
     list.add(Topic::Workspace, "settings", settings, "Print or change the workspace settings")
         .option("--set", "NAME=VALUE", "Change a setting (repeatable)")
-        .flag("--send-test-email", "Send an email to smtpFrom with the saved settings");
+        .flag("--send-test-email", "Send an email to smtpFrom with the saved settings")
+        .example("settings")
+        .example("settings --set smtpHost=mail.example.org");
     list.add(Topic::Workspace, "alerts", alerts, "Print or change alerts")
         .option("--export", "NAME", "Print this alert as XML")
         .option("--enable", "NAME", "Enable this alert (repeatable)")
@@ -247,14 +267,18 @@ void addEventCommands(CommandList &list)
         .option("--remove", "NAME", "Remove this alert (repeatable)")
         .exclusive("--export", "--enable")
         .exclusive("--export", "--disable")
-        .exclusive("--export", "--remove");
+        .exclusive("--export", "--remove")
+        .example("alerts --disable 'Laboratory is down'");
     list.add(Topic::Workspace, "events", events, "Print the event log")
         .option("--level", "LEVEL", "The minimum level: INFORMATION, WARNING or ERROR")
+        .choices("INFORMATION WARNING ERROR")
         .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z")
         .option("--before", "TIME", "Only events before this time")
         .option("--outcome", "OUTCOME", "SUCCESS or FAILURE")
+        .choices("SUCCESS FAILURE")
         .option("--text", "TEXT", "Only events whose name or attributes contain this text")
-        .option("--export", "FILE", "Write the events to this CSV file instead");
+        .option("--export", "FILE", "Write the events to this CSV file instead")
+        .example("events --level WARNING --since 2026-11-30T08:00:00Z");
 }
 
 } // namespace millrace::commands

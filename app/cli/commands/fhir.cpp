@@ -36,7 +36,8 @@ void addFhirCommands(CommandList &list)
     list.add(Topic::Test, "validate-fhir", validateFhir, "Check FHIR R4 resources in JSON files",
              fileList)
         .footer("Checks structure, cardinality, choice types, formats and required value sets.\n"
-                "Profiles and invariants are not checked. Exits with 1 if a file is invalid.");
+                "Profiles and invariants are not checked. Exits with 1 if a file is invalid.")
+        .example("validate-fhir patient.json");
 }
 
 } // namespace millrace::commands

@@ -2,6 +2,7 @@
 #include "app/cli/commands/folder_workspace.h"
 
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/names.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
@@ -11,19 +12,17 @@ namespace millrace::commands {
 
 namespace {
 
-// Returns the ID of the --channel, or none for all channels.
+// Returns the IDs of the selected channels, or none for all channels.
 Result<std::vector<ChannelId>> channelsToCheck(const CommandLine &line,
                                                const EngineServices &services)
 {
-    std::vector<ChannelId> ids;
-    if (line.has(u"--channel"_s)) {
-        if (!services.folder.status().folder.isEmpty()) // The channel may be new or renamed.
-            RETURN_IF_ERROR(awaitResult(services.folder.synchronize()));
-        // An unknown channel may be one whose files cannot be read.
-        if (const auto id = namedChannel(services.channels, line.value(u"--channel"_s)))
-            ids.push_back(*id);
-    }
-    return ids;
+    if (!line.has(u"--channel"_s) && !selectsSeveralChannels(line))
+        return std::vector<ChannelId>();
+    if (!services.folder.status().folder.isEmpty()) // A channel may be new or renamed.
+        RETURN_IF_ERROR(awaitResult(services.folder.synchronize()));
+    // An unknown channel may be one whose files cannot be read.
+    const auto ids = selectedChannels(line, services, DisabledMembers::Included);
+    return ids ? *ids : std::vector<ChannelId>();
 }
 
 // Returns whether one of `differences` is a channel whose name one that is set aside still has.
@@ -49,6 +48,27 @@ QString describeDifferences(const FolderStatus &status, const QStringList &diffe
             u"\nRun \"millrace folder\" to decide, or add --ignore-files to use the workspace's version"_s;
     }
     return text.arg(differences.join(u"\n  "_s));
+}
+
+Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices readable, engine.open(Need::Read));
+    if (line.has(u"--ignore-files"_s) || readable.folder.status().folder.isEmpty())
+        return readable;
+    ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
+    RETURN_IF_ERROR(checkLinkedFolder(line, writable));
+    return engine.open(Need::Read);
+}
+
+Result<void> loadConfigurationMap(const QString &path, const EngineServices &services)
+{
+    ASSIGN_OR_RETURN(const QByteArray content, readInput(path));
+    // The name selects the format. A build server's file of secrets may have any name.
+    const auto prepared = authoring::prepareImport(u".properties"_s, content);
+    if (!prepared)
+        return Error{prepared.error().code, u"%1: %2"_s.arg(path, prepared.error().message)};
+    RETURN_IF_ERROR(services.channels.importXml(prepared->xml).result());
+    return {};
 }
 
 } // namespace
@@ -89,33 +109,49 @@ Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices 
     return Error{ErrorCode::Conflict, parts.join(u'\n')};
 }
 
-Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
+QString projectFolderFor(const CommandLine &line)
 {
-    ASSIGN_OR_RETURN(const EngineServices readable, engine.open(Need::Read));
-    if (line.has(u"--ignore-files"_s) || readable.folder.status().folder.isEmpty())
-        return readable;
-    ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
-    RETURN_IF_ERROR(checkLinkedFolder(line, writable));
-    return engine.open(Need::Read);
+    if (line.has(u"--folder"_s)) {
+        const QString start = QDir(line.value(u"--folder"_s)).absolutePath();
+        const QString found = ProjectFolder::find(start);
+        return found.isEmpty() ? start : found; // Reading it then says what is wrong.
+    }
+    const bool wantsWorkspace = line.has(u"--data-dir"_s) || line.has(u"--ssh"_s)
+        || line.has(u"--ignore-files"_s);
+    return wantsWorkspace ? QString() : ProjectFolder::find(QDir::currentPath());
 }
 
-Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine)
+Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine,
+                                              LinkedFolder linked)
 {
-    const QDir start(line.value(u"--folder"_s));
-    const QString found = ProjectFolder::find(start.absolutePath());
-    if (!line.has(u"--folder"_s) && (line.has(u"--data-dir"_s) || line.has(u"--ssh"_s) || found.isEmpty())) {
-        ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
+    const QString root = projectFolderFor(line);
+    if (root.isEmpty()) {
+        if (line.has(u"--configuration-map"_s)) {
+            return Error{
+                ErrorCode::Invalid,
+                u"--configuration-map is for a folder of files; a workspace has its own map"_s};
+        }
+        ASSIGN_OR_RETURN(const EngineServices services,
+                         linked == LinkedFolder::Check ? openCheckedWorkspace(line, engine)
+                                                       : engine.open(Need::Read));
         return OpenedWorkspace{services};
     }
     if (line.has(u"--data-dir"_s) || line.has(u"--key-file"_s))
         return Error{ErrorCode::Invalid, u"a folder of files takes no --data-dir or --key-file"_s};
     if (line.has(u"--ssh"_s))
         return Error{ErrorCode::Invalid, u"a folder of files takes no --ssh"_s};
+    ASSIGN_OR_RETURN(ProjectFolder project, ProjectFolder::read(root));
     ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
-    const QString root = found.isEmpty() ? start.absolutePath() : found;
     RETURN_IF_ERROR(services.folder.load(root).result());
-    ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(root));
-    return OpenedWorkspace{services, project.channelAt(start.absolutePath()), project};
+    // The files were read twice, and an editor or git may have changed them in between.
+    for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+        if (!project.item({.id = channel.id}))
+            return Error{ErrorCode::Busy, root + u": the files changed while they were read"_s};
+    }
+    if (line.has(u"--configuration-map"_s))
+        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), services));
+    const ChannelId channel = project.channelAt(line.value(u"--folder"_s, QDir::currentPath()));
+    return OpenedWorkspace{services, channel, std::move(project)};
 }
 
 } // namespace millrace::commands

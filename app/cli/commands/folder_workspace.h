@@ -16,21 +16,26 @@ struct OpenedWorkspace
 };
 
 /// Reads the linked folder, if there is one, unless `--ignore-files` is given. Fails with Conflict,
-/// naming the files, if the `--channel`, or without that any channel, still differs from them.
+/// naming the files, if a selected channel, or without a selection any, still differs from them.
 /// `services` must be writable and subscribed to everything. Main thread only.
 Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services);
 /// Like checkLinkedFolder(), but also fails for each queue whose messages the deployment would give
 /// to a destination of another name, or leave behind. Warns of scripts that route to the old name
 /// of a renamed channel.
 Result<void> checkBeforeDeploying(const CommandLine &line, const EngineServices &services);
-/// Opens the workspace read-only, after checkLinkedFolder(). Main thread only.
-Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine);
 
-/// Opens a temporary workspace with the plain files that `--folder` is in, or that the current
-/// directory is in if there is no `--data-dir` or `--ssh`. Otherwise it is like
-/// openCheckedWorkspace().
+/// Returns the folder of plain files that a command uses instead of the workspace, or an empty
+/// string. That is the one that `--folder` is in, or else the one that the current directory is in,
+/// unless `--data-dir`, `--ssh` or `--ignore-files` asks for a workspace.
+QString projectFolderFor(const CommandLine &line);
+
+/// Whether a workspace must first pass checkLinkedFolder().
+enum class LinkedFolder { Check, Ignore };
+/// Opens a temporary workspace with the files of projectFolderFor() and the `--configuration-map`.
+/// Without such a folder, opens the workspace read-only.
 ///
 /// Fails like Engine::open() and FolderService::load(). Main thread only.
-Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine);
+Result<OpenedWorkspace> openWorkspaceOrFolder(const CommandLine &line, EngineAccess &engine,
+                                              LinkedFolder linked = LinkedFolder::Check);
 
 } // namespace millrace::commands

@@ -3,6 +3,7 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
+#include "app/cli/commands/terminal.h"
 #include "engine/authoring/document_changes.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
@@ -59,6 +60,27 @@ QJsonObject folderStatusJson(const FolderStatus &status)
             {u"possibleSecrets"_s, QJsonArray::fromStringList(status.possibleSecrets)}};
 }
 
+void printFolderText(const FolderStatus &status)
+{
+    const auto print = [](const QString &text) { printOut(escapedForTerminal(text).toUtf8()); };
+    if (status.folder.isEmpty())
+        return print(u"No folder is linked."_s);
+    print(u"Linked to %1, which is %2."_s.arg(
+        status.folder, status.trust == FolderTrust::Trusted ? u"trusted"_s : u"not trusted"_s));
+    if (status.issues.empty())
+        print(u"The workspace and the files are the same."_s);
+    for (const FolderIssue &issue : status.issues) {
+        print(u"%1: %2 (%3)"_s.arg(issueKindName(issue.kind), issue.path, issue.item));
+        // All of a new item would be a difference, which is more than anyone reads here.
+        const bool hasBoth = issue.workspace && issue.files;
+        for (const QString &text :
+             hasBoth ? differenceLines(*issue.workspace, *issue.files) : QStringList())
+            print(u"  "_s + text);
+        for (const QString &path : issue.changedTests)
+            print(u"  test file "_s + path);
+    }
+}
+
 Result<void> checkHistoryUsage(const CommandLine &line, bool hasSubject)
 {
     for (const QString &option : {u"--diff"_s, u"--to"_s, u"--revert"_s, u"--clear"_s}) {
@@ -83,7 +105,10 @@ Result<HistorySubject> namedSubject(const std::vector<HistoryEntry> &entries,
                                     HistorySubject::Kind kind, const QString &name)
 {
     std::vector<HistorySubject> deleted;
+    QStringList names;
     for (const HistoryEntry &entry : entries) {
+        if (entry.subject.kind == kind)
+            names << entry.name;
         if (entry.subject.kind != kind || (entry.name != name && entry.subject.id != name))
             continue;
         if (!entry.isDeleted)
@@ -95,7 +120,9 @@ Result<HistorySubject> namedSubject(const std::vector<HistoryEntry> &entries,
     const QString text = deleted.empty()
         ? u"there is no %1 named \"%2\""_s
         : u"more than one deleted %1 was named \"%2\"; give its ID instead"_s;
-    return Error{ErrorCode::NotFound, text.arg(historyKindNames()[int(kind)], name)};
+    return Error{ErrorCode::NotFound,
+                 text.arg(historyKindNames()[int(kind)], name)
+                     + (deleted.empty() ? suggestionFor(name, names) : QString())};
 }
 
 QJsonObject revisionJson(const Revision &revision)
@@ -250,7 +277,10 @@ Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)
         return failed({ErrorCode::Invalid, error});
     if (status["folder"_L1].toString().isEmpty() && optionCount == 0)
         return failed({ErrorCode::NotFound, u"no folder is linked; use --link DIR"_s});
-    printJsonLine(status);
+    if (printsText(line))
+        printFolderText(state);
+    else
+        printJsonLine(status);
     for (const QJsonValue &place : status["possibleSecrets"_L1].toArray()) {
         printError(u"warning: %1: this line may contain a password, token or key; move it to the "
                    "configuration map before you commit"_s.arg(place.toString()));
@@ -279,7 +309,9 @@ void addHistoryCommands(CommandList &list)
         .exclusive("--library", "--global-scripts")
         .exclusive("--diff", "--revert")
         .exclusive("--diff", "--clear")
-        .exclusive("--revert", "--clear");
+        .exclusive("--revert", "--clear")
+        .example("history --channel ADT")
+        .example("history --channel ADT --diff 3 --to 5");
     list.add(Topic::Workspace, "folder", folder,
              "Synchronize the workspace with a folder of plain files")
         .option("--link", "DIR", "Keep the files in this folder from now on")
@@ -290,8 +322,9 @@ void addHistoryCommands(CommandList &list)
         .option("--keep", "ITEM", "Replace the files of this item with the workspace's version")
         .option("--set-aside", "ITEM",
                 "Undeploy a channel whose files are gone, and keep its messages")
-        .flag("--discard-undelivered",
-              "With --take: delete a channel despite undelivered messages");
+        .flag("--discard-undelivered", "With --take: delete a channel despite undelivered messages")
+        .example("folder --link ~/interfaces")
+        .example("folder --take code-templates");
 }
 
 } // namespace millrace::commands

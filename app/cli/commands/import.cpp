@@ -8,6 +8,9 @@
 #include "engine/authoring/import_conflicts.h"
 #include "engine/authoring/windows_paths.h"
 #include "engine/base/literals.h"
+#include "engine/workspace_files/project_folder.h"
+
+#include <QFileInfo>
 
 namespace millrace::commands {
 
@@ -23,6 +26,63 @@ struct File
 Error inFile(const QString &name, const Error &error)
 {
     return {error.code, u"%1: %2"_s.arg(name, error.message)};
+}
+
+Result<File> readImportedFolder(const QString &name)
+{
+    ASSIGN_OR_RETURN(const ProjectFolder project, ProjectFolder::read(name));
+    if (!project.errors().empty()) {
+        QStringList reasons{u"nothing was imported"_s};
+        for (const Error &error : project.errors())
+            reasons << error.message;
+        return inFile(name, {ErrorCode::Invalid, reasons.join(u"\n  "_s)});
+    }
+    File file{name, {}};
+    ASSIGN_OR_RETURN(file.content, authoring::prepareImport({}, project.toServerConfiguration()));
+    const auto hasMore = [](const FoundItem &found) {
+        return !found.item->tests.isEmpty() || found.key.kind == FolderItemKind::DocumentTypes
+            || found.key.kind == FolderItemKind::As4;
+    };
+    if (std::ranges::any_of(project.items(), hasMore)) {
+        file.notes << u"tests, document types and AS4 profiles are not imported; use \"millrace "
+                      "folder --link\" for them"_s;
+    }
+    return file;
+}
+
+Result<File> readImportedFile(const QString &name)
+{
+    if (QFileInfo(name).isDir())
+        return readImportedFolder(name);
+    ASSIGN_OR_RETURN(const QByteArray xml, readExportInput(name));
+    const auto prepared = authoring::prepareImport(name, xml);
+    return prepared ? Result<File>(File{name, *prepared}) : inFile(name, prepared.error());
+}
+
+// Returns, for example, "Imported 2 channels and 1 alert".
+QString importSummary(const std::vector<ImportOutcome> &outcomes)
+{
+    QStringList parts;
+    const auto add = [&](const QString &noun, const auto &countOf) {
+        qsizetype count = 0;
+        for (const ImportOutcome &outcome : outcomes)
+            count += qsizetype(countOf(outcome));
+        if (count > 0)
+            parts << counted(count, noun);
+    };
+    add(u"channel"_s, [](const ImportOutcome &each) { return each.channels.size(); });
+    add(u"group"_s, [](const ImportOutcome &each) { return each.groups.size(); });
+    add(u"tag"_s, [](const ImportOutcome &each) { return each.tags.size(); });
+    add(u"library"_s, [](const ImportOutcome &each) { return each.libraries.size(); });
+    add(u"alert"_s, [](const ImportOutcome &each) { return each.alerts.size(); });
+    add(u"resource"_s, [](const ImportOutcome &each) { return each.resources.size(); });
+    add(u"configuration key"_s,
+        [](const ImportOutcome &each) { return each.configurationEntries; });
+    if (std::ranges::any_of(outcomes, &ImportOutcome::globalScripts))
+        parts << u"the global scripts"_s;
+    const QString last = parts.isEmpty() ? u"nothing"_s : parts.takeLast();
+    return parts.isEmpty() ? u"Imported %1"_s.arg(last)
+                           : u"Imported %1 and %2"_s.arg(parts.join(u", "_s), last);
 }
 
 Result<authoring::PartTarget> partTarget(const CommandLine &line)
@@ -152,13 +212,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     }
     std::vector<File> files;
     for (const QString &name : line.files) {
-        auto xml = readExportInput(name);
-        if (!xml)
-            return failed(xml.error());
-        const auto prepared = authoring::prepareImport(name, *xml);
-        if (!prepared)
-            return failed(inFile(name, prepared.error()));
-        files.push_back({name, *prepared});
+        ASSIGN_OR_RETURN(files.emplace_back(), readImportedFile(name));
     }
     if (line.has(u"--into"_s)) {
         const Result<File> channel = channelWithParts(line, engine, files, *place);
@@ -171,6 +225,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     if (const auto resolved = resolveConflicts(line, files, services.channels); !resolved)
         return failed(resolved.error());
     std::vector<ChannelId> imported;
+    std::vector<ImportOutcome> outcomes;
     ExitCode code = ExitCode::Done;
     for (const File &file : files) {
         const auto reply = awaitResult(
@@ -180,11 +235,13 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
         for (const QString &warning : file.notes + importWarnings(*reply))
             printError(u"%1: warning: %2"_s.arg(file.name, warning));
         imported.insert(imported.end(), reply->channels.begin(), reply->channels.end());
+        outcomes.push_back(*reply);
         if (reply->skipped > 0)
             code = failed(
                 inFile(file.name, {ErrorCode::Invalid, u"only part of it was imported"_s}));
     }
     printPathCommand(line, services, imported);
+    printSuccess(importSummary(outcomes));
     return code;
 }
 
@@ -193,7 +250,8 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
 void addImportCommands(CommandList &list)
 {
     list.add(Topic::Channel, "import", importFiles,
-             "Import channels, alerts, scripts or code templates", fileList)
+             "Import OIE files, or a folder of mirthSync or Millrace",
+             {" FILE|DIR...", 1, fileList.max})
         .flag("--replace", "Replace channels that have the same ID or name, or existing parts")
         .flag("--copy", "Import channels that have a known ID or name as copies")
         .exclusive("--replace", "--copy")
@@ -203,7 +261,11 @@ void addImportCommands(CommandList &list)
         .option("--accept", "PART",
                 "Apply changes that affect other channels: code-templates, global-scripts, "
                 "configuration-map, alerts, settings, pruner, resources, all of these, or "
-                "script-permissions (repeatable)");
+                "script-permissions (repeatable)")
+        .choices("code-templates global-scripts configuration-map alerts settings pruner resources "
+                 "all script-permissions")
+        .example("import --replace adt.xml")
+        .example("import --accept all mirthsync-clone");
 }
 
 } // namespace millrace::commands

@@ -15,7 +15,7 @@ class IndexCall : public ActionArguments
 {
 public:
     IndexCall(const EngineServices &services, const ActionArguments &arguments)
-        : ActionArguments(arguments), m_service(services.storage)
+        : ActionArguments(arguments), m_service(services.storage), m_channels(services.channels)
     {}
 
     ActionAnswer list()
@@ -33,17 +33,14 @@ public:
 
     ActionAnswer set(Indexing indexing)
     {
-        const QString name = text();
-        ASSIGN_OR_RETURN(const auto channels, m_service.searchIndexes().result());
-        const auto channel = std::ranges::find(channels, name, &SearchIndexStatus::channelName);
-        if (channel == channels.end())
-            return Error{ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)};
-        const Result<void> changed = m_service.setIndexing(channel->channelId, indexing).result();
+        ASSIGN_OR_RETURN(const ChannelId channel, namedChannel(m_channels, text()));
+        const Result<void> changed = m_service.setIndexing(channel, indexing).result();
         return changed ? ActionAnswer(QJsonValue()) : changed.error();
     }
 
 private:
     StorageService &m_service;
+    ChannelService &m_channels;
 };
 
 const ActionTable<IndexCall> &indexActions()
@@ -80,7 +77,8 @@ void addIndexCommands(CommandList &list)
              {" ACTION [CHANNEL]", 1, fileList.max})
         .footer(indexActions().help()
                 + "\n\nA running engine builds an index in the background. Otherwise, enable "
-                  "waits until it is built.");
+                  "waits until it is built.")
+        .example("index enable ADT");
 }
 
 } // namespace millrace::commands

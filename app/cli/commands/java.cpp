@@ -176,7 +176,8 @@ Result<ExitCode> java(const CommandLine &line, EngineAccess &engine)
 
 void addJavaCommands(CommandList &list)
 {
-    list.add(Topic::Java, "resources", resources, "Print the resources and their JAR files");
+    list.add(Topic::Java, "resources", resources, "Print the resources and their JAR files")
+        .example("resources");
     list.add(Topic::Java, "add-resource", addResource, "Add a folder of JAR files as a resource")
         .option("--name", "NAME", "The resource (required)")
         .option("--directory", "DIR", "The folder (required)")
@@ -184,14 +185,20 @@ void addJavaCommands(CommandList &list)
         .flag("--no-subdirectories", "Do not search subdirectories")
         .flag("--global-scripts", "Include the libraries with global scripts")
         .flag("--parent-first", "Prefer installed libraries to those of the resource")
-        .flag("--replace", "Replace the resource that has this name");
+        .flag("--replace", "Replace the resource that has this name")
+        .success("Saved the resource")
+        .example("add-resource --name Drivers --directory /opt/drivers");
     list.add(Topic::Java, "remove-resource", removeResource, "Remove a resource, but not its files")
-        .option("--name", "NAME", "The resource (required)");
+        .option("--name", "NAME", "The resource (required)")
+        .success("Removed the resource")
+        .example("remove-resource --name Drivers");
     list.add(Topic::Java, "java", java, "Print or change a channel's Java setting and resources")
         .channel()
         .option("--mode", "MODE", "automatic, built-in or jvm")
+        .choices("automatic built-in jvm")
         .option("--add-resource", "NAME", "Use this resource (repeatable)")
-        .option("--remove-resource", "NAME", "Stop using this resource (repeatable)");
+        .option("--remove-resource", "NAME", "Stop using this resource (repeatable)")
+        .example("java --channel ADT --add-resource Drivers --mode automatic");
 }
 
 } // namespace millrace::commands

@@ -10,7 +10,7 @@ namespace millrace::commands {
 
 Listing::Listing(const CommandLine &line, JsonPrinter jsonPrinter) : m_jsonPrinter(jsonPrinter)
 {
-    if (line.has(u"--json"_s) || !::isatty(STDOUT_FILENO))
+    if (!printsText(line))
         return;
     for (const TableLayout &layout : tableLayouts(line))
         m_tables.emplace_back(layout);

@@ -569,7 +569,9 @@ void addMessageJobCommands(CommandList &list)
         .flag("--resend", "Also send to destinations that have sent or queued the message")
         .option("--include", "RESULT",
                 "Also send what is may-have-arrived or accepted (repeatable)")
+        .choices("may-have-arrived accepted")
         .option("--exclude", "RESULT", "Leave out what is not-sent or refused (repeatable)")
+        .choices("not-sent refused")
         .option("--key-column", "NAME", "The metadata column that identifies the patient")
         .flag("--leave-out-outdated", "Leave out what a newer delivered message has overtaken")
         .flag("--only-changed", "Send again where the output would now differ")
@@ -581,42 +583,55 @@ void addMessageJobCommands(CommandList &list)
         .exclusive("--only-changed", "--exclude")
         .exclusive("--only-changed", "--leave-out-outdated")
         .mode("--resume", "JOB", "Send the rest of a paused, canceled or interrupted job",
-              OptionBuilder::Earlier::ExcludeIt);
+              OptionBuilder::Earlier::ExcludeIt)
+        .example("reprocess --channel ADT --status ERROR --from 2026-11-30 --dry-run");
     list.add(Topic::Message, "jobs", listJobs, "List the repairs and resends, with their results")
-        .option("--channel", "NAME", "Only the jobs of this channel");
+        .option("--channel", "NAME", "Only the jobs of this channel")
+        .example("jobs --channel ADT");
     list.add(Topic::Message, "resolve", resolveMessages, "Mark failed messages as resolved")
         .selection()
         .option("--note", "TEXT", "How the failure was resolved")
         .flag("--reopen", "Mark them as failed again")
-        .exclusive("--note", "--reopen");
+        .exclusive("--note", "--reopen")
+        .example("resolve --channel ADT --id 42 --note 'Entered by hand'");
     list.add(Topic::Message, "delete-messages", deleteMessages, "Delete stored messages")
         .selection()
         .destinations()
         .flag("--dry-run", "Only count the undelivered messages that would be deleted")
         .flag("--restart", "With --all: stop and restart a running channel")
-        .flag("--clear-statistics", "With --all: reset the statistics too");
+        .flag("--clear-statistics", "With --all: reset the statistics too")
+        .example("delete-messages --channel ADT --before 2026-01-01 --dry-run");
     list.add(Topic::Message, "export-messages", exportMessages,
              "Export messages to a file, or content to a folder", {" PATH", 1, 1})
         .selection()
         .flag("--include-credentials", "Do not mask headers such as Authorization")
         .option("--content", "TYPE", "Export only this content, such as raw, sent or channelMap")
+        .choices("raw processedRaw transformed encoded sent response responseTransformed "
+                 "processedResponse sourceMap channelMap connectorMap responseMap")
         .option("--name", "PATTERN", "With --content: the file name pattern")
         .option("--archive", "FORMAT", "Write an archive: zip, tar.gz or tar.bz2")
-        .option("--password-file", "FILE", "With --archive zip: encrypt with this password");
+        .choices("zip tar.gz tar.bz2")
+        .option("--password-file", "FILE", "With --archive zip: encrypt with this password")
+        .example("export-messages --channel ADT --status ERROR failed.xml");
     list.add(Topic::Message, "import-messages", importMessages,
              "Import exported messages from files, folders or archives", fileList)
         .channel()
-        .option("--password-file", "FILE", "The password of encrypted ZIP files");
+        .option("--password-file", "FILE", "The password of encrypted ZIP files")
+        .example("import-messages --channel ADT failed.xml");
     list.add(Topic::Queue, "readdress", readdress,
              "List the queues that still use a former address")
         .channel()
-        .option("--destination", "N", "Send this destination's queue to its current address");
+        .option("--destination", "N", "Send this destination's queue to its current address")
+        .example("readdress --channel ADT");
     list.add(Topic::Channel, "clear-statistics", clearStatistics,
              "Reset a channel's current statistics")
         .channel()
         .option("--connector", "N", "Only this connector (repeatable)")
         .option("--status", "STATUS", "Only this status (repeatable)")
-        .flag("--lifetime", "Reset the lifetime statistics too");
+        .choices("RECEIVED FILTERED SENT ERROR")
+        .flag("--lifetime", "Reset the lifetime statistics too")
+        .success("Cleared the statistics")
+        .example("clear-statistics --channel ADT --status ERROR");
 }
 
 } // namespace millrace::commands

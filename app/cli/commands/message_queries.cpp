@@ -2,6 +2,7 @@
 #include "app/cli/commands/message_queries.h"
 
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/names.h"
 #include "engine/base/literals.h"
 #include "engine/search/message_filter.h"
 
@@ -9,25 +10,17 @@ namespace millrace::commands {
 
 namespace {
 
-template<typename Collection>
-Result<std::vector<ChannelId>> membersOfNamed(const std::vector<Collection> &all,
-                                              const QString &kind, const QString &name)
-{
-    const auto found = std::ranges::find(all, name, &Collection::name);
-    if (found == all.end())
-        return Error{ErrorCode::NotFound, u"there is no %1 \"%2\""_s.arg(kind, name)};
-    return std::vector<ChannelId>(found->channels.begin(), found->channels.end());
-}
-
 Result<std::vector<ChannelId>> searchedChannelIds(const CommandLine &line,
                                                   const EngineServices &services)
 {
-    if (line.has(u"--group"_s))
-        return membersOfNamed(services.configuration.channelGroups(), u"group"_s,
-                              line.value(u"--group"_s));
-    if (line.has(u"--tag"_s))
-        return membersOfNamed(services.configuration.channelTags(), u"tag"_s,
-                              line.value(u"--tag"_s));
+    if (line.has(u"--group"_s)) {
+        ASSIGN_OR_RETURN(const ChannelGroup group, namedGroup(services, line.value(u"--group"_s)));
+        return group.channels;
+    }
+    if (line.has(u"--tag"_s)) {
+        ASSIGN_OR_RETURN(const ChannelTag tag, namedTag(services, line.value(u"--tag"_s)));
+        return std::vector(tag.channels.begin(), tag.channels.end());
+    }
     std::vector<ChannelId> ids;
     if (line.has(u"--all-channels"_s)) {
         for (const ChannelSnapshot &channel : services.channels.snapshots())

@@ -196,16 +196,20 @@ Result<ExitCode> listVolume(const CommandLine &line, EngineAccess &engine)
 void addMessageReportCommands(CommandList &list)
 {
     list.add(Topic::Message, "errors", listErrorGroups, "List the errors of messages by cause")
-        .searchedChannels();
+        .searchedChannels()
+        .example("errors --all-channels");
     list.add(Topic::Message, "fields", listFieldStatistics,
              "Print statistics of the fields of stored messages")
         .searchedChannels()
         .option("--limit", "N", "Read the newest N messages (default: 10000)")
-        .option("--baseline", "SEARCH", "Print how the messages differ from those of this search");
+        .option("--baseline", "SEARCH", "Print how the messages differ from those of this search")
+        .example("fields --channel ADT --limit 500");
     list.add(Topic::Channel, "volume", listVolume,
              "Print the history of messages, errors, backlogs and deployments")
         .option("--channel", "NAME", "Print only this channel, and its connectors")
-        .option("--period", "PERIOD", "6h, 24h (default), 7d or 30d");
+        .option("--period", "PERIOD", "6h, 24h (default), 7d or 30d")
+        .choices("6h 24h 7d 30d")
+        .example("volume --channel ADT --period 7d");
 }
 
 } // namespace millrace::commands

@@ -1,43 +1,38 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
-#include "app/cli/message_selection.h"
+#include "app/cli/commands/terminal.h"
+#include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
 #include "engine/model/message_json.h"
+
+#include <QRegularExpression>
 
 namespace millrace::commands {
 
 namespace {
 
-Result<void> readReply(const QString &option, PreviewSetup &setup)
+bool namesPreviewedChannel(const CommandLine &line)
 {
-    using Kind = SimulatedReply::Kind;
-    static const std::map<QString, Kind> kinds{
-        {u"ack"_s, Kind::Ack}, {u"nack"_s, Kind::Nack}, {u"timeout"_s, Kind::Timeout}};
-    const MetaDataId destination = option.section(u'=', 0, 0).toInt();
-    const QString answer = option.section(u'=', 1);
-    if (destination <= 0 || !(kinds.contains(answer) || answer.startsWith(u'@')))
-        return badOption("--reply", u"N=ack, N=nack, N=timeout or N=@FILE"_s, option);
-    if (kinds.contains(answer)) {
-        setup.replies[destination] = {kinds.at(answer)};
-        return {};
-    }
-    ASSIGN_OR_RETURN(const QByteArray text, readInput(answer.mid(1)));
-    setup.replies[destination] = {Kind::Text, text};
-    return {};
+    return line.has(u"--channel-file"_s) || line.has(u"--channel"_s);
+}
+
+Error noChannelToPreview()
+{
+    return {ErrorCode::Invalid, u"preview needs --channel-file FILE or --channel NAME"_s};
 }
 
 // Returns the request without its channel.
 Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
 {
-    if (line.has(u"--channel-file"_s) == line.has(u"--channel"_s))
-        return Error{ErrorCode::Invalid, u"preview needs --channel-file FILE or --channel NAME"_s};
+    if (!namesPreviewedChannel(line) && projectFolderFor(line).isEmpty())
+        return noChannelToPreview();
     PreviewRequest request;
     ASSIGN_OR_RETURN(const SideEffects allowed, allowOption(line));
     request.setup.allowed = allowed;
-    for (const QString &option : line.values(u"--reply"_s))
-        RETURN_IF_ERROR(readReply(option, request.setup));
+    ASSIGN_OR_RETURN(request.setup.replies, replyOptions(line));
     if (line.has(u"--timeout"_s)) {
         const double seconds = line.value(u"--timeout"_s).toDouble();
         if (!(seconds >= 0.1 && seconds <= 86400))
@@ -47,18 +42,20 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
     if (line.has(u"--values"_s))
         request.detail = PreviewRequest::Detail::Values;
 
-    ASSIGN_OR_RETURN(const auto sourceMap, sourceMapOption(line));
     RawMessage input;
-    for (auto entry = sourceMap.begin(); entry != sourceMap.end(); ++entry)
-        input.sourceMap.insert(entry.key(), entry->toString());
+    ASSIGN_OR_RETURN(input.sourceMap, sourceMapValues(line));
     request.inputs.assign(size_t(line.files.size()), input);
     return request;
 }
 
-Result<void> completeRequest(const CommandLine &line, const EngineServices &services,
+Result<void> completeRequest(const CommandLine &line, const OpenedWorkspace &workspace,
                              PreviewRequest &request)
 {
-    ASSIGN_OR_RETURN(ChannelConfig channel, channelToPreview(line, services));
+    const EngineServices &services = workspace.services;
+    ASSIGN_OR_RETURN(ChannelConfig channel,
+                     namesPreviewedChannel(line)
+                         ? channelToPreview(line, services)
+                         : services.channels.channelConfig(workspace.currentChannel));
     for (const auto &[destination, reply] : request.setup.replies) {
         if (!channel.connector(destination))
             return Error{ErrorCode::NotFound,
@@ -102,6 +99,49 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         print(error.position, error.text);
 }
 
+// Prints `content` below `label`, with one line for each of its own, such as each segment.
+void printPreviewPart(const QString &label, const QByteArray &content)
+{
+    static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
+    QStringList lines = QString::fromUtf8(content).split(lineEnd);
+    if (lines.last().isEmpty())
+        lines.removeLast();
+    if (!lines.isEmpty())
+        printOut("    " + label.toUtf8() + ':');
+    for (const QString &text : std::as_const(lines))
+        printOut("      " + escapedForTerminal(text).toUtf8());
+}
+
+void printPreviewText(const QString &title, const Message &message)
+{
+    printOut(escapedForTerminal(title).toUtf8());
+    for (const ConnectorMessage &connector : message.connectorMessages) {
+        const QString name = connector.isSource() ? u"Source"_s : connector.connectorName;
+        printOut(
+            escapedForTerminal(u"  %1: %2"_s.arg(name, statusName(connector.status))).toUtf8());
+        if (connector.sent)
+            printPreviewPart(u"Sent"_s, authoring::sentPayload(connector.sent->data));
+        else if (connector.encoded)
+            printPreviewPart(u"Encoded"_s, connector.encoded->data);
+        if (connector.response)
+            printPreviewPart(u"Response"_s, connector.response->message);
+        // The rest of an error is the stack, whose top is on stderr.
+        printPreviewPart(u"Error"_s,
+                         connector.processingError.section(u"\n\tat "_s, 0, 0).toUtf8());
+        printPreviewPart(u"Warnings"_s, connector.warnings.join(u'\n').toUtf8());
+    }
+}
+
+// A channel file needs no workspace, and should not depend on one that the user did not name.
+Result<OpenedWorkspace> openForPreview(const CommandLine &line, EngineAccess &engine)
+{
+    if (!line.has(u"--channel-file"_s) || line.has(u"--data-dir"_s) || line.has(u"--ssh"_s)
+        || line.has(u"--configuration-map"_s) || !projectFolderFor(line).isEmpty())
+        return openWorkspaceOrFolder(line, engine, LinkedFolder::Ignore);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.openTemporary());
+    return OpenedWorkspace{services};
+}
+
 Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
 {
     Result<PreviewRequest> request = readPreviewOptions(line);
@@ -109,14 +149,11 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
         printError(request.error().message);
         return request.error().code == ErrorCode::Invalid ? ExitCode::Usage : ExitCode::Failed;
     }
-    // A channel file needs no workspace, and should not depend on one that the user did not name.
-    const bool isStandalone = line.has(u"--channel-file"_s) && !line.has(u"--data-dir"_s)
-        && !line.has(u"--ssh"_s);
-    ASSIGN_OR_RETURN(const EngineServices services,
-                     isStandalone ? engine.openTemporary() : engine.open(Need::Read));
-    if (const Result<void> completed = completeRequest(line, services, *request); !completed)
-        return failed(completed.error());
-    const Result<PreviewResult> result = services.preview.preview(*request).result();
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openForPreview(line, engine));
+    if (!namesPreviewedChannel(line) && workspace.currentChannel.isEmpty())
+        return misused(noChannelToPreview());
+    RETURN_IF_ERROR(completeRequest(line, workspace, *request));
+    const Result<PreviewResult> result = workspace.services.preview.preview(*request).result();
     if (!result)
         return failed(result.error());
 
@@ -127,8 +164,16 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
     bool isRefused = false;
     for (size_t i = 0; i < result->outputs.size(); ++i) {
         const PreviewOutput &output = result->outputs[i];
-        for (const Message &message : output.messages)
-            printJsonLine(messageToJson(message));
+        for (size_t at = 0; at < output.messages.size(); ++at) {
+            const QString &file = line.files[qsizetype(i)];
+            if (!printsText(line))
+                printJsonLine(messageToJson(output.messages[at]));
+            else if (output.messages.size() == 1)
+                printPreviewText(file, output.messages[at]);
+            else
+                printPreviewText(u"%1, message %2"_s.arg(file, QString::number(at + 1)),
+                                 output.messages[at]);
+        }
         if (!output.error.isEmpty())
             printError(u"%1: %2"_s.arg(line.files[qsizetype(i)], output.error));
         isRefused |= !output.error.isEmpty();
@@ -146,13 +191,18 @@ void addPreviewCommands(CommandList &list)
              "Run a channel on messages without deploying it, and print the results",
              {" MESSAGE...", 1, std::numeric_limits<int>::max()})
         .option("--channel-file", "FILE", "The channel, which need not be imported")
-        .option("--channel", "NAME", "A channel of the workspace")
+        .option("--channel", "NAME", "A channel of the workspace or folder")
+        .exclusive("--channel", "--channel-file")
+        .folder()
+        .configurationMap()
         .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)")
         .option("--reply", "N=REPLY",
                 "How destination N is answered: ack, nack, timeout or @FILE (repeatable)")
         .allow()
         .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
-        .flag("--values", "Print the values of each line to standard error");
+        .flag("--values", "Print the values of each line to standard error")
+        .example("preview --channel ADT admission.hl7")
+        .example("preview --channel-file adt.xml --reply 2=nack --values admission.hl7");
 }
 
 } // namespace millrace::commands

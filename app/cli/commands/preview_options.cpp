@@ -3,6 +3,7 @@
 
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/engine_access.h"
+#include "app/cli/message_selection.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
@@ -29,6 +30,36 @@ Result<SideEffects> allowOption(const CommandLine &line)
         allowed |= *effect;
     }
     return allowed;
+}
+
+Result<std::map<MetaDataId, SimulatedReply>> replyOptions(const CommandLine &line)
+{
+    using Kind = SimulatedReply::Kind;
+    static const std::map<QString, Kind> kinds{
+        {u"ack"_s, Kind::Ack}, {u"nack"_s, Kind::Nack}, {u"timeout"_s, Kind::Timeout}};
+    std::map<MetaDataId, SimulatedReply> replies;
+    for (const QString &option : line.values(u"--reply"_s)) {
+        const MetaDataId destination = option.section(u'=', 0, 0).toInt();
+        const QString answer = option.section(u'=', 1);
+        if (destination <= 0 || !(kinds.contains(answer) || answer.startsWith(u'@')))
+            return badOption("--reply", u"N=ack, N=nack, N=timeout or N=@FILE"_s, option);
+        if (kinds.contains(answer)) {
+            replies[destination] = {kinds.at(answer)};
+            continue;
+        }
+        ASSIGN_OR_RETURN(const QByteArray text, readInput(answer.mid(1)));
+        replies[destination] = {Kind::Text, text};
+    }
+    return replies;
+}
+
+Result<ValueMap> sourceMapValues(const CommandLine &line)
+{
+    ASSIGN_OR_RETURN(const QJsonObject entries, sourceMapOption(line));
+    ValueMap map;
+    for (auto entry = entries.begin(); entry != entries.end(); ++entry)
+        map.insert(entry.key(), entry->toString());
+    return map;
 }
 
 Result<ChannelConfig> channelToPreview(const CommandLine &line, const EngineServices &services)

@@ -13,6 +13,10 @@ namespace millrace::commands {
 Error badOption(const char *option, const QString &expected, const QString &value);
 /// Returns what --allow permits. Fails with Invalid.
 Result<SideEffects> allowOption(const CommandLine &line);
+/// Returns the replies of --reply, by destination. Fails with Invalid or Io.
+Result<std::map<MetaDataId, SimulatedReply>> replyOptions(const CommandLine &line);
+/// Returns the entries of --source-map. Fails with Invalid.
+Result<ValueMap> sourceMapValues(const CommandLine &line);
 /// Returns the channel that --channel or else --channel-file names. Fails with NotFound, Invalid or
 /// Io.
 Result<ChannelConfig> channelToPreview(const CommandLine &line, const EngineServices &services);

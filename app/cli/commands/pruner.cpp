@@ -106,7 +106,8 @@ Result<ExitCode> prunerSettings(const CommandLine &line, EngineAccess &engine)
 void addPrunerCommands(CommandList &list)
 {
     list.add(Topic::Storage, "prune", prune, "Run the Data Pruner now")
-        .flag("--halt", "Stop the current run instead");
+        .flag("--halt", "Stop the current run instead")
+        .example("prune");
     list.add(Topic::Storage, "pruner-settings", prunerSettings,
              "Change and print the Data Pruner's settings")
         .flag("--enable", "Enable scheduled pruning")
@@ -119,7 +120,8 @@ void addPrunerCommands(CommandList &list)
         .flag("--keep-events", "Do not prune events")
         .exclusive("--enable", "--disable")
         .exclusive("--archive", "--no-archive")
-        .exclusive("--event-days", "--keep-events");
+        .exclusive("--event-days", "--keep-events")
+        .example("pruner-settings --enable --schedule '0 0 3 * * ?'");
 }
 
 } // namespace millrace::commands

@@ -322,16 +322,20 @@ void addPublishCommands(CommandList &list)
     list.add(Topic::Messaging, "publish", publish,
              "Publish files or standard input as documents, in this order", fileList)
         .option("--type", "NAME", "The document type (required)")
-        .option("--to", "CLIENT", "Deliver to this client instead of all subscribers");
+        .option("--to", "CLIENT", "Deliver to this client instead of all subscribers")
+        .example("publish --type Order order.xml");
     list.add(Topic::Messaging, "document-types", documentTypes,
              "Print or change the publisher's document types")
         .option("--format", "FORMAT", "xml (the default), json or text")
+        .choices("xml json text")
         .option("--schema", "FILE", "An XSD or a JSON Schema; empty for none")
         .option("--storage", "TYPE", "guaranteed (the default) or volatile")
+        .choices("guaranteed volatile")
         .option("--time-to-live", "SECONDS", "How long the broker keeps a document; 0 is forever")
         .option("--connection", "NAME", "The connection instead of local")
         .mode("--save", "NAME", "Add or change this type", NeedIt)
-        .mode("--remove", "NAME", "Remove this type", ExcludeIt);
+        .mode("--remove", "NAME", "Remove this type", ExcludeIt)
+        .example("document-types --save Order --format xml --schema order.xsd");
     list.add(Topic::Messaging, "publish-connections", publishConnections,
              "Print or change the brokers that the publisher uses")
         .option("--url", "URL", "amqp://host[:port] or amqps://host[:port]")
@@ -341,13 +345,15 @@ void addPublishCommands(CommandList &list)
         .option("--capacity", "N", "The number of documents that the outbound store holds")
         .option("--batch-size", "N", "The number of documents to send at a time")
         .mode("--save", "NAME", "Add or change this connection", NeedIt)
-        .mode("--remove", "NAME", "Remove this connection", ExcludeIt);
+        .mode("--remove", "NAME", "Remove this connection", ExcludeIt)
+        .example("publish-connections --save central --url amqps://broker.example.org");
     list.add(Topic::Messaging, "outbound-store", outboundStore,
              "Print the state of the publisher's connections, or their documents")
         .option("--after", "N", "Only documents with a higher number")
         .option("--limit", "N", "The number of documents (default: 100)")
         .mode("--show", "N", "Print the content of this document", ExcludeIt)
-        .mode("--connection", "NAME", "List the documents of this connection", NeedIt);
+        .mode("--connection", "NAME", "List the documents of this connection", NeedIt)
+        .example("outbound-store --connection central --limit 20");
     list.add(Topic::Messaging, "publish-audit", publishAudit,
              "Print the publisher's audit log, or act on an entry")
         .option("--status", "STATUS", "Only this status, such as STATUS_TOO_MANY_TRIES")
@@ -357,7 +363,9 @@ void addPublishCommands(CommandList &list)
         .flag("--resubmit-all", "Publish all parked documents again, in order")
         .mode("--show", "ENTRY", "Print the document of this entry", ExcludeIt)
         .mode("--resubmit", "ENTRY", "Publish the document of this entry again", ExcludeIt)
-        .mode("--delete", "ENTRY", "Delete the document of this entry", ExcludeIt);
+        .mode("--delete", "ENTRY", "Delete the document of this entry", ExcludeIt)
+        .example("publish-audit --status STATUS_TOO_MANY_TRIES")
+        .example("publish-audit --resubmit 17");
 }
 
 } // namespace millrace::commands

@@ -52,7 +52,8 @@ ExitCode relay(const CommandLine &line)
 void addRelayCommands(CommandList &list)
 {
     list.add(Topic::Engine, "relay", relay,
-             "Connect standard input and output to the running engine, for --ssh");
+             "Connect standard input and output to the running engine, for --ssh")
+        .example("relay --data-dir /var/lib/millrace");
 }
 
 } // namespace millrace::commands

@@ -257,6 +257,7 @@ void addServeCommands(CommandList &list)
         .ignoreFiles()
         .flag("--log-confidential", "Also log error details, which may contain patient data")
         .option("--log-format", "FORMAT", "text (the default) or json, with one object per line")
+        .choices("text json")
         .option("--metrics", "[ADDRESS:]PORT",
                 "Serve /metrics and /healthz; on 127.0.0.1 by default")
         .flag("--keep-going", "Keep running if an import or deployment fails")
@@ -269,7 +270,9 @@ void addServeCommands(CommandList &list)
         .flag("--standby", "Wait, and take over when the engine on the same database fails")
         .exclusive("--standby", "--deploy")
         .exclusive("--standby", "--deploy-all")
-        .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");
+        .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name")
+        .example("serve --deploy adt.xml")
+        .example("serve --data-dir /var/lib/millrace --deploy-all --keep-going");
 }
 
 } // namespace millrace::commands

@@ -121,17 +121,25 @@ ExitCode rotateKey(const CommandLine &line)
 void addStorageCommands(CommandList &list)
 {
     list.add(Topic::Storage, "backup", backup,
-             "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1});
+             "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1})
+        .example("backup /backups/2026-11-30");
     list.add(Topic::Storage, "restore", restore, "Create the workspace from a backup",
              {" FOLDER", 1, 1})
-        .option("--database", "URL", "Restore into postgresql://user@host/name");
-    list.add(Topic::Storage, "compact", compact, "Shrink the database while no engine is running");
-    list.add(Topic::Storage, "check", check, "Verify the database and every stored message");
+        .option("--database", "URL", "Restore into postgresql://user@host/name")
+        .example("restore --data-dir restored /backups/2026-11-30");
+    list.add(Topic::Storage, "compact", compact, "Shrink the database while no engine is running")
+        .example("compact");
+    list.add(Topic::Storage, "check", check, "Verify the database and every stored message")
+        .example("check");
     list.add(Topic::Storage, "set-aside-damaged", setAsideDamaged,
-             "Remove damaged channels and settings while no engine is running");
+             "Remove damaged channels and settings while no engine is running")
+        .example("set-aside-damaged");
     list.add(Topic::Storage, "export-key", exportKey, "Write the workspace key to a new file",
-             {" FILE", 1, 1});
-    list.add(Topic::Storage, "rotate-key", rotateKey, "Encrypt a stopped workspace with a new key");
+             {" FILE", 1, 1})
+        .success("Wrote the key")
+        .example("export-key /media/safe/millrace.key");
+    list.add(Topic::Storage, "rotate-key", rotateKey, "Encrypt a stopped workspace with a new key")
+        .example("rotate-key");
 }
 
 } // namespace millrace::commands

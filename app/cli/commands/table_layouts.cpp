@@ -41,6 +41,13 @@ const std::vector<CommandTables> &commandTables()
             {"WAITING FOR", "waitingFor"}}, "channels", "connectors"}, {{
             {"UNDELIVERED", "name"}, {"STORE", "store"}, {"WAITING", "waiting", Number},
             {"FAILED", "failed", Number}}, "undelivered.items", nullptr, isOfChannel}}},
+        {"channels", "", {{{
+            {"NAME", "name"}, {"GROUP", "group"}, {"TAGS", "tags"}, {"ENABLED", "enabled"},
+            {"SOURCE", "source"}, {"DESTINATIONS", "destinations"}}}}},
+        // These print text of their own, and are here for their --json.
+        {"preview", "", {}},
+        {"folder", "", {}},
+        {"settings", "", {}},
         {"volume", "", {{{
             {"CHANNEL", "channel"}, {"CONNECTOR", "metaDataId", Number}, {"START", "start", Time},
             {"MESSAGES", "messages", Number}, {"ERRORS", "errors", Number},

@@ -164,17 +164,20 @@ void addTestPeerCommands(CommandList &list)
         .option("--to", "ADDRESS", "HOST:PORT for MLLP, or a URL (required)")
         .option("--method", "METHOD", "The HTTP method instead of POST")
         .option("--header", "'NAME: VALUE'", "Add an HTTP header (repeatable)")
-        .option("--timeout", "MS", "How long to wait for a connection or reply; 10000 by default");
+        .option("--timeout", "MS", "How long to wait for a connection or reply; 10000 by default")
+        .example("test-send --to 127.0.0.1:6661 admission.hl7");
     list.add(Topic::Test, "test-listen", testListen,
              "Receive MLLP or HTTP messages and print them, one JSON object per line")
         .option("--port", "N", "The port (required)")
         .option("--host", "ADDRESS", "The local address instead of 127.0.0.1")
         .flag("--http", "Accept HTTP instead of MLLP")
         .option("--reply", "KIND", "ack (the default), nack, reject, none or drop")
+        .choices("ack nack reject none drop")
         .option("--reply-file", "FILE", "Reply with the content of this file")
         .option("--delay", "MS", "Wait before replying or dropping the connection")
         .option("--count", "N", "Exit after this many messages")
-        .exclusive("--reply", "--reply-file");
+        .exclusive("--reply", "--reply-file")
+        .example("test-listen --port 6662 --reply nack --count 1");
 }
 
 } // namespace millrace::commands

@@ -7,11 +7,13 @@
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/script_check.h"
 #include "app/cli/commands/test_report.h"
-#include "engine/authoring/documents.h"
+#include "app/cli/commands/test_updates.h"
 
+#include <QFileInfo>
 #include <QSaveFile>
 
 #include <limits>
+#include <thread>
 
 namespace millrace::commands {
 
@@ -65,8 +67,19 @@ bool hasUnexpectedError(const TestOutcome &outcome)
     });
 }
 
-Result<ChannelOutcomes> runAndPrintTests(const OpenedWorkspace &workspace,
-                                         const PreviewSetup &setup)
+// Invalid FHIR cannot become what a test expects, and a test that did not run has no results.
+bool canBeAccepted(const TestOutcome &outcome)
+{
+    return !outcome.passed() && outcome.obstacle.text.isEmpty()
+        && std::ranges::none_of(outcome.differences, [](const TestDifference &difference) {
+               return !difference.isIgnored && difference.part.endsWith(u"/fhir");
+           });
+}
+
+// Adds the tests whose results were accepted to `updates`.
+Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWorkspace &workspace,
+                                         const PreviewSetup &setup,
+                                         std::vector<TestUpdate> &updates)
 {
     TestService &service = workspace.services.tests;
     const ScriptCheck check(workspace);
@@ -75,7 +88,18 @@ Result<ChannelOutcomes> runAndPrintTests(const OpenedWorkspace &workspace,
     ChannelOutcomes outcomes = printScriptErrors(setup.channel.name,
                                                  check.channelErrors(setup.channel));
     for (const ChannelTest &test : tests) {
+        if (line.has(u"--only"_s) && !line.values(u"--only"_s).contains(test.name))
+            continue;
         ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(setup, test).result());
+        if (line.has(u"--accept"_s) && canBeAccepted(outcome)) {
+            const QString title = u"ACCEPTED %1: %2"_s.arg(outcomes.channel, test.name);
+            printOut((QStringList(title) + failureLines(outcome)).join(u"\n  "_s).toUtf8());
+            ASSIGN_OR_RETURN(const ChannelTest accepted,
+                             acceptedTest(workspace.services, setup, test, outcome));
+            updates.push_back({setup.channel.id, accepted});
+            outcomes.tests.emplace_back(test.name, TestOutcome());
+            continue;
+        }
         if (outcome.obstacle.text.isEmpty() && hasUnexpectedError(outcome))
             outcome.obstacle.text = check.thrownError(setup, test);
         addAndPrint(outcomes, test.name, outcome);
@@ -83,19 +107,24 @@ Result<ChannelOutcomes> runAndPrintTests(const OpenedWorkspace &workspace,
     return outcomes;
 }
 
-Result<void> loadConfigurationMap(const QString &path, const OpenedWorkspace &workspace)
+Result<void> checkOnlyOption(const CommandLine &line, const EngineServices &services,
+                             const std::vector<ChannelConfig> &channels)
 {
-    if (!workspace.project) {
-        return Error{
-            ErrorCode::Invalid,
-            u"--configuration-map is for a folder of files; a workspace has its own map"_s};
+    if (!line.has(u"--only"_s))
+        return {};
+    QStringList names;
+    for (const ChannelConfig &channel : channels) {
+        ASSIGN_OR_RETURN(const auto tests, services.tests.tests(channel.id).result());
+        for (const ChannelTest &test : tests)
+            names << test.name;
     }
-    ASSIGN_OR_RETURN(const QByteArray content, readInput(path));
-    // The name selects the format. A build server's file of secrets may have any name.
-    const auto prepared = authoring::prepareImport(u".properties"_s, content);
-    if (!prepared)
-        return Error{prepared.error().code, u"%1: %2"_s.arg(path, prepared.error().message)};
-    RETURN_IF_ERROR(workspace.services.channels.importXml(prepared->xml).result());
+    for (const QString &name : line.values(u"--only"_s)) {
+        if (!names.contains(name)) {
+            return Error{
+                ErrorCode::NotFound,
+                u"there is no test named \"%1\"%2"_s.arg(name, suggestionFor(name, names))};
+        }
+    }
     return {};
 }
 
@@ -104,25 +133,26 @@ Result<void> testChannels(const CommandLine &line, EngineAccess &engine, SideEff
                           std::vector<ChannelOutcomes> &all)
 {
     ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
-    if (line.has(u"--configuration-map"_s))
-        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), workspace));
     ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
+    RETURN_IF_ERROR(checkOnlyOption(line, workspace.services, channels));
     const auto add = [&all](ChannelOutcomes outcomes) {
         if (!outcomes.tests.empty())
             all.push_back(std::move(outcomes));
     };
     add(printScriptErrors(u"Code templates and global scripts"_s,
                           ScriptCheck(workspace).sharedErrors()));
+    std::vector<TestUpdate> updates;
     for (const ChannelConfig &channel : channels) {
-        ASSIGN_OR_RETURN(ChannelOutcomes outcomes,
-                         runAndPrintTests(workspace, {.channel = channel, .allowed = allowed}));
+        ASSIGN_OR_RETURN(
+            ChannelOutcomes outcomes,
+            runAndPrintTests(line, workspace, {.channel = channel, .allowed = allowed}, updates));
         add(std::move(outcomes));
     }
     engine.flushEvents();
     // A build must not pass because it looked in the wrong place.
     if (all.empty())
         return Error{ErrorCode::NotFound, u"there are no tests to run"_s};
-    return {};
+    return saveTests(engine, workspace, updates);
 }
 
 Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcomes> &channels)
@@ -175,13 +205,10 @@ QString historyText(const HistoryCheckReport &report)
     return lines.join(u'\n');
 }
 
-Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
+ExitCode runTestsOnce(const CommandLine &line, EngineAccess &engine, SideEffects allowed)
 {
-    const Result<SideEffects> allowed = allowOption(line);
-    if (!allowed)
-        return misused(allowed.error());
     std::vector<ChannelOutcomes> all;
-    const Result<void> ran = testChannels(line, engine, *allowed, all);
+    const Result<void> ran = testChannels(line, engine, allowed, all);
     if (!ran) {
         printError(ran.error().message);
         // A build server may read only the report.
@@ -202,6 +229,63 @@ Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
     }
     printOut(u"%1 passed, %2 failed"_s.arg(passed).arg(notPassed).toUtf8());
     return notPassed == 0 ? ExitCode::Done : ExitCode::Failed;
+}
+
+// Runs until the process is ended by a signal.
+ExitCode watchTests(const CommandLine &line, SideEffects allowed)
+{
+    constexpr std::chrono::milliseconds pollInterval{200};
+    const QString root = projectFolderFor(line);
+    if (root.isEmpty() || !ProjectFolder::isProject(root))
+        return misused({ErrorCode::Invalid, u"--watch needs a folder of files; see --folder"_s});
+    const auto fingerprint = [&] {
+        const QFileInfo map(line.value(u"--configuration-map"_s));
+        return std::pair(ProjectFolder::fingerprint(root), map.metadataChangeTime());
+    };
+    for (auto tested = fingerprint();;) {
+        {
+            EngineAccess engine(line); // While it waits, Ctrl+C leaves no temporary workspace.
+            runTestsOnce(line, engine, allowed);
+        }
+        printOut("Waiting for changes; Ctrl+C stops.\n");
+        // An editor or git may still be writing, so the files must stay the same for a moment.
+        for (auto seen = tested;;) {
+            std::this_thread::sleep_for(pollInterval);
+            if (const auto previous = std::exchange(seen, fingerprint());
+                seen == previous && seen != tested) {
+                tested = seen;
+                break;
+            }
+        }
+    }
+}
+
+Result<ExitCode> recordTest(const CommandLine &line, EngineAccess &engine, SideEffects allowed)
+{
+    ASSIGN_OR_RETURN(const OpenedWorkspace workspace, openWorkspaceOrFolder(line, engine));
+    ASSIGN_OR_RETURN(const std::vector<ChannelConfig> channels, channelsToTest(line, workspace));
+    if (channels.size() != 1)
+        return misused({ErrorCode::Invalid, u"--record needs --channel NAME"_s});
+    const PreviewSetup setup{.channel = channels.front(), .allowed = allowed};
+    ASSIGN_OR_RETURN(const ChannelTest test, recordedTest(line, workspace.services, setup));
+    engine.flushEvents();
+    return exitCodeOf(saveTests(engine, workspace, {{setup.channel.id, test}}));
+}
+
+Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
+{
+    const Result<SideEffects> allowed = allowOption(line);
+    if (!allowed)
+        return misused(allowed.error());
+    if (line.has(u"--record"_s))
+        return recordTest(line, engine, *allowed);
+    for (const QString &option :
+         {u"--input"_s, u"--source-map"_s, u"--reply"_s, u"--deidentify"_s}) {
+        if (line.has(option))
+            return misused({ErrorCode::Invalid, option + u" goes with --record"_s});
+    }
+    return line.has(u"--watch"_s) ? watchTests(line, *allowed)
+                                  : runTestsOnce(line, engine, *allowed);
 }
 
 Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
@@ -244,20 +328,40 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
 
 void addTestingCommands(CommandList &list)
 {
-    list.add(Topic::Test, "test", runTests, "Run the saved tests of all channels, or of one")
+    list.add(Topic::Test, "test", runTests, "Run, record or update the saved tests of channels")
         .channelOrEdited()
-        .option("--folder", "DIR", "Test these plain files; by default, those at or above here")
-        .exclusive("--folder", "--data-dir")
-        .option("--configuration-map", "FILE", "With plain files: the map, as KEY=VALUE lines")
+        .option("--only", "NAME", "Run only the test with this name (repeatable)")
+        .folder()
+        .configurationMap()
         .ignoreFiles()
         .option("--junit", "FILE", "Also write the results as JUnit XML")
-        .allow();
+        .allow()
+        .flag("--watch", "With plain files: run again whenever they change")
+        .flag("--accept", "Make the tests that fail expect their new results")
+        .option("--record", "NAME", "Save a test that expects what the channel does now")
+        .option("--input", "FILE", "With --record: the message of a new test")
+        .option("--source-map", "KEY=VALUE", "With --record: add a source map entry (repeatable)")
+        .option("--reply", "N=REPLY",
+                "With --record: ack, nack, timeout or @FILE for destination N (repeatable)")
+        .flag("--deidentify", "With --record: replace what identifies a patient in HL7 v2")
+        .exclusive("--record", "--accept")
+        .exclusive("--record", "--watch")
+        .exclusive("--record", "--only")
+        .exclusive("--record", "--junit")
+        .exclusive("--record", "--channel-file")
+        .exclusive("--accept", "--watch")
+        .exclusive("--accept", "--channel-file")
+        .example("test --junit junit.xml")
+        .example("test --channel ADT --record Admission --input admission.hl7")
+        .example("test --accept --only Admission")
+        .example("test --watch");
     list.add(Topic::Test, "check-history", checkHistory,
              "Run a channel over its stored messages and print what changes")
         .channelOrEdited()
         .option("--last", "N", "The number of messages (default: 1000)")
         .option("--ignore", "RULE", "Ignore these fields, such as MSH-7 (repeatable)")
-        .allow();
+        .allow()
+        .example("check-history --channel-file adt.xml --last 200 --ignore MSH-7");
 }
 
 } // namespace millrace::commands

@@ -2,7 +2,6 @@
 // Commands that read the workspace directly, whether or not an engine is running.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
-#include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
 #include "app/cli/message_selection.h"
@@ -205,29 +204,10 @@ Result<ExitCode> attachment(const CommandLine &line, EngineAccess &engine)
     return written ? ExitCode::Done : failed(written.error());
 }
 
-Result<ExitCode> exportChannel(const CommandLine &line, EngineAccess &engine)
-{
-    ASSIGN_OR_RETURN(const EngineServices services, openCheckedWorkspace(line, engine));
-    ASSIGN_OR_RETURN(const ChannelId channel,
-                     namedChannel(services.channels, line.value(u"--channel"_s)));
-    const auto xml = services.channels.exportChannel(channel).result();
-    if (!xml)
-        return failed(xml.error());
-    engine.flushEvents();
-    printOut(xml->trimmed());
-    const QStringList warnings = services.configuration.checkPortability({*xml}).result();
-    for (const QString &warning : warnings)
-        printError(u"warning: "_s + warning);
-    return ExitCode::Done;
-}
-
 } // namespace
 
 void addWorkspaceCommands(CommandList &list)
 {
-    list.add(Topic::Channel, "export", exportChannel, "Print a channel as XML")
-        .channel()
-        .ignoreFiles();
     list.add(Topic::Message, "messages", messages, "Print stored messages")
         .searchedChannels()
         .option("--id", "N", "Only the message with this ID")
@@ -237,14 +217,18 @@ void addWorkspaceCommands(CommandList &list)
         .exclusive("--id", "--warnings")
         .exclusive("--id", "--since")
         .exclusive("--id", "--query")
-        .exclusive("--id", "--field");
+        .exclusive("--id", "--field")
+        .example("messages --channel ADT --field PID-3.1=12345")
+        .example("messages --all-channels --query 'outcome:failed'");
     list.add(Topic::Message, "trace", trace, "Print the path of a message through all channels")
         .channel()
-        .option("--id", "N", "The message ID (required)");
+        .option("--id", "N", "The message ID (required)")
+        .example("trace --channel ADT --id 42");
     list.add(Topic::Message, "attachment", attachment, "Write an attachment to standard output")
         .channel()
         .option("--id", "N", "The message ID (required)")
-        .option("--attachment", "ID", "The ID that \"messages\" prints (required)");
+        .option("--attachment", "ID", "The ID that \"messages\" prints (required)")
+        .example("attachment --channel Reports --id 42 --attachment 3f2a9c > report.pdf");
 }
 
 } // namespace millrace::commands

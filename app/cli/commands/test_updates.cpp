@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/test_updates.h"
+
+#include "app/cli/commands/console.h"
+#include "app/cli/commands/preview_options.h"
+#include "app/cli/commands/test_report.h"
+#include "engine/base/literals.h"
+
+namespace millrace::commands {
+
+namespace {
+
+// Returns the test to record, without its results.
+Result<ChannelTest> testToRecord(const CommandLine &line, const EngineServices &services,
+                                 const ChannelId &channel)
+{
+    const QString name = line.value(u"--record"_s).trimmed();
+    ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests, services.tests.tests(channel).result());
+    const std::optional<ChannelTest> existing = findItemBy(tests, &ChannelTest::name, name);
+    if (existing && line.has(u"--input"_s)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"there is already a test named \"%1\"; omit --input to record it again"_s.arg(name)};
+    }
+    if (!existing && !line.has(u"--input"_s)) {
+        return Error{ErrorCode::NotFound,
+                     u"there is no test named \"%1\"; a new one needs --input FILE"_s.arg(name)};
+    }
+    ChannelTest test = existing.value_or(ChannelTest{.name = name});
+    if (!existing) {
+        ASSIGN_OR_RETURN(test.input, readInput(line.value(u"--input"_s)));
+    }
+    ASSIGN_OR_RETURN(const ValueMap sourceMap, sourceMapValues(line));
+    test.sourceMap.insert(sourceMap);
+    ASSIGN_OR_RETURN(const auto replies, replyOptions(line));
+    for (const auto &[destination, reply] : replies)
+        test.replies[destination] = reply;
+    return test;
+}
+
+Result<ChannelTest> deidentifiedTest(const EngineServices &services, const ChannelTest &test)
+{
+    ASSIGN_OR_RETURN(const Deidentified result, services.tests.deidentify({test}).result());
+    QString text = result.replaced.isEmpty() ? u"nothing was replaced"_s
+                                             : u"replaced %1"_s.arg(result.replaced.join(u", "_s));
+    if (!result.unverified.isEmpty())
+        text += u"; free text is left in "_s + result.unverified.join(u", "_s);
+    printError(text + u". Other names and places are not found, so read the test's files"_s,
+               LogLevel::Warning);
+    return result.draft.test;
+}
+
+void addIgnoreRules(ChannelTest &test, const QStringList &rules)
+{
+    for (const QString &rule : rules) {
+        if (!test.ignored.contains(rule)) {
+            test.ignored << rule;
+            printOut(
+                u"  %1: ignored, because it changes with each run"_s.arg(printable(rule)).toUtf8());
+        }
+    }
+}
+
+} // namespace
+
+Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &services,
+                                 const PreviewSetup &setup)
+{
+    ASSIGN_OR_RETURN(ChannelTest test, testToRecord(line, services, setup.channel.id));
+    if (line.has(u"--deidentify"_s)) {
+        ASSIGN_OR_RETURN(test, deidentifiedTest(services, test));
+    }
+    ASSIGN_OR_RETURN(const TestRecording recording,
+                     services.tests.recordTest(setup, test).result());
+    if (!recording.obstacle.text.isEmpty()) {
+        return Error{ErrorCode::Invalid,
+                     u"nothing was recorded\n  "_s
+                         + failureLines({recording.obstacle}).join(u"\n  "_s)};
+    }
+    test.expected = recording.results;
+    printOut(printable(u"RECORDED %1: %2"_s.arg(setup.channel.name, test.name)).toUtf8());
+    for (auto part = test.expected.cbegin(); part != test.expected.cend(); ++part) {
+        if (part.key().endsWith(u"/status"))
+            printOut("  " + part.key().toUtf8() + ": " + part.value());
+    }
+    addIgnoreRules(test, recording.proposedRules);
+    if (line.has(u"--input"_s) && !line.has(u"--deidentify"_s)) {
+        printError(u"a test is not pruned, and can be kept in git; add --deidentify for a message "
+                   "that is about a real patient"_s,
+                   LogLevel::Warning);
+    }
+    return test;
+}
+
+Result<ChannelTest> acceptedTest(const EngineServices &services, const PreviewSetup &setup,
+                                 ChannelTest test, const TestOutcome &outcome)
+{
+    test.expected = outcome.actual;
+    if (setup.allowed) // What really happens must not happen twice.
+        return test;
+    // Otherwise a new timestamp in the output would be accepted, and fail at the next run.
+    ASSIGN_OR_RETURN(const TestRecording recording,
+                     services.tests.recordTest(setup, test).result());
+    QStringList rules = recording.proposedRules;
+    rules.removeIf([&outcome](const QString &rule) {
+        return std::ranges::none_of(outcome.differences, [&rule](const TestDifference &each) {
+            return !each.isIgnored && (rule == each.path() || rule.startsWith(each.path() + u'/'));
+        });
+    });
+    addIgnoreRules(test, rules);
+    return test;
+}
+
+Result<void> saveTests(EngineAccess &engine, const OpenedWorkspace &workspace,
+                       const std::vector<TestUpdate> &updates)
+{
+    if (updates.empty())
+        return {};
+    if (std::optional<ProjectFolder> project = workspace.project) {
+        for (const auto &[channel, test] : updates) {
+            ASSIGN_OR_RETURN(const QString folder, project->saveTest(channel, test));
+            printOut(printable(u"Saved "_s + folder).toUtf8());
+        }
+        return {};
+    }
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    for (const auto &[channel, test] : updates) {
+        RETURN_IF_ERROR(awaitResult(services.tests.saveTest(channel, test)));
+        printOut(printable(u"Saved \"%1\" in the workspace"_s.arg(test.name)).toUtf8());
+    }
+    return awaitResult(services.folder.synchronize());
+}
+
+} // namespace millrace::commands
