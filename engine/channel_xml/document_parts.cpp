@@ -67,6 +67,17 @@ bool isDataTypeElement(const PropertyTree &element)
     return element.name == "inboundProperties" || element.name == "outboundProperties";
 }
 
+const PropertyTree *findDefinition(const PropertyTree &tree, QByteArrayView name, const QString &id)
+{
+    if (tree.name == name && tree.trimmed("id") == id && tree.child("name"))
+        return &tree;
+    for (const PropertyTree &child : tree.children) {
+        if (const PropertyTree *found = findDefinition(child, name, id))
+            return found;
+    }
+    return nullptr;
+}
+
 PropertyTree withoutRevisions(PropertyTree document)
 {
     removeRevisions(document);

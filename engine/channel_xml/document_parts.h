@@ -16,6 +16,11 @@ bool isScriptElement(const PropertyTree &parent, const PropertyTree &element);
 bool isStepList(const PropertyTree &element);
 /// Returns whether `element` holds the settings of a data type.
 bool isDataTypeElement(const PropertyTree &element);
+/// Returns `tree` or the element in it that has this name and `<id>`, or null. An element that has
+/// no
+/// `<name>` only refers to another, and is skipped.
+const PropertyTree *findDefinition(const PropertyTree &tree, QByteArrayView name,
+                                   const QString &id);
 
 /// Returns `document` without the revision numbers and modification times that each save changes.
 PropertyTree withoutRevisions(PropertyTree document);

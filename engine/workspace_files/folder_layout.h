@@ -96,6 +96,9 @@ public:
     virtual Result<FoundItem> arrange(const FolderKey &key, const FolderItem *item,
                                       const FoundItem *present,
                                       const EarlierFiles &earlier) const = 0;
+    /// Returns whether a file that a channel uses belongs to other items too. It then outlives the
+    /// channel, and arrange() gives its new content also for a channel that is deleted.
+    virtual bool isShared(const QString &path) const = 0;
     /// Returns the new path of each file of `channel` that has to move, because the files of the
     /// groups have changed from `before` to `after`.
     virtual QMap<QString, QString> movesBetweenGroups(const FoundItem &channel,

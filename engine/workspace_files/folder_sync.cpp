@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel_xml/combined_edits.h"
+#include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -94,7 +95,10 @@ std::vector<std::pair<QString, QString>> clearSecretsIn(const FoundItem &found)
     const Result<PropertyTree> document = readXmlWithLines(found.files.value(found.mainFile));
     if (!document)
         return secrets;
-    for (const ChannelSecret &secret : findSecrets(*document)) {
+    const PropertyTree *channel = findDefinition(*document, "channel", found.key.id);
+    if (!channel)
+        return secrets;
+    for (const ChannelSecret &secret : findSecrets(*channel)) {
         if (!secret.isMissing()) {
             secrets.emplace_back(QString::fromLatin1(secret.element->attribute(lineAttribute)),
                                  QString::fromLatin1(contentDigest(secret.element->text)));
@@ -291,6 +295,7 @@ FolderStatus FolderSync::synchronize(Direction direction)
             status.issues.push_back(std::move(*issue));
         if (pair.workspace)
             m_seen.insert(key);
+        passOnSharedFiles(pair, *pairs);
     }
     if (const Result<void> moved = followGroups(*pairs); !moved)
         status.error = moved.error().message;
@@ -475,6 +480,25 @@ Result<FoundItem> FolderSync::arrange(const FolderKey &key, const Pair &pair,
                              {pair.agreed.folder, pair.agreed.name, pair.agreed.files.keys()});
 }
 
+// Keeps other items from taking what has just been written for an outside edit.
+void FolderSync::passOnSharedFiles(const Pair &writer, Pairs &pairs) const
+{
+    for (auto file = writer.written.begin(); file != writer.written.end(); ++file) {
+        const QString &path = file.key();
+        if (!m_layout->isShared(path))
+            continue;
+        const QByteArray before = writer.replaced->value(path);
+        for (auto &[key, other] : pairs) {
+            if (!other.found || !other.found->files.contains(path)
+                || other.found->files[path] != before)
+                continue;
+            other.found->files[path] = file.value();
+            if (other.agreed.files.value(path) == contentDigest(before))
+                other.agreed.files[path] = contentDigest(file.value());
+        }
+    }
+}
+
 // Moves the files of channels if the groups have just been written. Their content stays as it is,
 // so this also suits a channel that has a conflict.
 Result<void> FolderSync::followGroups(Pairs &pairs) const
@@ -528,7 +552,10 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
     if (overwrite == Overwrite::Changed)
         paths += definitionsIn(pair.found);
     paths.removeDuplicates();
+    const bool isChannel = key.kind == FolderItemKind::Channel;
     for (const QString &path : std::as_const(paths)) {
+        if (isChannel && !wanted.contains(path) && m_layout->isShared(path))
+            continue;
         const Result<QByteArray> present = m_tree.read(folder + path);
         if (!present && present.error().code != ErrorCode::NotFound)
             return present.error();
@@ -558,7 +585,10 @@ Result<void> FolderSync::writeFiles(const FolderKey &key, Pair &pair, Overwrite 
         pair.agreed.secrets = addedSecrets(pair.found, arranged, pair.agreed.secrets);
     arranged.item = pair.workspace.value_or(FolderItem());
     pair.replaced = seen;
-    pair.found = wanted.isEmpty() ? std::nullopt : std::optional(std::move(arranged));
+    pair.written = wanted;
+    pair.found = wanted.isEmpty() || (isChannel && !pair.workspace)
+        ? std::nullopt
+        : std::optional(std::move(arranged));
     markAgreed(key, pair);
     return {};
 }

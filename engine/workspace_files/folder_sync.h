@@ -62,6 +62,7 @@ private:
         Agreed agreed;
         Agreed stored; ///< `agreed` as it is in the database.
         std::optional<FileSet> replaced = {}; ///< The files before they were written, if they were.
+        FileSet written = {}; ///< What they were replaced with.
     };
     using Pairs = std::map<FolderKey, Pair>;
     /// Whether the user has chosen to overwrite changed files.
@@ -79,6 +80,7 @@ private:
                                            FolderItems::Consent consent);
     Result<void> writeFiles(const FolderKey &key, Pair &pair, Overwrite overwrite);
     Result<FoundItem> arrange(const FolderKey &key, const Pair &pair, const FolderItem *item) const;
+    void passOnSharedFiles(const Pair &writer, Pairs &pairs) const;
     Result<void> followGroups(Pairs &pairs) const;
     void markAgreed(const FolderKey &key, Pair &pair) const;
     QByteArray digestOf(const FolderKey &key, const std::optional<FolderItem> &item) const;

@@ -33,6 +33,7 @@ public:
     FileSet digestedForm(FolderItemKind kind, const FolderItem &item) const override;
     Result<FoundItem> arrange(const FolderKey &key, const FolderItem *item,
                               const FoundItem *present, const EarlierFiles &earlier) const override;
+    bool isShared(const QString &) const override { return false; }
     QMap<QString, QString> movesBetweenGroups(const FoundItem &, const FileSet &,
                                               const FileSet &) const override
     {

@@ -127,22 +127,14 @@ Result<FoundItem> MirthSyncLayout::arrangeChannel(const FolderKey &key, const Fo
 {
     using namespace mirth_sync;
     QString path = present ? present->mainFile : QString();
-    FileSet files;
-    if (isIndexFile(path)) { // Only its tests can change.
-        const auto withoutTests = [&](FolderItem version) {
-            version.tests.clear();
-            return normalized(key.kind, std::move(version));
-        };
-        if (!item || !present->item || withoutTests(*item) != withoutTests(*present->item))
-            return embeddedChannelError(path);
-        files.insert(path, present->files.value(path));
+    Writer writer(m_tree, present ? present->files : FileSet(), earlier.paths);
+    if (isShared(path)) {
+        RETURN_IF_ERROR(writer.changeGroupMember(path, key.id, item));
     } else if (item) {
-        Writer writer(m_tree, present ? present->files : FileSet(), earlier.paths);
         ASSIGN_OR_RETURN(path, writer.addChannel(*item, path));
-        files = writer.files();
     }
     FoundItem arranged = channelInFile(key.id, path.isEmpty() ? channelsFolder : path);
-    arranged.files = files;
+    arranged.files = writer.files();
     if (item) {
         ASSIGN_OR_RETURN(arranged.testsFolder, testsFolderOf(m_tree, key.id, item->name()));
         for (auto test = item->tests.begin(); test != item->tests.end(); ++test)
@@ -172,6 +164,11 @@ Result<FoundItem> MirthSyncLayout::arrange(const FolderKey &key, const FolderIte
     return FoundItem{.key = key, .files = writer.files(), .path = mirth_sync::pathOf(key.kind)};
 }
 
+bool MirthSyncLayout::isShared(const QString &path) const
+{
+    return path.startsWith(mirth_sync::channelsFolder + u'/') && mirth_sync::isIndexFile(path);
+}
+
 // A push does not mind where a channel's file is, but the next pull would write a second one.
 QMap<QString, QString> MirthSyncLayout::movesBetweenGroups(const FoundItem &channel,
                                                            const FileSet &before,
@@ -180,7 +177,8 @@ QMap<QString, QString> MirthSyncLayout::movesBetweenGroups(const FoundItem &chan
     using namespace mirth_sync;
     const QString from = channel.mainFile.section(u'/', 0, -2);
     const QString to = groupFolderOf(m_tree, after, channel.key.id);
-    if (to == from || to == groupFolderOf(m_tree, before, channel.key.id))
+    if (isShared(channel.mainFile) || to == from
+        || to == groupFolderOf(m_tree, before, channel.key.id))
         return {};
     QMap<QString, QString> moves;
     for (const QString &path : channel.files.keys()) {

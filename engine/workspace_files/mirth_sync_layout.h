@@ -27,6 +27,8 @@ public:
     FileSet digestedForm(FolderItemKind kind, const FolderItem &item) const override;
     Result<FoundItem> arrange(const FolderKey &key, const FolderItem *item,
                               const FoundItem *present, const EarlierFiles &earlier) const override;
+    /// In the disk mode "groups", a group's file contains its channels.
+    bool isShared(const QString &path) const override;
     QMap<QString, QString> movesBetweenGroups(const FoundItem &channel, const FileSet &before,
                                               const FileSet &after) const override;
     /// Adds nothing, so that linking leaves a checkout clean.

@@ -62,9 +62,28 @@ void setTags(PropertyTree &channel, const std::vector<ChannelTag> &tags)
     }
 }
 
-auto missingSecretCount(const PropertyTree &channel)
+Result<void> checkNoNewPlaceholder(const QString &path, const PropertyTree &earlier,
+                                   const PropertyTree &channel)
 {
-    return std::ranges::count_if(findSecrets(channel), &ChannelSecret::isMissing);
+    const auto countIn = [](const PropertyTree &document) {
+        return std::ranges::count_if(findSecrets(document), &ChannelSecret::isMissing);
+    };
+    if (countIn(channel) <= countIn(earlier))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"%1: the channel lacks a password or other secret, and a push would send the "
+                 "placeholder to the server. Enter the secret."_s.arg(path)};
+}
+
+PropertyTree editedChannel(const PropertyTree &earlier, const FolderItem &item)
+{
+    PropertyTree channel = earlier.name.isEmpty()
+        ? withFirstRevision(item.document)
+        : withEdits(earlier, withoutEmptyTagList(channelItem(earlier).document),
+                    withoutEmptyTagList(item.document));
+    if (item.tags)
+        setTags(channel, *item.tags);
+    return channel;
 }
 
 // Returns the library with only the ID of each template that is not among `embedded`.
@@ -122,13 +141,6 @@ QString groupFolderOf(const FolderTree &tree, const FileSet &groups, const Chann
     const bool hasChannelsAtTop = paths && std::ranges::count(*paths, channelsFolder, parentOf) > 0;
     return hasChannelsAtTop && !tree.exists(defaultGroupFolder) ? channelsFolder
                                                                 : defaultGroupFolder;
-}
-
-Error embeddedChannelError(const QString &path)
-{
-    return {ErrorCode::Invalid,
-            u"%1: Millrace does not change the channels in a group's file. Pull with mirthSync's "
-            "--disk-mode code or items."_s.arg(path)};
 }
 
 Writer::Writer(const FolderTree &tree, FileSet present, QStringList earlierPaths)
@@ -229,28 +241,49 @@ Result<QString> Writer::addChannel(const FolderItem &item, const QString &earlie
     } else if (present) {
         path = pathFor(parentOf(earlierPath), item.document, u".xml"_s);
     }
-    if (missingSecretCount(item.document) > (present ? missingSecretCount(present->root) : 0)) {
-        return Error{ErrorCode::Invalid,
-                     u"%1: the channel lacks a password or other secret, and a push would send "
-                     "the placeholder to the server. Enter the secret."_s.arg(path)};
-    }
-    add(path, earlierPath, [&item](const PropertyTree &earlier) {
-        PropertyTree channel = earlier.name.isEmpty()
-            ? withFirstRevision(item.document)
-            : withEdits(earlier, withoutEmptyTagList(channelItem(earlier).document),
-                        withoutEmptyTagList(item.document));
-        if (item.tags)
-            setTags(channel, *item.tags);
-        return channel;
-    });
+    RETURN_IF_ERROR(
+        checkNoNewPlaceholder(path, present ? present->root : PropertyTree(), item.document));
+    add(path, earlierPath,
+        [&item](const PropertyTree &earlier) { return editedChannel(earlier, item); });
     return path;
+}
+
+Result<void> Writer::changeGroupMember(const QString &path, const ChannelId &id,
+                                       const FolderItem *item)
+{
+    Result<void> state = Error{ErrorCode::Invalid, path + u": the channel is not in this file"_s};
+    add(path, path, [&](PropertyTree group) {
+        PropertyTree *list = group.child("channels");
+        if (!list)
+            return group;
+        const auto member = std::ranges::find(list->children, id, idOf);
+        if (member == list->children.end())
+            return group;
+        state = item ? checkNoNewPlaceholder(path, *member, item->document) : Result<void>();
+        if (item)
+            *member = editedChannel(*member, *item);
+        else
+            list->children.erase(member);
+        return group;
+    });
+    return state;
 }
 
 Result<void> Writer::addGroups(const PropertyTree &list)
 {
     for (const Present &present : m_documents) {
-        if (std::ranges::any_of(membersOf(present.root), isEmbedded))
-            return embeddedChannelError(present.path);
+        const auto group = std::ranges::find(list.children, idOf(present.root), idOf);
+        const std::vector<PropertyTree> kept = membersOf(
+            group == list.children.end() ? PropertyTree() : *group);
+        for (const PropertyTree &member : membersOf(present.root)) {
+            if (isEmbedded(member) && std::ranges::count(kept, idOf(member), idOf) == 0) {
+                return Error{
+                    ErrorCode::Invalid,
+                    u"%1: Millrace does not move the channel \"%2\" out of this file. Pull "
+                    "with mirthSync's --disk-mode code or items."_s.arg(present.path,
+                                                                        member.trimmed("name"))};
+            }
+        }
     }
     keepFilesOf(list.children);
     for (const PropertyTree &group : list.children) {

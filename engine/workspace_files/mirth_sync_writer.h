@@ -24,7 +24,11 @@ public:
     /// Returns the path of the channel's file, which was `earlierPath`, or is new if that is empty.
     /// Fails with Invalid if a placeholder would be written for a secret, or with Io.
     Result<QString> addChannel(const FolderItem &item, const QString &earlierPath);
-    /// Fails with Invalid if the channels are inside the groups' files.
+    /// Replaces a channel that is inside the group's file at `path`, or removes it if `item` is
+    /// null. Fails like addChannel().
+    Result<void> changeGroupMember(const QString &path, const ChannelId &id,
+                                   const FolderItem *item);
+    /// Fails with Invalid if a channel that is inside a group's file would leave that group.
     Result<void> addGroups(const PropertyTree &list);
     void addLibraries(const PropertyTree &list);
     void addAlerts(const PropertyTree &list);
@@ -64,7 +68,5 @@ private:
 
 /// Returns the folder that a channel belongs in, given the files of the groups.
 QString groupFolderOf(const FolderTree &tree, const FileSet &groups, const ChannelId &id);
-/// Returns the error for a change to a channel that is inside the group's file at `path`.
-Error embeddedChannelError(const QString &path);
 
 } // namespace millrace::mirth_sync

@@ -17,18 +17,6 @@ namespace millrace {
 
 namespace {
 
-// Returns the element with this name and ID, unless it only refers to one that is elsewhere.
-const PropertyTree *findDefinition(const PropertyTree &tree, QByteArrayView name, const QString &id)
-{
-    if (tree.name == name && tree.trimmed("id") == id && tree.child("name"))
-        return &tree;
-    for (const PropertyTree &child : tree.children) {
-        if (const PropertyTree *found = findDefinition(child, name, id))
-            return found;
-    }
-    return nullptr;
-}
-
 // `element` is from readXmlWithLines() for the file `xmlPath` of `found`. `line` may be zero.
 FilePlace placeOfElement(const FoundItem &found, const QString &xmlPath,
                          const PropertyTree &element, int line)

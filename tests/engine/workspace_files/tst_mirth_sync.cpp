@@ -453,21 +453,45 @@ private Q_SLOTS:
         QCOMPARE(repo.channel(id).scripts.deploy, u"renamed();"_s);
     }
 
-    void channelsInsideAGroupsFileAreOnlyRead()
+    void channelsInsideAGroupsFileShareIt()
     {
+        const QString index = groupFolder + u"index.xml"_s;
         FileSet files = sampleFiles(Version::Two);
-        PropertyTree group = require(readXml(files[groupFolder + u"index.xml"_s]));
-        group.child("channels")->children = {require(readXml(files.take(channelFile)))};
-        files[groupFolder + u"index.xml"_s] = asMirthSyncWrites(group);
+        PropertyTree group = require(readXml(files[index]));
+        group.child("channels")->children = {
+            require(readXml(files.take(channelFile))),
+            require(readXml(files.take(u"Channels/Default Group/Two.xml"_s)))};
+        files[index] = asMirthSyncWrites(group);
         Repository repo(files);
         QCOMPARE(repo.sync(), QStringList());
-        require(repo->services().tests.saveTest(id, {.name = u"First"_s, .input = "x"}));
-        QCOMPARE(repo.sync().size(), 2);
+        std::vector<ChannelGroup> groups = repo->configuration().channelGroups();
+        groups[0].description = u"Both"_s;
+        require(repo->configuration().saveChannelGroups(groups));
         repo.change(id, "description", "Edited");
+        repo.change(u"two"_s, password, "changed");
+        require(repo->folder().synchronize());
+        QVERIFY(repo->folder().status().issues.empty());
+        QCOMPARE(repo.sync(), QStringList(index));
+        QCOMPARE(repo.newLines(index),
+                 (QStringList{u"<description>Both</description>"_s,
+                              u"<description>Edited</description>"_s,
+                              u"<password>changed</password>"_s}));
+        QCOMPARE(repo->folder().status().possibleSecrets.size(), 1);
+
         require(repo->configuration().saveChannelGroups({}));
-        const QStringList problems = repo.sync();
-        QCOMPARE(problems.size(), 2);
-        QCOMPARE(problems.filter(u"--disk-mode code"_s), problems);
+        QVERIFY(repo.sync().join(u'\n').endsWith(u"--disk-mode code or items."));
+        require(repo->configuration().saveChannelGroups(groups));
+        require(repo->channels().removeChannel(u"two"_s));
+        QCOMPARE(repo.sync(), QStringList(index));
+        QVERIFY(!repo.content(index).contains("<id>two</id>"));
+        QVERIFY(repo.matchesClone(id));
+
+        // Keeping a channel that a pull has removed must not cost the group its file.
+        group.child("channels")->children.clear();
+        putContent(repo.file(index), asMirthSyncWrites(group));
+        QVERIFY(repo.sync().value(0).startsWith(u"issue channel:one"));
+        require(repo->folder().resolve(u"channel:one"_s, {}, FolderSide::Workspace));
+        QCOMPARE(repo.sync(), QStringList(u"+Channels/Default Group/One.xml"_s));
     }
 };
 
