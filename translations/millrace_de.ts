@@ -5387,6 +5387,22 @@
         <source>Run once with access to %1</source>
         <translation>Einmal mit Zugriff auf %1 ausführen</translation>
     </message>
+    <message>
+        <source>Write %1 · %2</source>
+        <translation>Schreibzugriff %1 · %2</translation>
+    </message>
+    <message>
+        <source>Call</source>
+        <translation>Aufruf</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Record from the real peers</source>
+        <translation>Von den echten Gegenstellen aufzeichnen</translation>
+    </message>
 </context>
 <context>
     <name>Text</name>
@@ -11476,10 +11492,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Die gespeicherte Nachricht ist beschädigt</translation>
     </message>
     <message>
-        <source>A script tried to reach outside the channel</source>
-        <translation>Ein Skript wollte auf etwas außerhalb des Kanals zugreifen</translation>
-    </message>
-    <message>
         <source>Message %1</source>
         <translation>Nachricht %1</translation>
     </message>
@@ -11613,6 +11625,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>%1: before (-) and after (+)</source>
         <translation>%1: vorher (-) und nachher (+)</translation>
+    </message>
+    <message>
+        <source>A script made a call that is not recorded or not allowed</source>
+        <translation>Ein Aufruf eines Skripts ist nicht aufgezeichnet oder nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>Recording repeats the queries and HTTP requests of every message.</source>
+        <translation>Das Aufzeichnen wiederholt die Abfragen und HTTP-Anfragen jeder Nachricht.</translation>
     </message>
 </context>
 <context>
@@ -15038,6 +15058,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The script permissions in Settings still block a call.</source>
         <translation>Die Skriptberechtigungen in den Einstellungen sperren weiterhin einen Aufruf.</translation>
     </message>
+    <message>
+        <source>Recording runs the channel once with real queries, requests and routing.</source>
+        <translation>Zum Aufzeichnen läuft der Kanal einmal mit echten Abfragen, Anfragen und Weiterleitungen.</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Aufzeichnen</translation>
+    </message>
+    <message>
+        <source>The calls were recorded.</source>
+        <translation>Die Aufrufe wurden aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>Unless you save them, they last until you close the window.</source>
+        <translation>Ungespeichert bleiben sie, bis Sie das Fenster schließen.</translation>
+    </message>
+    <message>
+        <source>Review and save…</source>
+        <translation>Prüfen und speichern…</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewFooter</name>
@@ -15123,6 +15167,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>No errors or log entries.</source>
         <translation>Keine Fehler oder Logeinträge.</translation>
+    </message>
+    <message>
+        <source>The nearest recording: %1</source>
+        <translation>Die ähnlichste Aufzeichnung: %1</translation>
     </message>
 </context>
 <context>
@@ -15896,6 +15944,33 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The first %1 of %2 rows are listed.</source>
         <translation>Die ersten %1 von %2 Zeilen sind aufgeführt.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RecordedCallsDialog</name>
+    <message>
+        <source>Recorded calls</source>
+        <translation>Aufgezeichnete Aufrufe</translation>
+    </message>
+    <message>
+        <source>A recording is not pruned, and can be kept in git.</source>
+        <translation>Eine Aufzeichnung wird nicht bereinigt und kann in git liegen.</translation>
+    </message>
+    <message>
+        <source>Remove any patient data from it, and any credential that is not masked.</source>
+        <translation>Entfernen Sie daraus Patientendaten und nicht maskierte Zugangsdaten.</translation>
+    </message>
+    <message>
+        <source>The saved calls can&apos;t be read.</source>
+        <translation>Die gespeicherten Aufrufe können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>No calls are recorded. You can also write them, like this:</source>
+        <translation>Es sind keine Aufrufe aufgezeichnet. Sie können sie auch so schreiben:</translation>
+    </message>
+    <message>
+        <source>The calls were not saved.</source>
+        <translation>Die Aufrufe wurden nicht gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -16906,10 +16981,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Programm gesperrt: %1</translation>
     </message>
     <message>
-        <source>Simulated call to a channel: %1</source>
-        <translation>Simulierter Aufruf eines Kanals: %1</translation>
-    </message>
-    <message>
         <source>The channel needs the JVM: %1</source>
         <translation>Der Kanal braucht die JVM: %1</translation>
     </message>
@@ -16936,6 +17007,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Invalid FHIR at %1</source>
         <translation>Ungültiges FHIR bei %1</translation>
+    </message>
+    <message>
+        <source>Not recorded, so its answer is invented: %1</source>
+        <translation>Nicht aufgezeichnet, die Antwort ist daher erfunden: %1</translation>
+    </message>
+    <message>
+        <source>Not recorded: %1</source>
+        <translation>Nicht aufgezeichnet: %1</translation>
+    </message>
+    <message>
+        <source>Replayed: %1</source>
+        <translation>Wiedergegeben: %1</translation>
+    </message>
+    <message>
+        <source>Recorded: %1</source>
+        <translation>Aufgezeichnet: %1</translation>
+    </message>
+    <message>
+        <source>Skipped: %1</source>
+        <translation>Übersprungen: %1</translation>
     </message>
 </context>
 <context>
@@ -17123,6 +17214,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Blocked</source>
         <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Record from the real peers</source>
+        <translation>Von den echten Gegenstellen aufzeichnen</translation>
+    </message>
+    <message>
+        <source>Run once with real queries, requests, file reads and routing, and keep the answers</source>
+        <translation>Einmal mit echten Abfragen, Anfragen, Lesezugriffen und Weiterleitungen ausführen und die Antworten behalten</translation>
+    </message>
+    <message>
+        <source>Recorded calls…</source>
+        <translation>Aufgezeichnete Aufrufe…</translation>
     </message>
 </context>
 <context>
@@ -19643,10 +19746,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichten zu echten Patienten sollten anonymisiert werden.</translation>
     </message>
     <message>
-        <source>Other names and places are not found, so read the input, the replies and the source map, and correct them.</source>
-        <translation>Andere Namen und Orte werden nicht gefunden. Eingabe, Antworten und Source Map müssen gelesen und korrigiert werden.</translation>
-    </message>
-    <message>
         <source>Free text: %1.</source>
         <translation>Freitext: %1.</translation>
     </message>
@@ -19673,6 +19772,54 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The test was not saved.</source>
         <translation>Der Test wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Global map</source>
+        <translation>Global Map</translation>
+    </message>
+    <message>
+        <source>Global channel map</source>
+        <translation>Global Channel Map</translation>
+    </message>
+    <message>
+        <source>Recorded calls</source>
+        <translation>Aufgezeichnete Aufrufe</translation>
+    </message>
+    <message>
+        <source>Calls</source>
+        <translation>Aufrufe</translation>
+    </message>
+    <message>
+        <source>Maps and clock</source>
+        <translation>Maps und Uhr</translation>
+    </message>
+    <message>
+        <source>The real time, or one such as 2026-01-02T03:04:05</source>
+        <translation>Die echte Zeit oder eine wie 2026-01-02T03:04:05</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>Uhr</translation>
+    </message>
+    <message>
+        <source>%1: This must be a JSON object.</source>
+        <translation>%1: Dies muss ein JSON-Objekt sein.</translation>
+    </message>
+    <message>
+        <source>Other names and places are not found, so read the input, the replies, the calls and the maps, and correct them.</source>
+        <translation>Andere Namen und Orte werden nicht gefunden. Lesen und korrigieren Sie daher die Eingabe, die Antworten, die Aufrufe und die Maps.</translation>
+    </message>
+    <message>
+        <source>Remove any patient data from its input and its calls.</source>
+        <translation>Entfernen Sie Patientendaten aus seiner Eingabe und seinen Aufrufen.</translation>
+    </message>
+    <message>
+        <source>A call has no recording.</source>
+        <translation>Ein Aufruf ist nicht aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>The results may differ from those of the deployed channel.</source>
+        <translation>Die Ergebnisse können von denen des bereitgestellten Kanals abweichen.</translation>
     </message>
 </context>
 <context>

@@ -28,17 +28,26 @@ public:
     /// Deletes a test. Succeeds if there is none.
     virtual QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) = 0;
 
+    /// Returns the text of the CallRecording that the channel has beside those of its tests.
+    virtual QFuture<Result<QByteArray>> recordedCalls(const ChannelId &id) = 0;
+    /// Replaces that recording; a blank text removes it. Fails with NotFound for an unknown
+    /// channel, and like CallRecording::read().
+    virtual QFuture<Result<void>> saveRecordedCalls(const ChannelId &id,
+                                                    const QByteArray &text) = 0;
+
     /// Reads a stored message, with its attachments put back. Fails with NotFound if its raw
     /// content is not stored, with Invalid if its attachments cannot be put back, or with Corrupt.
     virtual QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) = 0;
     /// Replaces what identifies a patient. Fails with Invalid unless the input is HL7 v2.
     virtual QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) = 0;
 
-    /// Runs the input of `test`, to learn what it should expect. The test's replies and empty
-    /// global maps replace those of `setup`. Canceling the future interrupts the scripts.
+    /// Runs the input of `test`, to learn what it should expect. The test's replies, clock and
+    /// global maps replace those of `setup`. So do its calls, unless it has none yet or
+    /// PreviewSetup::recorded is set. Canceling the future interrupts the scripts.
     virtual QFuture<Result<TestRecording>> recordTest(const PreviewSetup &setup,
                                                       const ChannelTest &test) = 0;
-    /// Like recordTest(), and compares the results with the expected ones.
+    /// Like recordTest(), but replays only the test's own calls, and compares the results with the
+    /// expected ones.
     virtual QFuture<Result<TestOutcome>> runTest(const PreviewSetup &setup,
                                                  const ChannelTest &test) = 0;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/destination_chain.h"
 
+#include "engine/base/wall_clock.h"
 #include "engine/channel/destination_processor.h"
 #include "engine/model/skipped_destination.h"
 
@@ -22,7 +23,7 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.connectorName = destination.config().name;
     message.chainId = destination.position().chainId;
     message.orderId = destination.position().orderId;
-    message.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    message.receivedDate = wallClockTime();
     message.revision = source.revision;
     message.raw = source.encoded;
     message.sourceMap = source.sourceMap;

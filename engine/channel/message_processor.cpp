@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/base/wall_clock.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attempt_counts.h"
 #include "engine/channel/content_removal.h"
@@ -223,7 +224,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.channelName = m_compiled.config.name;
     m_source.connectorName = u"Source"_s;
     m_source.revision = m_compiled.config.revision;
-    m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    m_source.receivedDate = wallClockTime();
     m_source.warnings = inputWarnings(raw);
     m_source.sourceMap = std::move(raw.sourceMap);
     if (raw.batch) {

@@ -2,6 +2,7 @@
 #include "engine/channel/script_data_types.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/wall_clock.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/xml/original_value.h"
@@ -144,8 +145,7 @@ Result<QByteArray> RegistryDataTypes::acknowledge(const QByteArray &message,
     content.error = answer.error;
     if (!answer.dateFormat.isEmpty())
         content.dateFormat = answer.dateFormat;
-    return makeAcknowledgement(message, Er7ReadOptions(), content,
-                               QDateTime::currentMSecsSinceEpoch());
+    return makeAcknowledgement(message, Er7ReadOptions(), content, wallClockTime());
 }
 
 } // namespace millrace

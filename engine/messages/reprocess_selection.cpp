@@ -86,9 +86,11 @@ Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &i
         for (const auto &[destination, message] : *found)
             toReplay.insert(message);
     }
+    // What is sent again must not depend on answers that were recorded for development.
+    const PreviewSetup setup{.channel = planner.channel(), .savedCalls = SavedCalls::Ignored};
     OutputComparison comparison(planner.channel(), ignored);
     ASSIGN_OR_RETURN(const TestObstacle obstacle,
-                     replayMessages({planner.channel()}, {toReplay.begin(), toReplay.end()}, reader,
+                     replayMessages(setup, {toReplay.begin(), toReplay.end()}, reader,
                                     std::bind_front(&PreviewRunner::open, &previews), comparison,
                                     control.stop, [&control](qint64) { control.report(0, 0); }));
     if (!obstacle.text.isEmpty())

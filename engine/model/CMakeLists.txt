@@ -8,9 +8,11 @@ millrace_add_module(millrace_model
         alert.cpp
         attention.cpp
         attention_rules.cpp
+        call_recording.cpp
         channel_config.cpp
         channel_dependencies.cpp
         channel_state.cpp
+        channel_test.cpp
         code_template.cpp
         condition_alerts.cpp
         configuration_file.cpp
@@ -29,6 +31,7 @@ millrace_add_module(millrace_model
         message_status.cpp
         multi_map.cpp
         outline.cpp
+        outside_call.cpp
         preview.cpp
         property_tree.cpp
         response.cpp

@@ -12,11 +12,15 @@
 namespace millrace {
 
 /// What a channel made of a message, by part. Parts have names such as "source/status",
-/// "d1/sent" and "source/channelMap/mrn".
+/// "d1/sent", "source/channelMap/mrn" and "write1/content".
 using TestResults = QMap<QString, QByteArray>;
 
 /// The maps whose entries a test can compare, named as in scripts.
 inline const QStringList comparableMaps{u"channelMap"_s, u"connectorMap"_s, u"responseMap"_s};
+
+/// Parses an ISO 8601 time such as "2026-01-02T03:04:05", which is local unless it has an offset.
+/// Returns nothing for an empty text. Fails with Invalid.
+Result<std::optional<Timestamp>> readTestClock(const QString &text);
 
 /// An input for a channel, and the results that it must give.
 struct ChannelTest
@@ -30,6 +34,10 @@ struct ChannelTest
     QStringList ignored = {}; ///< Rules for the differences that do not count.
     TestResults expected = {};
     QString damage = {}; ///< Why the test's files cannot be read. Such a test fails.
+    QByteArray calls = {}; ///< The text of a CallRecording.
+    QString clock = {}; ///< A time for readTestClock(), or empty for the real one.
+    ValueMap globalMap = {};
+    ValueMap globalChannelMap = {};
 };
 
 /// A stored message, prepared for saving as a test.
@@ -66,6 +74,7 @@ struct TestObstacle
     QString text = {}; ///< Empty if there is none.
     /// What would have to be allowed. Without a text, the results count, but may be affected.
     SideEffects blocked = {};
+    SideEffects unrecorded = {}; ///< Those of `blocked` for which a recording would do.
 };
 
 /// The result of running one test.
@@ -91,6 +100,8 @@ struct TestRecording
     TestObstacle obstacle = {};
     TestResults results = {};
     QStringList proposedRules = {}; ///< For the values that will be different the next time.
+    /// What the test must have as its calls. It is set even if there is an obstacle.
+    QByteArray calls = {};
 };
 
 /// Runs a channel over its latest stored messages.
@@ -145,6 +156,7 @@ struct HistoryCheckReport
     qint64 statusesOnly = 0; ///< Of those checked, the ones stored without their results.
     std::vector<HistoryDifference> differences = {}; ///< The most frequent first; ignored last.
     std::vector<UncheckedMessages> unchecked = {};
+    QByteArray recording = {}; ///< See PreviewResult::recording.
 };
 
 } // namespace millrace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/preview.h"
 
+#include "engine/base/literals.h"
+
 #include <array>
 
 namespace millrace {
@@ -34,6 +36,14 @@ std::optional<SideEffect> sideEffectFromName(QStringView name)
             return effect;
     }
     return std::nullopt;
+}
+
+QString BlockedCall::sentence() const
+{
+    if (reason == Reason::Blocked)
+        return u"A script was not allowed to use %1"_s.arg(target);
+    const QString missing = u"There is no recording of the call %1"_s.arg(target);
+    return nearest.isEmpty() ? missing : u"%1. The nearest one is %2"_s.arg(missing, nearest);
 }
 
 } // namespace millrace

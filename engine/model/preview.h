@@ -21,12 +21,14 @@ enum class SideEffect {
     Files = 1, ///< Includes SQLite databases.
     Network = 2, ///< Includes mail and other databases.
     Processes = 4,
-    Channels = 8, ///< `router`, and the ChannelUtil methods that change something.
-    /// Java code cannot be restricted, so a channel that uses the JVM is allowed the first three
-    /// too.
+    Channels = 8, ///< `router`, `publisher`, and the ChannelUtil methods that change something.
+    /// Java code cannot be restricted. On the JVM, the other kinds apply only to OIE's user API.
     Jvm = 16,
 };
 Q_DECLARE_FLAGS(SideEffects, SideEffect)
+/// The kinds whose calls can be recorded and replayed.
+inline constexpr SideEffects recordableEffects = SideEffects(SideEffect::Files)
+    | SideEffect::Network | SideEffect::Channels;
 /// Returns the names that the command line and the event log use, such as "files".
 QStringList sideEffectNames(SideEffects effects);
 /// Returns the side effect with such a name, if there is one.
@@ -53,6 +55,9 @@ enum class PreviewMaps {
     Empty,
 };
 
+/// Whether a preview replays the recordings that are saved with the channel and its tests.
+enum class SavedCalls { Replayed, Ignored };
+
 /// A channel, which need not be saved, and the surroundings in which to run it.
 struct PreviewSetup
 {
@@ -61,11 +66,22 @@ struct PreviewSetup
     std::optional<std::vector<CodeTemplateLibrary>> libraries = {};
     std::optional<ChannelScripts> globalScripts = {};
     std::map<MetaDataId, SimulatedReply> replies = {}; ///< Other destinations get the default.
-    /// What really happens. It never exceeds the workspace's script permissions.
+    /// What really happens. Of the other kinds, writes are skipped and reads are replayed. It never
+    /// exceeds the workspace's script permissions.
     SideEffects allowed = {};
     PreviewMaps maps = PreviewMaps::Copied;
-    /// For each script run. It is ten times as long with the JVM or the debugger, which are slower.
+    /// For each script run. It is ten times as long with the JVM, the debugger or a recording.
     std::chrono::milliseconds timeout = std::chrono::seconds(2);
+    /// The kinds whose reads really happen, and are recorded. A message is routed if a script uses
+    /// the response. Other writes are still skipped, unless they are allowed.
+    SideEffects recorded = {};
+    /// The text of a CallRecording, which answers calls before the saved ones do.
+    QByteArray calls = {};
+    SavedCalls savedCalls = SavedCalls::Replayed;
+    std::optional<Timestamp> clock = {}; ///< If set, the time stands still; see FixedClock.
+    /// Entries that the maps have before the deploy scripts run, and again before the first input.
+    ValueMap globalMap = {};
+    ValueMap globalChannelMap = {};
 };
 
 /// The input of a preview.
@@ -134,14 +150,37 @@ struct PreviewScriptError
     ScriptPosition position; ///< The innermost position, which may be in a code template.
 };
 
-/// A call that was not allowed. Those of the kind Channels get a canned success; the others throw a
-/// java.lang.SecurityException.
+/// A call that a preview could neither make nor answer.
 struct BlockedCall
 {
+    enum class Reason {
+        Blocked, ///< It cannot be recorded. The script got a java.lang.SecurityException.
+        Unrecorded, ///< It has no recording. Likewise.
+        /// It has no recording, and the script got an invented success: a generated key, or a
+        /// response of `router` that it returned or put into a map.
+        Assumed,
+    };
+
     SideEffect kind = SideEffect::Files;
-    QString target; ///< The path, URL, command, channel or class.
+    QString target; ///< The path, command or class if it was Blocked, and otherwise the call.
     ScriptPosition position;
-    QByteArray content = {}; ///< The message that would have been routed.
+    Reason reason = Reason::Blocked;
+    QString nearest = {}; ///< The recorded call that resembles it most. May be empty.
+
+    /// Returns a sentence that names the call and the nearest one.
+    QString sentence() const;
+};
+
+/// An outside call that a preview has handled, without its credentials.
+struct ListedCall
+{
+    enum class Handling { Replayed, Recorded, Skipped };
+
+    QString name; ///< See OutsideCall::name().
+    QByteArray content; ///< The parameters, the message, or what was written.
+    bool isWrite = false;
+    Handling handling = Handling::Skipped;
+    ScriptPosition position;
 };
 
 /// What became of one input of a preview.
@@ -170,6 +209,9 @@ struct PreviewResult
     std::vector<ElementOutcome> elements = {};
     ValueMap globalChannelMap = {}; ///< The preview's own maps at its end, as data.
     ValueMap globalMap = {};
+    std::vector<ListedCall> calls = {};
+    /// The text of a CallRecording with the calls that were recorded or replayed.
+    QByteArray recording = {};
 };
 
 /// Identifies a debugger session of an engine.

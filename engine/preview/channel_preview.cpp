@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log_redirect.h"
+#include "engine/base/wall_clock.h"
 #include "engine/channel/global_script.h"
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
@@ -36,7 +37,7 @@ JavaChoice globalJavaChoice(const ChannelServices &services,
         .choice;
 }
 
-// Scripts that use the JVM cannot be restricted.
+// Scripts that use the JVM cannot be restricted. Skipping and replaying do not depend on this.
 void blockSideEffects(ScriptAccess &access, const JavaChoice &java, SideEffects allowed)
 {
     for (const auto &[effect, kind] : {std::pair(SideEffect::Files, AccessKind::Files),
@@ -84,18 +85,26 @@ bool preventsPreview(const ChannelProblem &problem, const ChannelConfig &config,
 
 } // namespace
 
-// Passes on only routing, which scripts skip unless it is allowed.
+// Passes on only routing, which scripts skip unless it is allowed or recorded.
 class ChannelPreview::Host final : public ConnectorHost
 {
 public:
-    explicit Host(ConnectorHost &real) : m_real(real) {}
+    Host(const ChannelPreview &preview, const Workspace &workspace)
+        : m_preview(preview), m_real(workspace.services.host),
+          m_openUndeployed(workspace.openUndeployed)
+    {}
 
     Result<std::optional<Response>> routeMessage(const ChannelId &target,
                                                  RawMessage message) override
     {
-        const LogRedirect toTheLog(nullptr); // The other channel is a real one.
         message.sourceMap = unsharedData(message.sourceMap);
         message.origin.reset(); // No stored message led to this one.
+        if (const auto other = m_openUndeployed ? m_openUndeployed(target, m_preview.m_stop)
+                                                : nullptr)
+            return routeToPreview(*other, std::move(message));
+        // The other channel is a real one.
+        const LogRedirect toTheLog(nullptr);
+        const ClockScope systemClock(nullptr);
         return m_real.routeMessage(target, std::move(message));
     }
     ChannelId channelIdByName(const QString &name) const override
@@ -106,16 +115,38 @@ public:
     {}
 
 private:
+    Result<std::optional<Response>> routeToPreview(ChannelPreview &other, RawMessage message) const
+    {
+        m_preview.m_trace->addLogEntry(
+            {LogLevel::Warning,
+             u"The target of router is not deployed, so its preview has answered, with simulated "
+             "destinations"_s,
+             {}});
+        message.trail.reset();
+        const PreviewOutput output = other.process(std::move(message));
+        for (const BlockedCall &call : other.takeTrace().blocked) {
+            if (call.reason != BlockedCall::Reason::Assumed)
+                m_preview.m_trace->addBlockedCall({call.kind, call.target, {}, call.reason});
+        }
+        if (!output.error.isEmpty())
+            return Error{ErrorCode::Invalid, output.error};
+        return output.response;
+    }
+
+    const ChannelPreview &m_preview;
     ConnectorHost &m_real;
+    const OpenUndeployed m_openUndeployed;
 };
 
 ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &workspace,
                                Observation observation, const std::stop_token &stop)
-    : m_timeout(setup.timeout), m_stop(stop), m_replies{setup.replies},
+    : m_timeout(setup.timeout),
+      m_clock(setup.clock ? std::make_shared<FixedClock>(*setup.clock) : nullptr), m_stop(stop),
+      m_replies{setup.replies},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
       m_store(setup.channel.id, setup.channel.name),
-      m_host(std::make_unique<Host>(workspace.services.host))
+      m_host(std::make_unique<Host>(*this, workspace))
 {
     const ChannelServices &real = workspace.services;
     ChannelServices services{.store = m_store,
@@ -123,7 +154,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                              .dataTypes = real.dataTypes,
                              .host = *m_host,
                              .globalMap = m_globalMap,
-                             .configurationMap = real.configurationMap,
+                             .configurationMap = m_configuration,
                              .scriptLimits = real.scriptLimits,
                              .globalScripts = real.globalScripts,
                              .scriptServices = real.scriptServices,
@@ -134,14 +165,26 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     const JavaChoice java = planJava(setup.channel, services).choice;
     const JavaChoice globalJava = globalJavaChoice(services, workspace.globalTemplates);
     const bool usesJvm = java.usesJvm || globalJava.usesJvm;
-    const int slowdown = usesJvm || observation.debugger ? 10 : 1;
-    m_trace = std::make_shared<ScriptTrace>(ScriptTrace::Options{
-        observation.detail, setup.allowed.testFlag(SideEffect::Channels), observation.debugger,
-        limitTime(services.scriptLimits, setup.timeout * slowdown)});
+    const int slowdown = usesJvm || observation.debugger || setup.recorded ? 10 : 1;
+    m_trace = std::make_shared<ScriptTrace>(
+        ScriptTrace::Options{observation.detail, observation.debugger,
+                             limitTime(services.scriptLimits, setup.timeout * slowdown)},
+        loadRecordings(setup, workspace));
+    if (!m_problems.empty())
+        return;
+    for (const auto &[path, recording] : workspace.recordings) {
+        if (!recording) {
+            m_trace->addLogEntry(
+                {LogLevel::Warning,
+                 u"tests/%1 is not replayed: %2"_s.arg(path, recording.error().message),
+                 {}});
+        }
+    }
     services.scriptPool = {real.scriptPool.runtimeCode, m_trace};
     ChannelServices globalServices = services;
-    blockSideEffects(services.scriptLimits.access, java, setup.allowed);
-    blockSideEffects(globalServices.scriptLimits.access, globalJava, setup.allowed);
+    blockSideEffects(services.scriptLimits.access, java, setup.allowed | setup.recorded);
+    blockSideEffects(globalServices.scriptLimits.access, globalJava,
+                     setup.allowed | setup.recorded);
     // Any file can be named as a script, and the errors, also those about Java, would quote it.
     if (const QStringList files = externalScriptsOf(setup.channel);
         !files.isEmpty() && !setup.allowed.testFlag(SideEffect::Files)) {
@@ -170,15 +213,13 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     if (!m_channel)
         return;
     m_whenStopped.emplace(stop, [this] { m_channel->interrupt(); });
-    for (const auto &[map, values] :
-         {std::pair(&m_globalMap, &workspace.globalMap),
-          std::pair(&m_globalChannelMap, &workspace.globalChannelMap)}) {
-        for (auto entry = values->begin(); entry != values->end(); ++entry)
-            map->put(entry.key(), *entry);
-    }
+    putGlobalEntries(workspace.globalMap, workspace.globalChannelMap);
+    putGlobalEntries(setup.globalMap, setup.globalChannelMap);
+    const ClockScope clock(m_clock);
     // Deploy scripts often open connections, so their errors are only recorded.
     runGlobalDeployScript(globalServices, workspace.globalTemplates);
     (void)m_channel->runDeployScript();
+    putGlobalEntries(setup.globalMap, setup.globalChannelMap);
     if (const Result<void> started = m_channel->start(); !started)
         m_problems.push_back({.location = {}, .where = {}, .text = started.error().message});
 }
@@ -188,6 +229,46 @@ ChannelPreview::~ChannelPreview()
     const LogRedirect discard([](const LogEntry &) {});
     m_whenStopped.reset();
     m_channel.reset();
+}
+
+// Also sets the configuration map, in which the recordings fill the gaps.
+CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
+                                                    const Workspace &workspace)
+{
+    CallSession::Options options{
+        setup.allowed, setup.recorded, {}, *workspace.services.configurationMap.current()};
+    if (const Result<CallRecording> own = CallRecording::read(setup.calls)) {
+        options.recordings.push_back(*own);
+    } else {
+        m_problems.push_back({.location = {},
+                              .where = {},
+                              .text = u"The recorded calls: %1"_s.arg(own.error().message)});
+    }
+    for (const SavedRecording &saved : workspace.recordings) {
+        if (saved.recording)
+            options.recordings.push_back(*saved.recording);
+    }
+    for (const CallRecording &recording : options.recordings) {
+        const QMap<QString, QString> &entries = recording.configuration;
+        // A real call needs the real entries, and a masked password could lock an account.
+        for (auto entry = entries.begin();
+             entry != entries.end() && !setup.recorded && !(setup.allowed & recordableEffects);
+             ++entry) {
+            if (!options.configuration.contains(entry.key()))
+                options.configuration.insert(entry.key(), entry.value());
+        }
+    }
+    m_configuration.replace(options.configuration);
+    return options;
+}
+
+void ChannelPreview::putGlobalEntries(const ValueMap &global, const ValueMap &globalChannel)
+{
+    for (const auto &[map, values] :
+         {std::pair(&m_globalMap, &global), std::pair(&m_globalChannelMap, &globalChannel)}) {
+        for (auto entry = values->begin(); entry != values->end(); ++entry)
+            map->put(entry.key(), *entry);
+    }
 }
 
 void ChannelPreview::open(const ChannelConfig &config, const ChannelServices &services)
@@ -244,6 +325,9 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
     if (!m_problems.empty())
         return {.error = m_problems.front().sentence()};
     const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
+    const ClockScope clock(m_clock);
+    m_trace->calls().setInput(input.content);
+    m_trace->skippedFiles() = {};
     // A stored message has been split off its batch already, and is not in this store to replace.
     const bool isStored = std::exchange(input.reprocessing, std::nullopt)
         || input.sourceMap.contains(MapKey::batchId);
@@ -283,6 +367,7 @@ PreviewResult ChannelPreview::run(const std::vector<RawMessage> &inputs)
     PreviewResult result = takeTrace();
     result.problems = m_problems;
     result.outputs = std::move(outputs);
+    result.recording = calls().recording().text();
     // Reading an object can run the user's toString(). If that does not end, the maps stay empty.
     (void)withinBudget({.processorTime = m_timeout}, 0, m_stop, [this, &result] {
         result.globalChannelMap = unsharedData(m_globalChannelMap.snapshot());

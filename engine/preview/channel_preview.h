@@ -8,6 +8,8 @@
 
 namespace millrace {
 
+class FixedClock;
+
 /// A channel that runs the real pipeline with its own store, its own global maps, simulated
 /// connectors and restricted scripts. See docs/reference/preview.md.
 ///
@@ -16,6 +18,15 @@ namespace millrace {
 class ChannelPreview
 {
 public:
+    /// A file with recorded calls.
+    struct SavedRecording
+    {
+        QString path; ///< Relative to the folder of the channel's tests.
+        Result<CallRecording> recording;
+    };
+    /// Opens a preview of a channel that is not deployed. Returns null for any other.
+    using OpenUndeployed =
+        std::function<std::unique_ptr<ChannelPreview>(const ChannelId &, const std::stop_token &)>;
     /// What a preview takes from its workspace.
     struct Workspace
     {
@@ -24,6 +35,9 @@ public:
         std::vector<CodeTemplate> globalTemplates = {}; ///< For the global deploy script.
         ValueMap globalMap = {}; ///< Must share no object with a deployed channel.
         ValueMap globalChannelMap = {}; ///< Likewise.
+        std::vector<SavedRecording> recordings = {};
+        /// If set, such a preview answers the messages that are routed to its channel.
+        OpenUndeployed openUndeployed = {};
     };
     /// How closely the scripts are followed.
     struct Observation
@@ -54,6 +68,8 @@ public:
     PreviewOutput process(RawMessage input, Replay replay);
     /// Returns what the scripts have recorded since the last call, without outputs and maps.
     PreviewResult takeTrace() { return m_trace->takeResult(); }
+    /// Returns the calls of all inputs so far.
+    const CallSession &calls() const { return m_trace->calls(); }
     /// Processes `inputs` and returns the whole result.
     PreviewResult run(const std::vector<RawMessage> &inputs);
 
@@ -61,17 +77,21 @@ private:
     class Host;
 
     PreviewOutput dispatch(RawMessage input, std::span<const ContentType> omitted);
+    CallSession::Options loadRecordings(const PreviewSetup &setup, const Workspace &workspace);
+    void putGlobalEntries(const ValueMap &global, const ValueMap &globalChannel);
     void open(const ChannelConfig &config, const ChannelServices &services);
     void runGlobalDeployScript(const ChannelServices &services,
                                const std::vector<CodeTemplate> &templates);
     void receiveLogEntry(const LogEntry &entry) const;
 
     const std::chrono::milliseconds m_timeout;
+    const std::shared_ptr<FixedClock> m_clock; ///< Null for the system's.
     const std::stop_token m_stop;
     SimulatedReplies m_replies;
     const ConnectorRegistry m_connectors;
     MemoryMessageStore m_store;
     const std::unique_ptr<Host> m_host;
+    ConfigurationValues m_configuration;
     SharedMap m_globalMap;
     SharedMap m_globalChannelMap;
     std::shared_ptr<ScriptTrace> m_trace;

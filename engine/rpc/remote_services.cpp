@@ -629,6 +629,14 @@ public:
     {
         return call(__func__, id, test, original);
     }
+    QFuture<Result<QByteArray>> recordedCalls(const ChannelId &id) override
+    {
+        return call(__func__, id);
+    }
+    QFuture<Result<void>> saveRecordedCalls(const ChannelId &id, const QByteArray &text) override
+    {
+        return call(__func__, id, text);
+    }
     QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder) override
     {
         return call(__func__, id, folder);

@@ -311,6 +311,8 @@ Methods serviceMethods(const EngineServices &services)
     tests.add("tests", &TestService::tests);
     tests.add("saveTest", &TestService::saveTest);
     tests.add("removeTest", &TestService::removeTest);
+    tests.add("recordedCalls", &TestService::recordedCalls);
+    tests.add("saveRecordedCalls", &TestService::saveRecordedCalls);
     tests.add("draftTest", &TestService::draftTest);
     tests.add("deidentify", &TestService::deidentify);
     tests.add("recordTest", &TestService::recordTest);

@@ -285,6 +285,9 @@ ENUM(Routing, None, Stored, StoredFailure, UnstoredFailure);
 ENUM(SendResult, NotSent, Refused, MayHaveArrived, Accepted, Routed);
 ENUM(SendRetry, Allowed, Never, WithBackoff);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
+ENUM(SavedCalls, Replayed, Ignored);
+ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed);
+ENUM(ListedCall::Handling, Replayed, Recorded, Skipped);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
 ENUM(SourceLocation::Kind, Script, Rule, Step, CodeTemplate);
 ENUM(StorageMode, Disabled, Metadata, Raw, Production, Development);
@@ -475,30 +478,34 @@ STRUCT(PreviewOutput, messages, attachments, response, error);
 STRUCT(ScriptPosition, connector, location);
 STRUCT(Breakpoint, position, condition, kind);
 STRUCT(PreviewScriptError, text, position);
-STRUCT(BlockedCall, kind, target, position, content);
+STRUCT(BlockedCall, kind, target, position, reason, nearest);
+STRUCT(ListedCall, name, content, isWrite, handling, position);
 STRUCT(PreviewLogEntry, level, text, position);
 STRUCT(LineValues, position, name, values, count);
 STRUCT(MapChange, map, key, value);
 STRUCT(ElementOutcome, position, verdict, mapChanges, before, after);
 STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, globalChannelMap,
-       globalMap);
+       globalMap, calls, recording);
 STRUCT(SimulatedReply, kind, text);
-STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout);
+STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout, recorded,
+       calls, savedCalls, clock, globalMap, globalChannelMap);
 STRUCT(PreviewRequest, setup, inputs, detail);
 STRUCT(DebugFrame, function, position, variables);
 STRUCT(DebugState, session, stack, result);
 STRUCT(DebugValue, name, type, text, reference);
-STRUCT(ChannelTest, folder, name, input, sourceMap, replies, maps, ignored, expected, damage);
+STRUCT(ChannelTest, folder, name, input, sourceMap, replies, maps, ignored, expected, damage, calls,
+       clock, globalMap, globalChannelMap);
 STRUCT(TestDraft, test, storedReplies);
 STRUCT(Deidentified, draft, replaced, unverified);
-STRUCT(TestObstacle, text, blocked);
-STRUCT(TestRecording, obstacle, results, proposedRules);
+STRUCT(TestObstacle, text, blocked, unrecorded);
+STRUCT(TestRecording, obstacle, results, proposedRules, calls);
 STRUCT(TestDifference, part, field, expected, actual, isIgnored);
 STRUCT(TestOutcome, obstacle, differences, actual, milliseconds);
 STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples);
 STRUCT(UncheckedMessages, reason, count, examples);
-STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked);
+STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
+       recording);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,

@@ -5,6 +5,8 @@
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/script/sharing/unshared_data.h"
+#include "engine/workspace/channel_repository.h"
+#include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
 namespace millrace {
@@ -26,9 +28,42 @@ ValueMap copyOf(const SharedMap &map)
     return data;
 }
 
+// Returns the channel's own recording, followed by those of its tests.
+std::vector<ChannelPreview::SavedRecording> savedRecordings(const TestRepository &tests,
+                                                            const ChannelId &id)
+{
+    const Result<TestRepository::Files> files = tests.read(id);
+    if (!files)
+        return {{callRecordingFile, files.error()}};
+    std::vector<ChannelPreview::SavedRecording> found;
+    for (auto file = files->begin(); file != files->end(); ++file) {
+        if (file.key().section(u'/', -1) == callRecordingFile)
+            found.insert(file.key() == callRecordingFile ? found.begin() : found.end(),
+                         {file.key(), CallRecording::read(*file)});
+    }
+    return found;
+}
+
 } // namespace
 
-ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup) const
+std::unique_ptr<ChannelPreview> PreviewRunner::openUndeployed(const ChannelId &id,
+                                                              const PreviewSetup &sender, int depth,
+                                                              const std::stop_token &stop) const
+{
+    constexpr int maxDepth = 8; // Channels may route to each other without end.
+    const auto saved = m_channels.find(id);
+    if (!saved || m_deployer.isDeployed(id) || depth > maxDepth)
+        return nullptr;
+    PreviewSetup setup = sender;
+    setup.channel = *saved;
+    setup.replies.clear();
+    setup.globalChannelMap.clear();
+    return std::make_unique<ChannelPreview>(
+        setup, workspaceFor(setup, depth),
+        ChannelPreview::Observation{PreviewRequest::Detail::Results, nullptr}, stop);
+}
+
+ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup, int depth) const
 {
     const std::vector<CodeTemplateLibrary> libraries = setup.libraries ? *setup.libraries
                                                                        : m_workspace.libraries();
@@ -37,6 +72,14 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup)
     workspace.services.scriptServices.keys = &m_keys;
     if (setup.globalScripts)
         workspace.services.globalScripts = *setup.globalScripts;
+    if (setup.savedCalls == SavedCalls::Replayed)
+        workspace.recordings = savedRecordings(m_tests, setup.channel.id);
+    if (setup.recorded.testFlag(SideEffect::Channels)) {
+        workspace.openUndeployed = [this, setup, depth](const ChannelId &id,
+                                                        const std::stop_token &stop) {
+            return openUndeployed(id, setup, depth + 1, stop);
+        };
+    }
     if (setup.maps == PreviewMaps::Empty)
         return workspace;
     workspace.globalMap = copyOf(workspace.services.globalMap);

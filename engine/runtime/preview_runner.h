@@ -8,6 +8,8 @@ namespace millrace {
 
 class ChannelCompiler;
 class ChannelDeployer;
+class ChannelRepository;
+class TestRepository;
 class WorkspaceRepository;
 
 /// Runs previews in the current workspace. The methods block, and their stop token interrupts them.
@@ -17,8 +19,10 @@ class PreviewRunner
 public:
     /// The arguments must outlive this object, and this object its previews.
     PreviewRunner(const ChannelCompiler &compiler, const WorkspaceRepository &workspace,
+                  const ChannelRepository &channels, const TestRepository &tests,
                   const ChannelDeployer &deployer, const WorkspaceKeys &keys)
-        : m_compiler(compiler), m_workspace(workspace), m_deployer(deployer), m_keys(keys)
+        : m_compiler(compiler), m_workspace(workspace), m_channels(channels), m_tests(tests),
+          m_deployer(deployer), m_keys(keys)
     {}
 
     /// Compiles the channel and runs the deploy scripts, for many inputs to follow.
@@ -28,10 +32,15 @@ public:
                       ScriptDebugger *debugger = nullptr) const;
 
 private:
-    ChannelPreview::Workspace workspaceFor(const PreviewSetup &setup) const;
+    /// `depth` counts the previews that have routed a message to this one.
+    ChannelPreview::Workspace workspaceFor(const PreviewSetup &setup, int depth = 0) const;
+    std::unique_ptr<ChannelPreview> openUndeployed(const ChannelId &id, const PreviewSetup &sender,
+                                                   int depth, const std::stop_token &stop) const;
 
     const ChannelCompiler &m_compiler;
     const WorkspaceRepository &m_workspace;
+    const ChannelRepository &m_channels;
+    const TestRepository &m_tests;
     const ChannelDeployer &m_deployer;
     mutable PreviewKeys m_keys;
 };

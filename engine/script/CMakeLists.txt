@@ -114,7 +114,10 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER ALWAYS_DIVIDED
         sharing/unshared_data.cpp
         step_generator.cpp
         text_reader.cpp
+        trace/call_credentials.cpp
+        trace/call_session.cpp
         trace/debugging.cpp
+        trace/preview_files.cpp
         trace/script_trace.cpp
         trace/site_table.cpp
         trace/tracing.cpp

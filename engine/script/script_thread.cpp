@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log_redirect.h"
 #include "engine/base/thread_name.h"
+#include "engine/base/wall_clock.h"
 #include "engine/script/tether.h"
 
 #include <condition_variable>
@@ -94,10 +95,12 @@ std::optional<ScriptThread::Overrun> ScriptThread::run(
     State &state = *m_state;
     const LogRedirect::Receiver *receiver = LogRedirect::receiver();
     std::function<void()> asCaller = [task = std::move(task), caller = ThreadName::current(),
-                                      actor = Actor::current(), receiver] {
+                                      actor = Actor::current(), receiver,
+                                      clock = ClockScope::clock()] {
         const ThreadName name(u"Script Thread < "_s + caller);
         const ActorScope requester(actor);
         const LogRedirect redirect(receiver ? *receiver : nullptr);
+        const ClockScope time(clock);
         task();
     };
     state.tether.setDeadline(Tether::Clock::time_point::max());

@@ -294,7 +294,8 @@ struct Engine::Components
     ChannelDeployer deployer{repository,    deployments,        deploymentRecord, compiler,
                              globalScripts, connections,        *store,           events,
                              transitions,   options.haltTimeout};
-    const PreviewRunner previews{compiler, workspace, deployer, scriptKeys};
+    const PreviewRunner previews{compiler,       workspace, repository,
+                                 testRepository, deployer,  scriptKeys};
     AlertManager alerts{store->configuration(), router, mailer, events,
                         [this](const ChannelId &id) { return sharedMapsOf(id); }};
     const ArchiveKeys archiveKeys{store->key(), store->configuration()};

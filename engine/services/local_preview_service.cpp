@@ -9,11 +9,12 @@ namespace millrace {
 
 void auditSideEffects(RequestRunner &runner, const PreviewSetup &setup)
 {
-    if (!setup.allowed)
+    if (!setup.allowed && !setup.recorded)
         return;
     runner.record({u"Preview channel with side effects"_s,
                    {{u"channel"_s, setup.channel.name},
-                    {u"allowed"_s, sideEffectNames(setup.allowed).join(u", "_s)}}},
+                    {u"allowed"_s, sideEffectNames(setup.allowed).join(u", "_s)},
+                    {u"recorded"_s, sideEffectNames(setup.recorded).join(u", "_s)}}},
                   Result<void>());
 }
 

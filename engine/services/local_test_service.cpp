@@ -2,6 +2,7 @@
 #include "engine/services/local_test_service.h"
 
 #include "engine/messages/message_audit.h"
+#include "engine/model/call_recording.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/reader_thread.h"
@@ -93,6 +94,31 @@ QFuture<Result<void>> LocalTestService::removeTest(const ChannelId &id, const QS
             return Result<void>();
         });
     });
+}
+
+QFuture<Result<QByteArray>> LocalTestService::recordedCalls(const ChannelId &id)
+{
+    return m_runner.run([this, id]() -> Result<QByteArray> {
+        ASSIGN_OR_RETURN(const TestFiles files, m_repository.read(id));
+        return files.value(callRecordingFile);
+    });
+}
+
+QFuture<Result<void>> LocalTestService::saveRecordedCalls(const ChannelId &id,
+                                                          const QByteArray &text)
+{
+    const auto replace = [this, id, text](TestFiles &files) -> Result<void> {
+        if (!m_channels.find(id))
+            return noSuchChannel(id);
+        RETURN_IF_ERROR(CallRecording::read(text));
+        if (text.trimmed().isEmpty())
+            files.remove(callRecordingFile);
+        else
+            files.insert(callRecordingFile, text);
+        return {};
+    };
+    return m_runner.change(id, {u"Save recorded calls"_s, {{u"channelId"_s, id}}},
+                           [this, id, replace] { return m_repository.modify(id, replace); });
 }
 
 QFuture<Result<TestDraft>> LocalTestService::draftTest(const ChannelId &id, MessageId messageId)

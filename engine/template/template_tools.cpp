@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/base/wall_clock.h"
 #include "engine/text/java_date_format.h"
 #include "engine/text/java_time_zone.h"
 #include "engine/xml/xml_json_util.h"
@@ -15,11 +16,6 @@
 namespace millrace {
 
 namespace {
-
-Timestamp now()
-{
-    return QDateTime::currentMSecsSinceEpoch();
-}
 
 // A named format of Velocity's DateTool.
 struct DateStyle
@@ -113,12 +109,12 @@ class DateTool final : public TemplateObject
 {
 public:
     QByteArray className() const override { return "org.apache.velocity.tools.generic.DateTool"; }
-    QByteArray text() const override { return formattedDate("default", now()).text(); }
+    QByteArray text() const override { return formattedDate("default", wallClockTime()).text(); }
 
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
         if (method == "get" && arguments.size() == 1)
-            return TemplateCall::done(formattedDate(arguments[0].text(), now()));
+            return TemplateCall::done(formattedDate(arguments[0].text(), wallClockTime()));
         if (method == "format" && !arguments.empty())
             return format(arguments);
         if (method == "getValue" && arguments.size() == 2)
@@ -126,7 +122,7 @@ public:
         if (method == "getFormat" && arguments.empty())
             return TemplateCall::done(QByteArray("default"));
         if ((method == "getCalendar" || method == "getSystemCalendar") && arguments.empty())
-            return TemplateCall::done(templateCalendar(now()));
+            return TemplateCall::done(templateCalendar(wallClockTime()));
         if (method == "toCalendar" && arguments.size() == 1) {
             const std::optional<TemplateDate> date = dateOf(arguments[0]);
             return TemplateCall::done(date ? templateCalendar(date->time) : TemplateValue());
@@ -137,9 +133,9 @@ public:
             || (method == "toDate" && arguments.size() > 2))
             return withoutLocales();
         if (method == "getSystemTime" && arguments.empty())
-            return TemplateCall::done(now());
+            return TemplateCall::done(wallClockTime());
         if ((method == "getDate" || method == "getSystemDate") && arguments.empty())
-            return TemplateCall::done(TemplateDate{now()});
+            return TemplateCall::done(TemplateDate{wallClockTime()});
         if (method == "toDate" && arguments.size() == 1) {
             const std::optional<TemplateDate> date = dateOf(arguments[0]);
             return date ? TemplateCall::done(*date) : TemplateCall::done({});
@@ -199,7 +195,7 @@ private:
 
     static TemplateCall part(const QByteArray &method, const TemplateArguments &arguments)
     {
-        const std::optional<TemplateDate> date = arguments.empty() ? TemplateDate{now()}
+        const std::optional<TemplateDate> date = arguments.empty() ? TemplateDate{wallClockTime()}
                                                                    : dateOf(arguments[0]);
         if (arguments.size() > 1 || !date)
             return {};

@@ -3,6 +3,8 @@
 
 #include "engine/authoring/field_comparison.h"
 #include "engine/authoring/patient_fields.h"
+#include "engine/model/call_recording.h"
+#include "engine/model/sql_date_value.h"
 #include "engine/testing/hl7_xml_values.h"
 
 #include <QDate>
@@ -320,6 +322,84 @@ void replaceInSourceMap(Deidentifier &deidentifier, Deidentified &result)
     }
 }
 
+// The calls get the same replacements as the input, so that they still match.
+class CallDeidentifier
+{
+public:
+    explicit CallDeidentifier(Deidentifier &deidentifier) : m_deidentifier(deidentifier) {}
+
+    void replace(RecordedCall &recorded)
+    {
+        auto &[call, answer] = recorded;
+        for (QString *text : {&call.target, &answer.error, &answer.statusMessage})
+            *text = m_deidentifier.replaceKnown(*text);
+        for (QStringList *lines : {&call.headers, &answer.lines}) {
+            for (QString &line : *lines)
+                line = m_deidentifier.replaceKnown(line);
+        }
+        if (call.content)
+            replace(*call.content);
+        replace(answer.body);
+        for (ValueList &row : answer.rows) {
+            for (Value &cell : row)
+                replace(cell);
+        }
+    }
+
+    void replace(Value &value)
+    {
+        const SqlDateValue *date = SqlDateValue::in(value);
+        const QString before = date ? date->literal() : value.toText();
+        const QString after = m_deidentifier.replaceKnown(before);
+        if (after == before || value.get<QByteArray>())
+            return;
+        const bool isInteger = value.get<qint32>() || value.get<qint64>();
+        value = date    ? SqlDateValue::of(after)
+            : isInteger ? Value(after.toLongLong())
+                        : Value(after);
+    }
+
+private:
+    void replace(QByteArray &content)
+    {
+        if (Result<std::vector<ContentField>> fields = hl7Values(content)) {
+            Deidentified unused;
+            m_deidentifier.replaceFields(
+                {&content, std::move(*fields), authoring::textKindOf(content, {}) == TextKind::Xml},
+                unused);
+        } else if (content.isValidUtf8()) {
+            content = m_deidentifier.replaceKnown(QString::fromUtf8(content)).toUtf8();
+        }
+    }
+
+    Deidentifier &m_deidentifier;
+};
+
+// An answer may say more about the patient than the message does, so it is always left to check.
+Result<void> replaceInSurroundings(Deidentifier &deidentifier, Deidentified &result)
+{
+    ChannelTest &test = result.draft.test;
+    ASSIGN_OR_RETURN(CallRecording recording, CallRecording::read(test.calls));
+    CallDeidentifier calls(deidentifier);
+    const QByteArray before = recording.text();
+    for (RecordedCall &recorded : recording.calls)
+        calls.replace(recorded);
+    if (const QByteArray after = recording.text(); after != before) {
+        test.calls = after;
+        result.replaced += callRecordingFile;
+    }
+    if (!recording.calls.empty())
+        result.unverified += callRecordingFile;
+    for (const auto &[map, name] : {std::pair(&test.globalMap, u"globalMap"_s),
+                                    std::pair(&test.globalChannelMap, u"globalChannelMap"_s)}) {
+        for (Value &value : *map)
+            calls.replace(value);
+        if (!map->isEmpty())
+            result.unverified += name;
+    }
+    return {};
+}
+
 } // namespace
 
 Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed)
@@ -360,6 +440,7 @@ Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed)
     for (const ContentToReplace &content : contents)
         deidentifier.replaceFields(content, result);
     replaceInSourceMap(deidentifier, result);
+    RETURN_IF_ERROR(replaceInSurroundings(deidentifier, result));
     test.expected.clear();
     result.replaced.removeDuplicates();
     result.unverified.removeDuplicates();

@@ -5,7 +5,7 @@
 
 namespace millrace {
 
-/// Replaces the values that identify a patient in the input, source map and replies of a test, and
+/// Replaces the values that identify a patient in the input, maps, replies and calls of a test, and
 /// moves all dates back by the same number of days. docs/reference/testing.md says what it cannot
 /// find.
 ///

@@ -60,6 +60,8 @@ public:
     {
         m_setup.replies.clear();
         m_setup.timeout = testScriptTimeout;
+        // The receivers of the other channel would get each stored message a second time.
+        m_setup.recorded.setFlag(SideEffect::Channels, false);
     }
 
     // The tasks refer to this object.
@@ -102,6 +104,9 @@ public:
 
     /// Returns what the scripts of the messages were refused.
     SideEffects blocked() const { return m_blocked; }
+    SideEffects unrecorded() const { return m_unrecorded; }
+    /// Requires that run() has succeeded.
+    QByteArray recording() const { return m_preview->calls().recording().text(); }
 
 private:
     using IdIterator = std::vector<MessageId>::const_iterator;
@@ -188,6 +193,7 @@ private:
         for (Rerun &rerun : batch.reruns) {
             const MessageId id = rerun.stored.messageId;
             m_blocked |= rerun.obstacle.blocked;
+            m_unrecorded |= rerun.obstacle.unrecorded;
             if (rerun.obstacle.blocked)
                 m_observer.addUnchecked(id, UncheckedReason::Blocked);
             else if (rerun.output.messages.empty())
@@ -207,6 +213,7 @@ private:
     const std::function<void(qint64)> &m_progress;
     ReplayObserver &m_observer;
     SideEffects m_blocked;
+    SideEffects m_unrecorded;
     qint64 m_done = 0;
     std::unique_ptr<ChannelPreview> m_preview;
     std::deque<Batch> m_running;
@@ -225,7 +232,10 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
     HistoryCheck check(request.setup, reader, tally, stop, progress);
     ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(ids, open));
     HistoryCheckReport report = tally.report();
-    report.obstacle = {obstacle.text, obstacle.blocked | check.blocked()};
+    report.obstacle = {obstacle.text, obstacle.blocked | check.blocked(),
+                       obstacle.unrecorded | check.unrecorded()};
+    if (request.setup.recorded)
+        report.recording = check.recording();
     return report;
 }
 

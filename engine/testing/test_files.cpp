@@ -2,6 +2,7 @@
 #include "engine/testing/test_files.h"
 
 #include "engine/authoring/outline.h"
+#include "engine/model/call_recording.h"
 #include "engine/testing/message_results.h"
 #include "engine/text/json_text.h"
 
@@ -22,6 +23,12 @@ const std::array<std::pair<SimulatedReply::Kind, QString>, 3> replyNames{{
     {SimulatedReply::Kind::Ack, u"ack"_s},
     {SimulatedReply::Kind::Nack, u"nack"_s},
     {SimulatedReply::Kind::Timeout, u"timeout"_s},
+}};
+
+const std::array<std::pair<ValueMap ChannelTest::*, QString>, 3> testMapNames{{
+    {&ChannelTest::sourceMap, u"sourceMap"_s},
+    {&ChannelTest::globalMap, u"globalMap"_s},
+    {&ChannelTest::globalChannelMap, u"globalChannelMap"_s},
 }};
 
 // Lower case, because file systems may ignore the case.
@@ -96,10 +103,15 @@ public:
                                 {u"input"_s, addFile(u"input"_s, test.input)},
                                 {u"maps"_s, QJsonArray::fromStringList(test.maps)},
                                 {u"ignore"_s, QJsonArray::fromStringList(test.ignored)}};
-        if (!test.sourceMap.isEmpty()) {
-            const QByteArray map = escapeByteOrderMarks(mapToStored(test.sourceMap));
-            description.insert(u"sourceMap"_s, QJsonDocument::fromJson(map).object());
+        for (const auto &[member, name] : testMapNames) {
+            const QByteArray map = escapeByteOrderMarks(mapToStored(test.*member));
+            if (!(test.*member).isEmpty())
+                description.insert(name, QJsonDocument::fromJson(map).object());
         }
+        if (!test.clock.isEmpty())
+            description.insert(u"clock"_s, test.clock);
+        if (!test.calls.trimmed().isEmpty())
+            m_files.insert(m_prefix + callRecordingFile, test.calls);
         QJsonObject replies;
         for (const auto &[id, reply] : test.replies)
             replies.insert(connectorPart(id), addReply(id, reply));
@@ -170,6 +182,10 @@ public:
         } else {
             readDescription(document.object());
         }
+        const QString callsPath = m_test.folder + u'/' + callRecordingFile;
+        m_test.calls = m_files.value(callsPath);
+        if (const auto calls = CallRecording::read(m_test.calls); !calls && m_test.damage.isEmpty())
+            m_test.damage = u"%1: %2"_s.arg(callsPath, calls.error().message);
         return m_test;
     }
 
@@ -177,7 +193,8 @@ private:
     void readDescription(const QJsonObject &description)
     {
         checkKeys(description, {u"name"_s, u"input"_s, u"expected"_s},
-                  {u"sourceMap"_s, u"replies"_s, u"maps"_s, u"ignore"_s});
+                  {u"sourceMap"_s, u"globalMap"_s, u"globalChannelMap"_s, u"clock"_s, u"replies"_s,
+                   u"maps"_s, u"ignore"_s});
         if (const QString name = description[u"name"].toString(); name.trimmed().isEmpty())
             fail(u"\"name\" must be a text"_s);
         else
@@ -189,9 +206,13 @@ private:
             if (!comparableMaps.contains(map))
                 fail(u"\"%1\" is not one of %2"_s.arg(map, comparableMaps.join(u", "_s)));
         }
-        const QJsonDocument sourceMap(object(description, u"sourceMap"_s));
-        if (const Result<ValueMap> map = mapFromStored(sourceMap.toJson()))
-            m_test.sourceMap = *map;
+        for (const auto &[member, name] : testMapNames) {
+            if (const auto map = mapFromStored(QJsonDocument(object(description, name)).toJson()))
+                m_test.*member = *map;
+        }
+        m_test.clock = description[u"clock"].toVariant().toString();
+        if (const auto clock = readTestClock(m_test.clock); !clock)
+            fail(clock.error().message);
         const QJsonObject replies = object(description, u"replies"_s);
         for (auto reply = replies.begin(); reply != replies.end(); ++reply)
             readReply(reply.key(), reply.value());
@@ -302,6 +323,9 @@ Result<QString> writeTest(TestFiles &files, const ChannelTest &test)
 {
     if (!test.damage.isEmpty())
         return Error{ErrorCode::Invalid, test.damage};
+    RETURN_IF_ERROR(readTestClock(test.clock));
+    if (const Result<CallRecording> calls = CallRecording::read(test.calls); !calls)
+        return Error{ErrorCode::Invalid, u"The recorded calls: %1"_s.arg(calls.error().message)};
     const QString folder = fileNameFor(test.name);
     if (folder.isEmpty())
         return Error{ErrorCode::Invalid, u"The name of a test needs a letter or a digit"_s};

@@ -8,6 +8,7 @@
 
 #include <QDateTime>
 #include <QElapsedTimer>
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -66,21 +67,74 @@ QStringList clockValues(const TestResults &results, const ChannelConfig &channel
     return paths;
 }
 
-} // namespace
+const QString writePartPrefix = u"write"_s;
 
-TestObstacle takeObstacle(ChannelPreview &preview)
+void addWrites(TestResults &results, const std::vector<ListedCall> &calls)
+{
+    int number = 0;
+    for (const ListedCall &call : calls) {
+        if (!call.isWrite)
+            continue;
+        const QString prefix = writePartPrefix + QString::number(++number);
+        results.insert(prefix + u"/call"_s, call.name.toUtf8());
+        if (!call.content.isEmpty())
+            results.insert(prefix + u"/content"_s, call.content);
+    }
+}
+
+// Makes the writes in `results` equal to the expected ones where they must not count as different.
+void alignWrites(TestResults &results, const TestResults &expected, SideEffects allowed)
+{
+    const auto writesIn = [](const TestResults &parts) {
+        return QStringList(parts.keys()).filter(QRegularExpression(u'^' + writePartPrefix));
+    };
+    // A test from before writes were listed may have passed with calls to other channels.
+    const auto isToChannel = [&results](const QString &part) {
+        const QByteArray call = results.value(part.section(u'/', 0, 0) + u"/call"_s);
+        return call.startsWith("route ") || call.startsWith("publish ")
+            || call.startsWith("control ");
+    };
+    const QStringList expectedWrites = writesIn(expected);
+    const QStringList actualWrites = writesIn(results);
+    const bool areUnlisted = bool(allowed & recordableEffects); // They have really happened.
+    if (areUnlisted
+        || (expectedWrites.isEmpty() && std::ranges::all_of(actualWrites, isToChannel))) {
+        for (const QString &part : actualWrites)
+            results.remove(part);
+    }
+    for (const QString &part : expectedWrites) {
+        if (areUnlisted
+            || (results.contains(part) && matchesPattern(expected[part], results[part])))
+            results[part] = expected[part];
+    }
+}
+
+TestObstacle obstacleIn(const PreviewResult &trace, const ChannelPreview &preview)
 {
     TestObstacle obstacle;
-    for (const BlockedCall &call : preview.takeTrace().blocked) {
-        if (call.kind == SideEffect::Channels)
-            continue;
-        if (!obstacle.blocked)
-            obstacle.text = u"A script was not allowed to use %1"_s.arg(call.target);
+    for (const BlockedCall &call : trace.blocked) {
+        if (obstacle.text.isEmpty() && call.reason != BlockedCall::Reason::Assumed)
+            obstacle.text = call.sentence();
         obstacle.blocked |= call.kind;
+        if (call.reason != BlockedCall::Reason::Blocked)
+            obstacle.unrecorded |= call.kind;
     }
     if (!preview.problems().empty())
         obstacle.text = preview.problems().front().sentence();
     return obstacle;
+}
+
+// Only a replay can be repeated, because what really happens must not happen twice.
+bool isRepeatable(const PreviewSetup &setup)
+{
+    return !setup.allowed && !setup.recorded;
+}
+
+} // namespace
+
+TestObstacle takeObstacle(ChannelPreview &preview)
+{
+    return obstacleIn(preview.takeTrace(), preview);
 }
 
 TestObstacle takeDeployObstacle(ChannelPreview &preview)
@@ -101,6 +155,12 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
             return Run{
                 {{u"The test has a reply, but the channel has no destination %1"_s.arg(id)}}};
     }
+    const Result<std::optional<Timestamp>> clock = readTestClock(test.clock);
+    if (!clock)
+        return Run{{{clock.error().message}}};
+    setup.clock = *clock;
+    setup.globalMap = test.globalMap;
+    setup.globalChannelMap = test.globalChannelMap;
     setup.replies = test.replies;
     setup.maps = PreviewMaps::Empty;
     setup.timeout = testScriptTimeout;
@@ -114,27 +174,66 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
         const PreviewOutput output = preview->process(std::move(input));
         recording.results = batchResults(output, setup.channel, test);
         done.fhirProblems = fhirProblemsOf(output, setup.channel);
-        const TestObstacle met = takeObstacle(*preview);
-        recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked};
+        const PreviewResult trace = preview->takeTrace();
+        addWrites(recording.results, trace.calls);
+        const TestObstacle met = obstacleIn(trace, *preview);
+        recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked,
+                              met.unrecorded | recording.obstacle.unrecorded};
+    }
+    recording.calls = preview->calls().recording().text();
+    if (setup.recorded) { // The scripts have had the real credentials.
+        for (QByteArray &value : recording.results)
+            value = preview->calls().withoutCredentials(value);
     }
     if (stop.stop_requested())
         return Error{ErrorCode::Stopped, u"The test was canceled"_s};
     return done;
 }
 
-Result<TestRecording> TestRunner::record(const PreviewSetup &setup, const ChannelTest &test,
+// The results are those of a replay, since that is what the test will do. `setup` becomes the one
+// that has given them.
+Result<TestRunner::Run> TestRunner::recordCalls(PreviewSetup &setup, const ChannelTest &test,
+                                                const std::stop_token &stop) const
+{
+    ASSIGN_OR_RETURN(const Run real, process(setup, test, stop));
+    if (!real.recording.obstacle.text.isEmpty() || (setup.allowed & ~recordableEffects))
+        return real;
+    PreviewSetup replay = setup;
+    replay.allowed = replay.recorded = {};
+    replay.calls = real.recording.calls;
+    replay.savedCalls = SavedCalls::Ignored;
+    ASSIGN_OR_RETURN(Run replayed, process(replay, test, stop));
+    const TestObstacle &obstacle = replayed.recording.obstacle;
+    if (setup.allowed && obstacle.blocked != obstacle.unrecorded) // Such as an External Script.
+        return real;
+    setup = replay;
+    replayed.recording.calls = replay.calls;
+    return replayed;
+}
+
+Result<TestRecording> TestRunner::record(const PreviewSetup &given, const ChannelTest &test,
                                          const std::stop_token &stop) const
 {
+    // A test without calls takes those that it needs from the channel's other recordings.
+    PreviewSetup setup = given;
+    const bool hasCalls = !test.calls.trimmed().isEmpty();
+    if (hasCalls) {
+        setup.calls = test.calls;
+        setup.savedCalls = SavedCalls::Ignored;
+    }
     const Timestamp start = QDateTime::currentMSecsSinceEpoch();
-    ASSIGN_OR_RETURN(Run firstRun, process(setup, test, stop));
+    ASSIGN_OR_RETURN(Run firstRun,
+                     setup.recorded ? recordCalls(setup, test, stop) : process(setup, test, stop));
     TestRecording &first = firstRun.recording;
+    const bool hasRun = first.obstacle.text.isEmpty() || !first.results.isEmpty();
+    if (given.recorded ? !hasRun : hasCalls || !first.obstacle.text.isEmpty())
+        first.calls = test.calls;
     if (!first.obstacle.text.isEmpty())
         return first;
     const TimeSpan span{start, QDateTime::currentMSecsSinceEpoch()};
     QStringList &rules = first.proposedRules;
     rules = clockValues(first.results, setup.channel, test, span);
-    // What really happens must not happen twice.
-    if (setup.allowed)
+    if (!isRepeatable(setup))
         return first;
     ASSIGN_OR_RETURN(const Run second, process(setup, test, stop));
     for (const TestDifference &difference : compareResults(first.results, second.recording.results,
@@ -150,8 +249,12 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
 {
     QElapsedTimer timer;
     timer.start();
-    ASSIGN_OR_RETURN(const Run done, process(setup, test, stop));
-    const TestRecording &recording = done.recording;
+    PreviewSetup own = setup;
+    own.calls = test.calls;
+    own.savedCalls = SavedCalls::Ignored;
+    ASSIGN_OR_RETURN(Run done, process(own, test, stop));
+    TestRecording &recording = done.recording;
+    alignWrites(recording.results, test.expected, setup.allowed);
     TestOutcome outcome{recording.obstacle};
     outcome.actual = test.expected;
     if (outcome.obstacle.text.isEmpty()) {

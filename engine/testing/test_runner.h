@@ -20,8 +20,8 @@ using OpenPreview =
 /// machine.
 inline constexpr std::chrono::seconds testScriptTimeout(20);
 
-/// Returns what kept a preview from running, or else the first call that it refused. Calls to other
-/// channels do not count, because they get an answer. Takes the preview's trace.
+/// Returns what kept a preview from running, or else the first call that it refused. A call
+/// with an assumed answer gives no text. Takes the preview's trace.
 TestObstacle takeObstacle(ChannelPreview &preview);
 
 /// Like takeObstacle(), for a preview that was just opened. Deploy scripts often open connections
@@ -48,8 +48,11 @@ private:
         TestRecording recording;
         std::vector<TestDifference> fhirProblems = {};
     };
+    /// Uses the calls of `setup`, and all else of `test`.
     Result<Run> process(PreviewSetup setup, const ChannelTest &test,
                         const std::stop_token &stop) const;
+    Result<Run> recordCalls(PreviewSetup &setup, const ChannelTest &test,
+                            const std::stop_token &stop) const;
 
     const OpenPreview m_open;
 };

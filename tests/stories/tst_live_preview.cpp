@@ -12,6 +12,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QInputDialog>
+#include <QPlainTextEdit>
 
 namespace tst_live_preview {
 
@@ -151,20 +152,70 @@ private Q_SLOTS:
     void blockedCallCanBeAllowed()
     {
         const QString file = m_workspace->file(u"out.txt"_s, {});
-        start(previewChannel(
-            {scriptStep("Write", "FileUtil.write('" + file.toUtf8() + "', true, 'x');")}));
+        start(
+            previewChannel({scriptStep("Write",
+                                       "java.lang.Runtime.getRuntime().exec(['truncate', '-s+1', '"
+                                           + file.toUtf8() + "']).waitFor();")}));
         go(u"steps"_s, u"0/transformer/0/1"_s);
-        VERIFY_CONTAINS(barText(), u"Blocked file access"_s);
-        VERIFY_CONTAINS(m_person->noteDetails(1), u"Blocked file access"_s);
+        VERIFY_CONTAINS(barText(), u"Blocked program"_s);
+        VERIFY_CONTAINS(m_person->noteDetails(1), u"Blocked program"_s);
         m_person->keepScreen("preview-blocked");
         QCOMPARE(QFileInfo(file).size(), 0);
         QVERIFY(m_person->clickLink(u"Allow and run"_s));
-        VERIFY_CONTAINS(barText(), u"Allowed: Files."_s);
+        VERIFY_CONTAINS(barText(), u"Allowed: Programs."_s);
         QCOMPARE(QFileInfo(file).size(), 1);
         m_person->editor()->goTo(1);
         m_person->type(u"  "_s);
         QVERIFY(waitForIdle());
         QCOMPARE(QFileInfo(file).size(), 1);
+    }
+
+    void recordsALookupAndReplaysItWhileTyping()
+    {
+        const QString codes = m_workspace->file(u"codes.txt"_s, "2345-7");
+        const QString audit = m_workspace->file(u"audit.log"_s, {});
+        start(previewChannel(
+            {scriptStep("Look up",
+                        "var code = FileUtil.read('" + codes.toUtf8() + "');\nFileUtil.write('"
+                            + audit.toUtf8() + "', true, code);\nvar part = code;")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        VERIFY_CONTAINS(barText(), u"Not recorded: read"_s);
+        m_person->keepScreen("preview-unrecorded");
+        QVERIFY(m_person->clickLink(u"Record"_s));
+        VERIFY_CONTAINS(barText(), u"The calls were recorded."_s);
+        VERIFY_CONTAINS(m_person->note(2), u"Skipped: append"_s);
+        m_person->keepScreen("preview-recorded");
+        QCOMPARE(QFileInfo(audit).size(), 0);
+
+        QVERIFY(QFile::remove(codes));
+        m_person->editor()->goTo(3);
+        m_person->replaceLine(u"var part = code + '!';"_s);
+        QTRY_COMPARE(m_person->note(3), u"part = \"2345-7!\""_s);
+        const auto saved = [this] {
+            return *await(engine().services().tests.recordedCalls(m_channel));
+        };
+        QCOMPARE(saved(), "");
+
+        // Saving shows the calls first, and asks about patient data.
+        QVERIFY(m_person->clickLink(u"Review and save…"_s));
+        const auto *text = m_person->see<QPlainTextEdit>("recordedCalls");
+        QVERIFY(text);
+        VERIFY_CONTAINS(text->toPlainText(), u"\"content\": \"2345-7\""_s);
+        keepScreen(*text->window(), "recorded-calls"_L1);
+        QVERIFY(m_person->click("recordedCallsSave"));
+        QVERIFY(waitForIdle());
+        QVERIFY(saved().contains("2345-7"));
+        QVERIFY(!m_person->find("previewBar"));
+        QCOMPARE(m_person->note(3), u"part = \"2345-7!\""_s);
+
+        run("preview.saveAsTest");
+        QVERIFY(m_person->clickTab("testTabs", u"Maps and clock"_s));
+        keepScreen(*m_person->see("testDialog"), "test-with-calls"_L1);
+        QVERIFY(m_person->click("testSave"));
+        QVERIFY(waitForIdle());
+        const ChannelTest test = await(engine().services().tests.tests(m_channel))->at(0);
+        QCOMPARE(test.calls, saved());
+        QCOMPARE(test.expected[u"write1/content"_s], "2345-7");
     }
 
     void importedChannelAsksFirst()

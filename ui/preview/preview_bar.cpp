@@ -2,6 +2,7 @@
 #include "ui/preview/preview_bar.h"
 
 #include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
 
 #include <algorithm>
 
@@ -32,12 +33,33 @@ void PreviewBar::present(const PreviewSession &session, Kind kind, const QString
         show(kind, lead, text, std::move(links));
 }
 
+void PreviewBar::offerRecording(PreviewSession &session, const BlockedCall &call,
+                                const PreviewMask &mask)
+{
+    setDismissable(!session.allowed());
+    present(session, Kind::Info, blockedText(call, mask).left(160),
+            tr("Recording runs the channel once with real queries, requests and routing."),
+            {{tr("Record"), [&session] { session.record(); }}});
+}
+
+void PreviewBar::offerSaving(PreviewSession &session)
+{
+    setDismissable(!session.allowed());
+    const auto review = [&session] {
+        Q_EMIT session.previews().recordedCallsRequested(session.channelId());
+    };
+    present(session, Kind::Info, tr("The calls were recorded."),
+            tr("Unless you save them, they last until you close the window."),
+            {{tr("Review and save…"), review},
+             {tr("Discard"), [&session] { session.discardUnsavedCalls(); }}});
+}
+
 void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
 {
     using enum PreviewSession::Obstacle;
     if (!session
-        || (session->obstacle() != Untrusted && session->blocked().empty()
-            && !session->allowed())) {
+        || (session->obstacle() != Untrusted && session->blocked().empty() && !session->allowed()
+            && session->unsavedCalls().isEmpty())) {
         m_presented.clear();
         dismiss();
         return;
@@ -53,6 +75,11 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
     const auto call = std::ranges::find_if(session->blocked(), [session](const BlockedCall &one) {
         return !session->allowed().testFlag(one.kind);
     });
+    if (call != session->blocked().end() && call->reason != BlockedCall::Reason::Blocked)
+        return offerRecording(*session, *call, mask);
+    if (session->blocked().empty() && !session->unsavedCalls().isEmpty()
+        && !(session->allowed() & ~SideEffects(SideEffect::Jvm)))
+        return offerSaving(*session);
     std::vector<Link> links;
     if (call != session->blocked().end()) {
         links.push_back({tr("Allow and run"), [session, kind = call->kind] {

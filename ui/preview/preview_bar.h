@@ -6,8 +6,9 @@
 
 namespace millrace::ui {
 
-/// The questions of a preview: whether an imported channel may run, and whether blocked calls may
-/// have their effect. It also says which side effects are allowed. UI thread only.
+/// The questions of a preview: whether an imported channel may run, whether calls may be recorded
+/// or have their effect, and whether to save a recording. It also says which side effects are
+/// allowed. UI thread only.
 class PreviewBar : public MessageBar
 {
     Q_OBJECT
@@ -26,6 +27,8 @@ public:
                                                 SideEffect::Jvm};
 
 private:
+    void offerRecording(PreviewSession &session, const BlockedCall &call, const PreviewMask &mask);
+    void offerSaving(PreviewSession &session);
     void present(const PreviewSession &session, Kind kind, const QString &lead, const QString &text,
                  std::vector<Link> links);
 

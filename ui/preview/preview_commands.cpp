@@ -34,6 +34,13 @@ PreviewCommands::PreviewCommands(QObject *owner)
     saveAsTest = make("preview.saveAsTest",
                       {ScriptWorkbench::tr("Save as test…"), u"flask"_s, u"Ctrl+T"_s,
                        ScriptWorkbench::tr("Keep the sample and its results as a test")});
+    record = make("preview.record",
+                  {ScriptWorkbench::tr("Record from the real peers"),
+                   {},
+                   {},
+                   ScriptWorkbench::tr("Run once with real queries, requests, file reads and "
+                                       "routing, and keep the answers")});
+    recordedCalls = make("preview.recordedCalls", {ScriptWorkbench::tr("Recorded calls…")});
     autoRun = make("preview.autoRun", {ScriptWorkbench::tr("Run while typing")});
     values = make("preview.values", {ScriptWorkbench::tr("Show values beside the lines")});
     pane = make("preview.pane", {ScriptWorkbench::tr("Show the preview"), {}, u"Ctrl+J"_s});
@@ -67,9 +74,10 @@ PreviewCommands::PreviewCommands(QObject *owner)
 
 QList<QAction *> PreviewCommands::all() const
 {
-    return {run,     olderMessage, newerMessage, saveAsTest, autoRun,    values,          pane,
-            input,   sent,         reference,    maximize,   debug,      stepOver,        stepInto,
-            stepOut, stop,         breakpoint,   condition,  exceptions, clearBreakpoints};
+    return {run,        olderMessage, newerMessage, saveAsTest,      record,  recordedCalls,
+            autoRun,    values,       pane,         input,           sent,    reference,
+            maximize,   debug,        stepOver,     stepInto,        stepOut, stop,
+            breakpoint, condition,    exceptions,   clearBreakpoints};
 }
 
 } // namespace millrace::ui

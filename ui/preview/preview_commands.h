@@ -19,6 +19,8 @@ struct PreviewCommands
     QAction *olderMessage;
     QAction *newerMessage;
     QAction *saveAsTest;
+    QAction *record;
+    QAction *recordedCalls;
     QAction *autoRun;
     QAction *values;
     QAction *pane;

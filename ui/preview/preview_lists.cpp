@@ -192,8 +192,14 @@ void PreviewList::showLog(const PreviewSession &session, const PreviewMask &mask
             for (const fhir::Problem &problem : problems)
                 add(LogLevel::Error, fhirProblemText(problem, mask), where, {});
         }
-        for (const BlockedCall &call : run->result.blocked)
+        for (const BlockedCall &call : run->result.blocked) {
             addAt(LogLevel::Warning, blockedText(call, mask), call.position);
+            if (!call.nearest.isEmpty())
+                addAt(LogLevel::Info, tr("The nearest recording: %1").arg(mask.value(call.nearest)),
+                      call.position);
+        }
+        for (const ListedCall &call : run->result.calls)
+            addAt(LogLevel::Info, listedCallText(call, mask), call.position);
         for (const PreviewLogEntry &entry : run->result.log)
             addAt(entry.level, mask.sentence(entry.text), entry.position);
     }
@@ -207,7 +213,7 @@ int PreviewList::logSize(const PreviewSession &session)
         return int(session.problems().size());
     const PreviewRun &run = *session.lastRun();
     size_t rows = run.result.errors.size() + otherErrors(run).size() + run.result.blocked.size()
-        + run.result.log.size();
+        + run.result.calls.size() + run.result.log.size();
     for (const auto &[id, problems] : run.fhirProblems)
         rows += problems.size();
     return int(rows);

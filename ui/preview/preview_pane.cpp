@@ -150,7 +150,8 @@ QWidget *PreviewPane::makeHeader(const PreviewCommands &commands)
     m_run = linkFor(commands.run, tr("Run"), header);
     m_debug = linkFor(commands.debug, tr("Debug"), header);
     auto *menu = new QMenu(this);
-    menu->addActions({commands.run, commands.saveAsTest, commands.autoRun});
+    menu->addActions({commands.run, commands.saveAsTest, commands.autoRun, commands.record,
+                      commands.recordedCalls});
     addSideEffectMenu(menu);
     menu->addSeparator();
     menu->addActions({commands.input, commands.sent, commands.values, commands.reference,

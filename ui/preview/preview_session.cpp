@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/preview_session.h"
 
+#include "engine/model/call_recording.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/document/channel_document.h"
 #include "ui/messages/viewer/stage_content.h"
@@ -324,15 +325,18 @@ std::optional<PreviewRequest> PreviewSession::prepare()
     return previewRequest(std::move(setup), *in, m_connector);
 }
 
-void PreviewSession::run()
+void PreviewSession::start(SideEffects recorded)
 {
-    const std::optional<PreviewRequest> request = prepare();
+    std::optional<PreviewRequest> request = prepare();
     if (!request)
         return;
+    request->setup.recorded = recorded;
     m_state = State::Running;
     m_running = m_previews.services().preview.preview(*request);
     whenReady(this, m_running,
               [this, request, round = m_round](const Result<PreviewResult> &result) {
+                  if (result && request->setup.recorded)
+                      keepRecording(result->recording);
                   if (round != m_round)
                       return;
                   if (result)
@@ -341,6 +345,22 @@ void PreviewSession::run()
                       fail(result.error().message);
               });
     Q_EMIT stateChanged();
+}
+
+void PreviewSession::keepRecording(const QByteArray &recording)
+{
+    Result<CallRecording> all = CallRecording::read(recording);
+    const Result<CallRecording> older = CallRecording::read(m_unsavedCalls);
+    if (!all || !older || all->calls.empty())
+        return;
+    all->addOlder(*older);
+    m_unsavedCalls = all->text();
+}
+
+void PreviewSession::discardUnsavedCalls()
+{
+    m_unsavedCalls.clear();
+    invalidate(0);
 }
 
 void PreviewSession::debug(DebugStep step, const std::optional<ScriptPosition> &entry)

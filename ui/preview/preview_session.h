@@ -48,6 +48,7 @@ public:
     ~PreviewSession() override;
 
     const ChannelId &channelId() const { return m_channelId; }
+    Previews &previews() const { return m_previews; }
     /// Follows the edits of the channel's document.
     void watch(ChannelDocument &document);
     /// Each call must be paired with a call of removeView().
@@ -78,7 +79,12 @@ public:
     /// Returns false if the user has turned that off or has allowed side effects.
     bool runsAutomatically() const;
 
-    void run();
+    void run() { start({}); }
+    /// Runs once with real reads, and keeps them in unsavedCalls().
+    void record() { start(recordableEffects); }
+    /// Returns the text of a CallRecording that is replayed until the window closes.
+    const QByteArray &unsavedCalls() const { return m_unsavedCalls; }
+    void discardUnsavedCalls();
     /// Starts or resumes the debugger. A new session pauses at the breakpoints, and also at `entry`
     /// if there are none or `step` is not Continue.
     void debug(DebugStep step, const std::optional<ScriptPosition> &entry);
@@ -95,7 +101,7 @@ public:
     const QString &failure() const { return m_failure; }
     /// Shows `reason` until the next run.
     void fail(const QString &reason);
-    /// Returns the calls that the latest attempt was not allowed to make.
+    /// Returns the calls that the latest attempt could neither make nor answer.
     const std::vector<BlockedCall> &blocked() const { return m_blocked; }
 
     /// Returns whether the sample has run, and is an input of the channel rather than of one of its
@@ -112,6 +118,8 @@ Q_SIGNALS:
     void resultChanged();
 
 private:
+    void start(SideEffects recorded);
+    void keepRecording(const QByteArray &recording);
     void loadLatestMessage();
     void setSampleWithAttachments(PreviewSample sample);
     void codeChanged();
@@ -134,6 +142,7 @@ private:
     std::vector<PreviewScriptError> m_storedErrors;
     std::map<MetaDataId, ReplyChoice> m_replies;
     SideEffects m_allowed;
+    QByteArray m_unsavedCalls;
     std::optional<PropertyTree> m_trusted; ///< The saved version that the user has agreed to run.
 
     int m_views = 0;

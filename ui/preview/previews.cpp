@@ -69,6 +69,8 @@ PreviewSetup Previews::editedSetup(const ChannelId &channel) const
     setup.libraries = libraries();
     setup.globalScripts = m_globalScripts ? *m_globalScripts
                                           : m_services.configuration.globalScripts();
+    if (const auto found = m_sessions.find(channel); found != m_sessions.end() && found->second)
+        setup.calls = found->second->unsavedCalls();
     return setup;
 }
 

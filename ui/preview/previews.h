@@ -52,7 +52,8 @@ public:
     std::shared_ptr<ChannelDocument> document(const ChannelId &channel) const;
     /// Returns the channel as the editors have it. An unknown channel gives one without an ID.
     ChannelConfig editedChannel(const ChannelId &channel) const;
-    /// Returns editedChannel() with the libraries and global scripts as the editors have them.
+    /// Returns editedChannel() with the libraries and global scripts as the editors have them, and
+    /// with the calls that its preview has recorded.
     PreviewSetup editedSetup(const ChannelId &channel) const;
     std::vector<CodeTemplateLibrary> libraries() const;
 
@@ -81,6 +82,8 @@ Q_SIGNALS:
     void optionsChanged();
     /// The user wants to save the sample of the channel's session as a test.
     void testRequested(const QString &channelId);
+    /// The user wants to see, edit or save the recorded calls of the channel.
+    void recordedCallsRequested(const QString &channelId);
     void navigationRequested(const millrace::ui::NavigationTarget &target);
 
 private:

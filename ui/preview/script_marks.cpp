@@ -98,16 +98,33 @@ QString fhirProblemText(const fhir::Problem &problem, const PreviewMask &mask)
 
 QString blockedText(const BlockedCall &call, const PreviewMask &mask)
 {
+    if (call.reason != BlockedCall::Reason::Blocked) {
+        // Parameters and bodies may have any part of a patient field.
+        const QString text = call.reason == BlockedCall::Reason::Assumed
+            ? ScriptMarks::tr("Not recorded, so its answer is invented: %1")
+            : ScriptMarks::tr("Not recorded: %1");
+        return text.arg(mask.value(call.target));
+    }
     const QString target = mask.sentence(call.target);
     switch (call.kind) {
     case SideEffect::Files: return ScriptMarks::tr("Blocked file access: %1").arg(target);
     case SideEffect::Network: return ScriptMarks::tr("Blocked network access: %1").arg(target);
     case SideEffect::Processes: return ScriptMarks::tr("Blocked program: %1").arg(target);
-    case SideEffect::Channels:
-        return ScriptMarks::tr("Simulated call to a channel: %1").arg(target);
+    case SideEffect::Channels: break; // These calls can always be recorded or skipped.
     case SideEffect::Jvm: return ScriptMarks::tr("The channel needs the JVM: %1").arg(call.target);
     }
     return {};
+}
+
+QString listedCallText(const ListedCall &call, const PreviewMask &mask)
+{
+    using enum ListedCall::Handling;
+    const QString text = call.handling == Replayed ? ScriptMarks::tr("Replayed: %1")
+        : call.handling == Recorded                ? ScriptMarks::tr("Recorded: %1")
+                                                   : ScriptMarks::tr("Skipped: %1");
+    const QString content = QString::fromUtf8(call.content.left(10 * maxNoteLength));
+    const bool hasContent = !content.isEmpty() && content != u"[]";
+    return text.arg(mask.value(hasContent ? call.name + u" · "_s + content : call.name));
 }
 
 std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedScript &script,
@@ -183,6 +200,13 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
         if (const int line = script.lineOf(entry.position); line > 0) {
             const QString text = mask.sentence(entry.text).left(maxNoteLength);
             add(line, ScriptMarks::tr("Log: %1").arg(text.simplified()), text);
+        }
+    }
+    for (const ListedCall &call : result.calls) {
+        const int line = script.lineOf(call.position);
+        if (line > 0 && call.handling == ListedCall::Handling::Skipped) {
+            const QString text = listedCallText(call, mask);
+            add(line, text.simplified(), text.left(maxNoteLength));
         }
     }
     return notes;

@@ -64,7 +64,7 @@ std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedS
 /// Returns the warnings about unknown names that validation has found in `script`.
 std::vector<CodeProblem> nameWarnings(const std::vector<ChannelProblem> &problems,
                                       const ChannelConfig &channel, const EditedScript &script);
-/// Returns the values and log entries of each line of `script`.
+/// Returns the values, log entries and skipped writes of each line of `script`.
 LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
                      const PreviewMask &mask);
 
@@ -72,6 +72,8 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
 QString fhirProblemText(const fhir::Problem &problem, const PreviewMask &mask);
 /// Returns a sentence such as "Blocked network access: lab.test".
 QString blockedText(const BlockedCall &call, const PreviewMask &mask);
+/// Returns a sentence such as "Skipped: append /var/log/audit.log".
+QString listedCallText(const ListedCall &call, const PreviewMask &mask);
 
 /// What a rule or step did, for a list.
 struct OutcomeText

@@ -85,6 +85,9 @@ void ScriptWorkbench::connectCommands()
     };
     on(m_commands.run, [this] { m_session->run(); });
     on(m_commands.saveAsTest, [this] { Q_EMIT m_previews.testRequested(m_session->channelId()); });
+    on(m_commands.record, [this] { m_session->record(); });
+    on(m_commands.recordedCalls,
+       [this] { Q_EMIT m_previews.recordedCallsRequested(m_session->channelId()); });
     on(m_commands.debug, [this] { debug(DebugStep::Continue); });
     on(m_commands.stepOver, [this] { debug(DebugStep::Over); });
     on(m_commands.stepInto, [this] { debug(DebugStep::Into); });
@@ -120,8 +123,8 @@ void ScriptWorkbench::updateCommands()
     const bool canRun = isShown && m_session;
     const Debugger::State state = canRun ? m_session->debugger().state()
                                          : Debugger::State::Inactive;
-    for (QAction *action :
-         {m_commands.run, m_commands.olderMessage, m_commands.newerMessage, m_commands.input})
+    for (QAction *action : {m_commands.run, m_commands.record, m_commands.recordedCalls,
+                            m_commands.olderMessage, m_commands.newerMessage, m_commands.input})
         action->setEnabled(canRun);
     for (QAction *action : {m_commands.debug, m_commands.stepOver, m_commands.stepInto})
         action->setEnabled(canRun);

@@ -14,6 +14,7 @@
 #include "ui/review/file_differences.h"
 #include "ui/shell/page_area.h"
 #include "ui/testing/example_tests.h"
+#include "ui/testing/recorded_calls_dialog.h"
 #include "ui/testing/test_dialog.h"
 #include "ui/testing/tests_page.h"
 #include "ui/widgets/mask_switch.h"
@@ -52,6 +53,16 @@ void savePreviewAsTest(const PageContext &context, const ChannelId &id, Page *pa
     }
     draft.test.input.clear(); // It must not be recorded without its attachments.
     openTestDialog(context, id, draft, page, bar)->loadMessage(session.sample().message.messageId);
+}
+
+void openRecordedCalls(const PageContext &context, const ChannelId &id, Page *page)
+{
+    PreviewSession &session = context.previews.session(id);
+    auto *dialog = new RecordedCallsDialog(context.services.tests, id, session.unsavedCalls(),
+                                           isMaskOn() ? PatientText::Masked : PatientText::Shown,
+                                           page);
+    QObject::connect(dialog, &QDialog::accepted, &session, &PreviewSession::discardUnsavedCalls);
+    dialog->open();
 }
 
 } // namespace
@@ -93,6 +104,10 @@ void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *no
     QObject::connect(&context.previews, &Previews::testRequested, pages,
                      [context, pages, notice](const ChannelId &id) {
                          savePreviewAsTest(context, id, pages->current(), notice);
+                     });
+    QObject::connect(&context.previews, &Previews::recordedCallsRequested, pages,
+                     [context, pages](const ChannelId &id) {
+                         openRecordedCalls(context, id, pages->current());
                      });
 
     QObject::connect(&context.maker, &ChannelMaker::finished, pages,

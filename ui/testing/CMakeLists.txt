@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_testing AUTOMOC
         content_edit.cpp
         example_tests.cpp
         history_check_view.cpp
+        recorded_calls_dialog.cpp
         replies_form.cpp
         saved_tests_view.cpp
         test_dialog.cpp

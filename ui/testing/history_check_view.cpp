@@ -34,7 +34,8 @@ QString reasonText(UncheckedMessages::Reason reason)
     case Attachments: return HistoryCheckView::tr("Attachments can't be put back into the input");
     case Unfinished: return HistoryCheckView::tr("Processing has not finished");
     case Damaged: return HistoryCheckView::tr("The stored message is damaged");
-    case Blocked: return HistoryCheckView::tr("A script tried to reach outside the channel");
+    case Blocked:
+        return HistoryCheckView::tr("A script made a call that is not recorded or not allowed");
     }
     return {};
 }
@@ -131,14 +132,17 @@ void HistoryCheckView::addControls()
             [this] { Q_EMIT messageRequested(currentMessage()); });
 }
 
-void HistoryCheckView::check(SideEffects allowed)
+void HistoryCheckView::check(RunPermission permission)
 {
     m_job.cancel();
     m_report.reset();
     showReport();
     m_count->interpretText();
     m_request = {m_setup(), m_count->value(), m_ignored->text().split(u',', Qt::SkipEmptyParts)};
-    m_request.setup.allowed = allowed;
+    m_request.setup.allowed = permission.allowed;
+    m_request.setup.recorded = permission.recorded;
+    if (!m_recording.isEmpty())
+        m_request.setup.calls = m_recording;
     m_progress->setRange(0, 0);
     m_progress->show();
     m_bar->show(MessageBar::Kind::Info, tr("Checking…"), {},
@@ -153,6 +157,8 @@ void HistoryCheckView::finish()
         return m_bar->show(MessageBar::Kind::Info, tr("Canceled."));
     const Result<HistoryCheckReport> report = m_job.result();
     m_report = report ? *report : HistoryCheckReport{{report.error().message}};
+    if (!m_report->recording.isEmpty())
+        m_recording = m_report->recording;
     showReport();
     showSummary();
 }
@@ -180,9 +186,11 @@ void HistoryCheckView::showSummary()
                            tr("The channel has changed since this check."), {},
                            {{tr("Check again"), [this] { check(); }}});
     }
-    const SideEffects needed = m_request.setup.allowed | report.obstacle.blocked;
-    std::vector<MessageBar::Link> links = allowLinks(report.obstacle.blocked,
-                                                     [this, needed] { check(needed); });
+    TestObstacle offered = report.obstacle;
+    offered.unrecorded.setFlag(SideEffect::Channels, false); // A check never routes a message.
+    std::vector<MessageBar::Link> links = permissionLinks(
+        offered, {m_request.setup.allowed, m_request.setup.recorded},
+        [this](RunPermission permission) { check(permission); });
     if (!report.obstacle.text.isEmpty()) {
         return m_bar->show(MessageBar::Kind::Error, tr("The check could not run."),
                            obstacleText(report.obstacle, m_shown), std::move(links));
@@ -193,6 +201,8 @@ void HistoryCheckView::showSummary()
     QStringList notes;
     if (unchecked > 0)
         notes += tr("%n message(s) could not be checked.", nullptr, int(unchecked));
+    if (offered.unrecorded)
+        notes += tr("Recording repeats the queries and HTTP requests of every message.");
     if (report.statusesOnly > 0)
         notes += tr("For %n message(s), the storage mode kept only the statuses to compare.",
                     nullptr, int(report.statusesOnly));

@@ -28,7 +28,7 @@ public:
     ~HistoryCheckView() override;
 
     /// Starts a check in place of the current one.
-    void check(SideEffects allowed = {});
+    void check(RunPermission permission = {});
     /// Says so if the report is about another version of the channel or the shared code.
     void channelChanged();
     void setPatientText(PatientText shown);
@@ -55,6 +55,7 @@ private:
     const std::function<PreviewSetup()> m_setup;
     PatientText m_shown = PatientText::Shown;
     HistoryCheckRequest m_request;
+    QByteArray m_recording; ///< Of the last check that has recorded. It is never saved.
     std::optional<HistoryCheckReport> m_report;
     QFutureWatcher<Result<HistoryCheckReport>> m_job;
     MessageBar *m_bar;

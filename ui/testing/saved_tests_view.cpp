@@ -35,7 +35,10 @@ bool checksTheSame(const ChannelTest &a, const ChannelTest &b)
 {
     return a.input == b.input && a.replies == b.replies && a.maps == b.maps
         && a.ignored == b.ignored && a.expected == b.expected && a.damage == b.damage
-        && mapToStored(a.sourceMap) == mapToStored(b.sourceMap);
+        && a.calls == b.calls && a.clock == b.clock
+        && mapToStored(a.sourceMap) == mapToStored(b.sourceMap)
+        && mapToStored(a.globalMap) == mapToStored(b.globalMap)
+        && mapToStored(a.globalChannelMap) == mapToStored(b.globalChannelMap);
 }
 
 } // namespace
@@ -276,9 +279,14 @@ void SavedTestsView::showVerdict(const Entry &entry)
         return;
     const TestOutcome &outcome = *entry.outcome;
     MessageBar *bar = m_result->bar();
-    const SideEffects needed = m_allowed | outcome.obstacle.blocked;
-    std::vector<MessageBar::Link> links = allowLinks(
-        outcome.obstacle.blocked, [this, needed] { run({currentKey()}, needed); });
+    // A recording is made in the dialog, where the user sees what will be saved.
+    std::vector<MessageBar::Link> links = permissionLinks(
+        outcome.obstacle, {m_allowed}, [this](RunPermission permission) {
+            if (permission.recorded)
+                edit(currentKey().first, currentEntry()->test)->record(permission);
+            else
+                run({currentKey()}, permission.allowed);
+        });
     if (!outcome.obstacle.text.isEmpty()) {
         bar->show(MessageBar::Kind::Error, tr("The test could not run."),
                   obstacleText(outcome.obstacle, m_shown), std::move(links));
@@ -398,12 +406,13 @@ void SavedTestsView::runNext()
               });
 }
 
-void SavedTestsView::edit(const ChannelId &channel, const ChannelTest &test)
+TestDialog *SavedTestsView::edit(const ChannelId &channel, const ChannelTest &test)
 {
     auto *dialog = new TestDialog(m_service, m_lookup(channel), {test}, m_shown, this);
     connect(dialog, &TestDialog::saved, this,
             [this, channel](const QString &folder) { reloadAndRun({channel, folder}); });
     dialog->open();
+    return dialog;
 }
 
 void SavedTestsView::change(const std::function<void(ChannelTest &)> &modify)

@@ -13,6 +13,7 @@ class QLabel;
 namespace millrace::ui {
 
 class ChannelList;
+class TestDialog;
 class TestResultView;
 
 /// Lists, runs and changes the saved tests of one channel or of all. The tests of one channel run
@@ -70,7 +71,7 @@ private:
     void runNext();
     void stop();
 
-    void edit(const ChannelId &channel, const ChannelTest &test);
+    TestDialog *edit(const ChannelId &channel, const ChannelTest &test);
     void change(const std::function<void(ChannelTest &)> &modify);
     void ignoreCurrentField();
     void reloadAndRun(const Key &key);

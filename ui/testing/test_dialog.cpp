@@ -3,12 +3,14 @@
 
 #include "engine/base/when_ready.h"
 #include "ui/testing/content_edit.h"
+#include "ui/testing/recorded_calls_dialog.h"
 #include "ui/testing/replies_form.h"
 #include "ui/theme/fonts.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QDialogButtonBox>
+#include <QFormLayout>
 #include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
@@ -20,6 +22,15 @@
 
 namespace millrace::ui {
 
+namespace {
+
+QByteArray editableMap(const ValueMap &map)
+{
+    return map.isEmpty() ? QByteArray() : QJsonDocument::fromJson(mapToStored(map)).toJson();
+}
+
+} // namespace
+
 TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft &draft,
                        PatientText shown, QWidget *parent)
     : QDialog(parent), m_service(service), m_setup(std::move(setup)), m_shown(shown),
@@ -28,6 +39,10 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
       m_problem(new MessageBar), m_input(new ContentEdit(u"testInput"_s, tr("Input"))),
       m_replies(new RepliesForm(m_setup.channel)),
       m_sourceMap(new ContentEdit(u"testSourceMap"_s, tr("Source map"))),
+      m_globalMap(new ContentEdit(u"testGlobalMap"_s, tr("Global map"))),
+      m_globalChannelMap(new ContentEdit(u"testGlobalChannelMap"_s, tr("Global channel map"))),
+      m_clock(new QLineEdit(draft.test.clock)),
+      m_calls(new ContentEdit(u"testCalls"_s, tr("Recorded calls"))),
       m_results(new ContentEdit(u"testExpected"_s, tr("Expected results"))),
       m_ignored(new QPlainTextEdit(draft.test.ignored.join(u'\n')))
 {
@@ -73,7 +88,9 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
     m_typingPause->setSingleShot(true);
     m_typingPause->setInterval(300);
     connect(m_typingPause, &QTimer::timeout, this, [this] { record({}); });
-    connect(m_input, &ContentEdit::edited, this, &TestDialog::invalidate);
+    for (const ContentEdit *edit : {m_input, m_calls, m_globalMap, m_globalChannelMap})
+        connect(edit, &ContentEdit::edited, this, &TestDialog::invalidate);
+    connect(m_clock, &QLineEdit::textEdited, this, &TestDialog::invalidate);
     connect(m_replies, &RepliesForm::edited, this, &TestDialog::invalidate);
     connect(m_deidentify, &QCheckBox::clicked, this, &TestDialog::setDeidentified);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
@@ -102,9 +119,28 @@ QWidget *TestDialog::makeInputs()
     tabs->tabBar()->setExpanding(false);
     tabs->addTab(m_input, tr("Input"));
     tabs->addTab(m_replies, tr("Replies"));
-    tabs->addTab(m_sourceMap, tr("Source map"));
+    tabs->addTab(m_calls, tr("Calls"));
+    tabs->addTab(makeMapsAndClock(), tr("Maps and clock"));
+    m_calls->setPlaceholderText(RecordedCallsDialog::placeholderText());
     m_input->setPlaceholderText(tr("Paste a message here."));
     return tabs;
+}
+
+QWidget *TestDialog::makeMapsAndClock()
+{
+    auto *page = new QWidget;
+    auto *form = new QFormLayout(page);
+    form->setContentsMargins(0, 0, 0, scaled(4, this));
+    form->setRowWrapPolicy(QFormLayout::WrapAllRows);
+    m_clock->setObjectName(u"testClock"_s);
+    m_clock->setPlaceholderText(tr("The real time, or one such as 2026-01-02T03:04:05"));
+    form->addRow(tr("Clock"), m_clock);
+    for (ContentEdit *map : {m_sourceMap, m_globalMap, m_globalChannelMap}) {
+        form->addRow(map->accessibleName(), map);
+        if (map != m_sourceMap)
+            map->setPlaceholderText(uR"({"site": "North", "counter": 41})"_s);
+    }
+    return page;
 }
 
 QWidget *TestDialog::makeResults()
@@ -170,8 +206,10 @@ void TestDialog::showDraft()
 {
     m_input->setContent(m_draft.test.input, shown());
     m_replies->setDraft(m_draft, shown());
-    m_sourceMap->setContent(QJsonDocument::fromJson(mapToStored(m_draft.test.sourceMap)).toJson(),
-                            shown());
+    m_calls->setContent(m_draft.test.calls, shown());
+    m_globalMap->setContent(editableMap(m_draft.test.globalMap), shown());
+    m_globalChannelMap->setContent(editableMap(m_draft.test.globalChannelMap), shown());
+    m_sourceMap->setContent(editableMap(m_draft.test.sourceMap), shown());
     m_sourceMap->setReadOnly(true);
     showResults();
 }
@@ -189,7 +227,7 @@ void TestDialog::showPrivacyNotice()
                    tr("De-identify a message that is about a real patient."));
 }
 
-void TestDialog::takeEdits()
+Result<void> TestDialog::takeEdits()
 {
     ChannelTest &test = m_draft.test;
     test.name = m_name->text().trimmed();
@@ -205,13 +243,29 @@ void TestDialog::takeEdits()
         if (!rule.trimmed().isEmpty())
             test.ignored += rule.trimmed();
     }
+    test.calls = m_calls->content();
+    test.clock = m_clock->text().trimmed();
+    for (const auto &[edit, map] : {std::pair(m_globalMap, &test.globalMap),
+                                    std::pair(m_globalChannelMap, &test.globalChannelMap)}) {
+        const QByteArray text = edit->content().trimmed();
+        const Result<ValueMap> entries = mapFromStored(text.isEmpty() ? "{}" : text);
+        if (!entries) {
+            return Error{ErrorCode::Invalid,
+                         tr("%1: This must be a JSON object.").arg(edit->accessibleName())};
+        }
+        *map = *entries;
+    }
+    return {};
 }
 
 void TestDialog::setDeidentified(bool isOn)
 {
     invalidate();
     m_typingPause->stop();
-    takeEdits();
+    if (const Result<void> taken = takeEdits(); !taken && isOn) {
+        m_deidentify->setChecked(false);
+        return showRecording(taken.error(), {});
+    }
     if (!isOn) {
         if (m_identified)
             m_draft = *std::exchange(m_identified, std::nullopt);
@@ -227,8 +281,8 @@ void TestDialog::setDeidentified(bool isOn)
             m_identified = std::exchange(m_draft, result->draft);
             showDraft();
             QString text = tr(
-                "Other names and places are not found, so read the input, the replies "
-                "and the source map, and correct them.");
+                "Other names and places are not found, so read the input, the replies, "
+                "the calls and the maps, and correct them.");
             if (!result->unverified.isEmpty())
                 text += u' ' + tr("Free text: %1.").arg(result->unverified.join(u", "_s));
             m_notice->show(MessageBar::Kind::Warning,
@@ -253,37 +307,51 @@ void TestDialog::invalidate()
     m_typingPause->start();
 }
 
-void TestDialog::record(SideEffects allowed)
+void TestDialog::record(RunPermission permission)
 {
     invalidate();
     m_typingPause->stop();
-    takeEdits();
+    if (const Result<void> taken = takeEdits(); !taken)
+        return showRecording(taken.error(), permission);
     if (m_draft.test.input.isEmpty())
-        return showRecording(TestRecording(), allowed);
+        return showRecording(TestRecording{.calls = m_draft.test.calls}, permission);
     PreviewSetup setup = m_setup;
-    setup.allowed |= allowed;
+    setup.allowed |= permission.allowed;
+    setup.recorded = permission.recorded;
     m_recording = m_service.recordTest(setup, m_draft.test);
     whenReady(this, m_recording,
-              [this, allowed, revision = m_revision](const Result<TestRecording> &recording) {
+              [this, permission, revision = m_revision](const Result<TestRecording> &recording) {
                   if (revision == m_revision)
-                      showRecording(recording, allowed);
+                      showRecording(recording, permission);
               });
 }
 
-void TestDialog::showRecording(const Result<TestRecording> &recording, SideEffects allowed)
+void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermission permission)
 {
     const TestObstacle obstacle = recording ? recording->obstacle
                                             : TestObstacle{recording.error().message};
     m_draft.test.expected = obstacle.text.isEmpty() ? recording->results : TestResults();
     showResults();
     m_save->setEnabled(!m_draft.test.expected.isEmpty());
-    const SideEffects needed = allowed | obstacle.blocked;
-    const auto links = allowLinks(obstacle.blocked, [this, needed] { record(needed); });
+    if (recording && recording->calls != m_draft.test.calls) {
+        m_draft.test.calls = recording->calls;
+        m_calls->setContent(recording->calls, shown());
+        if (!m_identified || permission.recorded) {
+            m_notice->show(MessageBar::Kind::Warning,
+                           tr("A test is not pruned, and can be kept in git."),
+                           tr("Remove any patient data from its input and its calls."));
+        }
+    }
+    const auto links = permissionLinks(obstacle, permission,
+                                       [this](RunPermission more) { record(more); });
     if (!obstacle.text.isEmpty()) {
         return m_problem->show(MessageBar::Kind::Error, tr("The channel can't be run."),
                                obstacleText(obstacle, shown()), links);
     }
-    if (obstacle.blocked)
+    if (obstacle.unrecorded)
+        m_problem->show(MessageBar::Kind::Warning, tr("A call has no recording."),
+                        tr("The results may differ from those of the deployed channel."), links);
+    else if (obstacle.blocked)
         m_problem->show(MessageBar::Kind::Warning, tr("A deploy script was restricted."), {},
                         links);
     else
@@ -298,9 +366,8 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, SideEffec
 
 void TestDialog::accept()
 {
-    if (!m_save->isEnabled())
+    if (!m_save->isEnabled() || !takeEdits())
         return;
-    takeEdits();
     m_save->setEnabled(false);
     whenReady(this, m_service.saveTest(m_setup.channel.id, m_draft.test, m_original),
               [this, revision = m_revision](const Result<QString> &folder) {

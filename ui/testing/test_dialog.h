@@ -19,7 +19,7 @@ class ContentEdit;
 class RepliesForm;
 
 /// Creates or edits a test, and shows everything that will be saved. Whenever the input, the
-/// replies or the compared maps change, it runs the channel for new expected results.
+/// replies, the calls, the clock or the maps change, it runs the channel for new expected results.
 ///
 /// It shows its own errors and deletes itself when it closes. UI thread only.
 class TestDialog : public QDialog
@@ -34,6 +34,8 @@ public:
 
     /// Loads a stored message of the channel in place of the draft, whose replies are kept.
     void loadMessage(MessageId messageId);
+    /// Runs the channel for new expected results.
+    void record(RunPermission permission);
     /// Saves the test, and closes the dialog if that succeeds.
     void accept() override;
 
@@ -43,15 +45,15 @@ Q_SIGNALS:
 
 private:
     QWidget *makeInputs();
+    QWidget *makeMapsAndClock();
     QWidget *makeResults();
     void showDraft();
     void showResults();
     void showPrivacyNotice();
-    void takeEdits();
+    Result<void> takeEdits();
     void setDeidentified(bool isOn);
     void invalidate();
-    void record(SideEffects allowed);
-    void showRecording(const Result<TestRecording> &recording, SideEffects allowed);
+    void showRecording(const Result<TestRecording> &recording, RunPermission permission);
     PatientText shown() const;
 
     TestService &m_service;
@@ -71,6 +73,10 @@ private:
     ContentEdit *m_input;
     RepliesForm *m_replies;
     ContentEdit *m_sourceMap;
+    ContentEdit *m_globalMap;
+    ContentEdit *m_globalChannelMap;
+    QLineEdit *m_clock;
+    ContentEdit *m_calls;
     ContentEdit *m_results;
     QList<QCheckBox *> m_maps; ///< In the order of comparableMaps.
     QPlainTextEdit *m_ignored;

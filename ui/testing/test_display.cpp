@@ -62,6 +62,11 @@ QString partLabel(const QString &part, const ChannelConfig &channel)
         return part;
     if (first.startsWith(u"message"))
         return TestDisplayTr::tr("Message %1 · %2").arg(first.mid(7), partLabel(rest, channel));
+    if (first.startsWith(u"write")) {
+        return TestDisplayTr::tr("Write %1 · %2")
+            .arg(first.mid(5),
+                 rest == u"call" ? TestDisplayTr::tr("Call") : TestDisplayTr::tr("Content"));
+    }
     const MetaDataId id = first.mid(1).toInt();
     const ConnectorConfig *connector = id == sourceMetaDataId ? nullptr : channel.connector(id);
     return u"%1 · %2"_s.arg(connectorLabel(id, connector ? connector->name : QString()).trimmed(),
@@ -92,7 +97,7 @@ QString resultsText(const TestResults &results, const ChannelConfig &channel, Pa
         if (text.size() > maxInlineBytes)
             return text + u'…';
         const QString value = partText(part, results[part], shown);
-        if (part.endsWith(u"/status") && !text.isEmpty())
+        if ((part.endsWith(u"/status") || part == u"write1/call") && !text.isEmpty())
             text += u'\n';
         text += partLabel(part, channel)
             + (value.contains(u'\n') ? u":\n  "_s + QString(value).replace(u'\n', u"\n  "_s)
@@ -134,10 +139,15 @@ void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &di
     }
 }
 
-std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::function<void()> &run)
+std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunPermission had,
+                                              const std::function<void(RunPermission)> &run)
 {
-    if (!blocked)
-        return {};
+    std::vector<MessageBar::Link> links;
+    if (obstacle.unrecorded && !had.recorded) {
+        links.push_back({TestDisplayTr::tr("Record from the real peers"),
+                         std::bind(run, RunPermission{had.allowed, recordableEffects})});
+    }
+    const SideEffects blocked = obstacle.blocked & ~obstacle.unrecorded;
     const std::pair<SideEffect, QString> kinds[] = {
         {SideEffect::Files, TestDisplayTr::tr("files")},
         {SideEffect::Network, TestDisplayTr::tr("the network")},
@@ -149,7 +159,11 @@ std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::functio
         if (blocked.testFlag(kind))
             names += name;
     }
-    return {{TestDisplayTr::tr("Run once with access to %1").arg(names.join(u", "_s)), run}};
+    if (!names.isEmpty()) {
+        links.push_back({TestDisplayTr::tr("Run once with access to %1").arg(names.join(u", "_s)),
+                         std::bind(run, RunPermission{had.allowed | blocked, had.recorded})});
+    }
+    return links;
 }
 
 QString obstacleText(const TestObstacle &obstacle, PatientText shown)

@@ -36,9 +36,17 @@ QTreeWidget *makeResultTable(const QString &name, const QString &title, const QS
 void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &difference,
                      PatientText shown);
 
-/// Returns a link that calls `run` if the user allows what was `blocked`, or no link if nothing
-/// was.
-std::vector<MessageBar::Link> allowLinks(SideEffects blocked, const std::function<void()> &run);
+/// What one run may really do; see PreviewSetup.
+struct RunPermission
+{
+    SideEffects allowed = {};
+    SideEffects recorded = {};
+};
+
+/// Returns the links that offer to record or to allow what `obstacle` names. They call `run` with
+/// what the run before has `had`, and that permission.
+std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunPermission had,
+                                              const std::function<void(RunPermission)> &run);
 
 /// Returns the text of `obstacle`. The target of a blocked call may be built from a message.
 QString obstacleText(const TestObstacle &obstacle, PatientText shown);

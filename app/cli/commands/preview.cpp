@@ -32,6 +32,7 @@ Result<PreviewRequest> readPreviewOptions(const CommandLine &line)
     PreviewRequest request;
     ASSIGN_OR_RETURN(const SideEffects allowed, allowOption(line));
     request.setup.allowed = allowed;
+    RETURN_IF_ERROR(readCallOptions(line, request.setup));
     ASSIGN_OR_RETURN(request.setup.replies, replyOptions(line));
     if (line.has(u"--timeout"_s)) {
         const double seconds = line.value(u"--timeout"_s).toDouble();
@@ -92,8 +93,15 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
     for (const PreviewLogEntry &entry : result.log)
         print(entry.position, u"log: "_s + entry.text);
     for (const BlockedCall &call : result.blocked) {
+        const bool isBlocked = call.reason == BlockedCall::Reason::Blocked;
         print(call.position,
-              u"blocked (%1): %2"_s.arg(sideEffectNames(call.kind).join(u' '), call.target));
+              isBlocked
+                  ? u"blocked (%1): %2"_s.arg(sideEffectNames(call.kind).join(u' '), call.target)
+                  : call.sentence() + u"; see --record-calls"_s);
+    }
+    for (const ListedCall &call : result.calls) {
+        constexpr const char *handlings[] = {"replayed", "recorded", "skipped"};
+        print(call.position, QLatin1String(handlings[int(call.handling)]) + u": "_s + call.name);
     }
     for (const PreviewScriptError &error : result.errors)
         print(error.position, error.text);
@@ -159,6 +167,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
 
     engine.flushEvents();
     printTrace(request->setup.channel, *result);
+    RETURN_IF_ERROR(saveCallsFile(line, request->setup, result->recording));
     for (const ChannelProblem &problem : result->problems)
         printError(problem.sentence());
     bool isRefused = false;
@@ -199,6 +208,8 @@ void addPreviewCommands(CommandList &list)
         .option("--reply", "N=REPLY",
                 "How destination N is answered: ack, nack, timeout or @FILE (repeatable)")
         .allow()
+        .option("--calls", "FILE", "Replay these recorded calls before the saved ones")
+        .flag("--record-calls", recordCallsHelp)
         .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
         .flag("--values", "Print the values of each line to standard error")
         .example("preview --channel ADT admission.hl7")

@@ -6,6 +6,9 @@
 #include "app/cli/message_selection.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/model/call_recording.h"
+
+#include <QSaveFile>
 
 namespace millrace::commands {
 
@@ -60,6 +63,52 @@ Result<ValueMap> sourceMapValues(const CommandLine &line)
     for (auto entry = entries.begin(); entry != entries.end(); ++entry)
         map.insert(entry.key(), entry->toString());
     return map;
+}
+
+Result<void> readCallOptions(const CommandLine &line, PreviewSetup &setup)
+{
+    const QString path = line.value(u"--calls"_s);
+    if (line.has(u"--record-calls"_s)) {
+        if (path.isEmpty())
+            return Error{ErrorCode::Invalid, u"--record-calls needs --calls FILE"_s};
+        setup.recorded = recordableEffects;
+    }
+    if (path.isEmpty() || (setup.recorded && !QFile::exists(path)))
+        return {};
+    ASSIGN_OR_RETURN(setup.calls, readInput(path));
+    const Result<CallRecording> read = CallRecording::read(setup.calls);
+    return read ? Result<void>()
+                : Error{ErrorCode::Invalid, u"%1: %2"_s.arg(path, read.error().message)};
+}
+
+Result<void> saveCallsFile(const CommandLine &line, const PreviewSetup &setup,
+                           const QByteArray &recording)
+{
+    if (!setup.recorded)
+        return {};
+    ASSIGN_OR_RETURN(CallRecording all, CallRecording::read(recording));
+    ASSIGN_OR_RETURN(const CallRecording older, CallRecording::read(setup.calls));
+    all.addOlder(older);
+    QSaveFile file(line.value(u"--calls"_s));
+    if (!file.open(QIODevice::WriteOnly) || file.write(all.text()) < 0 || !file.commit())
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+    printRecordingNotice(recording);
+    return {};
+}
+
+void printRecordingNotice(const QByteArray &recording)
+{
+    const Result<CallRecording> read = CallRecording::read(recording);
+    if (!read || read->calls.empty())
+        return;
+    for (const auto &[call, answer] : read->calls) {
+        if (!answer.error.isEmpty())
+            printError(u"recorded as failing: %1: %2"_s.arg(call.name(), answer.error),
+                       LogLevel::Warning);
+    }
+    printError(u"a recording is not pruned, and can be kept in git; remove any patient data from "
+               "it, and any credential that is not masked"_s,
+               LogLevel::Warning);
 }
 
 Result<ChannelConfig> channelToPreview(const CommandLine &line, const EngineServices &services)

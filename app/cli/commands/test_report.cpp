@@ -62,9 +62,11 @@ QStringList failureLines(const TestOutcome &outcome)
                                                       quotedValue(difference.expected),
                                                       quotedValue(difference.actual));
     }
-    if (!lines.isEmpty() && outcome.obstacle.blocked)
-        lines += u"Blocked: %1; see --allow"_s.arg(
-            sideEffectNames(outcome.obstacle.blocked).join(u", "_s));
+    const SideEffects blocked = outcome.obstacle.blocked & ~outcome.obstacle.unrecorded;
+    if (!lines.isEmpty() && blocked)
+        lines += u"Blocked: %1; see --allow"_s.arg(sideEffectNames(blocked).join(u", "_s));
+    if (!lines.isEmpty() && outcome.obstacle.unrecorded)
+        lines += u"To record the calls, add --record-calls; or write them into calls.json"_s;
     return lines;
 }
 

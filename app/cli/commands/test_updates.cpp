@@ -63,11 +63,32 @@ void addIgnoreRules(ChannelTest &test, const QStringList &rules)
 
 } // namespace
 
-Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &services,
-                                 const PreviewSetup &setup)
+Result<QByteArray> recordedCalls(const EngineServices &services, PreviewSetup setup,
+                                 const ChannelTest &test)
 {
+    setup.recorded = recordableEffects;
+    ASSIGN_OR_RETURN(const TestRecording recording,
+                     services.tests.recordTest(setup, test).result());
+    printRecordingNotice(recording.calls);
+    return recording.calls;
+}
+
+Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &services,
+                                 const PreviewSetup &given)
+{
+    // A test that is saved must also pass without --allow.
+    PreviewSetup setup = given;
+    setup.recorded = line.has(u"--record-calls"_s) ? recordableEffects
+                                                   : setup.allowed & recordableEffects;
     ASSIGN_OR_RETURN(ChannelTest test, testToRecord(line, services, setup.channel.id));
     if (line.has(u"--deidentify"_s)) {
+        if (setup.recorded) { // The peers know only the real patient.
+            ASSIGN_OR_RETURN(const TestRecording real,
+                             services.tests.recordTest(setup, test).result());
+            test.calls = real.calls;
+            setup.allowed &= ~recordableEffects;
+            setup.recorded = {};
+        }
         ASSIGN_OR_RETURN(test, deidentifiedTest(services, test));
     }
     ASSIGN_OR_RETURN(const TestRecording recording,
@@ -78,6 +99,8 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
                          + failureLines({recording.obstacle}).join(u"\n  "_s)};
     }
     test.expected = recording.results;
+    test.calls = recording.calls;
+    printRecordingNotice(test.calls);
     printOut(printable(u"RECORDED %1: %2"_s.arg(setup.channel.name, test.name)).toUtf8());
     for (auto part = test.expected.cbegin(); part != test.expected.cend(); ++part) {
         if (part.key().endsWith(u"/status"))

@@ -21,6 +21,9 @@ struct TestUpdate
 /// run, with NotFound if there is neither, or with Io.
 Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &services,
                                  const PreviewSetup &setup);
+/// Runs `test` with real reads, and returns what it must have as its calls.
+Result<QByteArray> recordedCalls(const EngineServices &services, PreviewSetup setup,
+                                 const ChannelTest &test);
 /// Returns `test` so that it expects the results of its `outcome`, which must have no obstacle.
 Result<ChannelTest> acceptedTest(const EngineServices &services, const PreviewSetup &setup,
                                  ChannelTest test, const TestOutcome &outcome);

@@ -87,9 +87,15 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
                      service.tests(setup.channel.id).result());
     ChannelOutcomes outcomes = printScriptErrors(setup.channel.name,
                                                  check.channelErrors(setup.channel));
-    for (const ChannelTest &test : tests) {
+    for (ChannelTest test : tests) {
         if (line.has(u"--only"_s) && !line.values(u"--only"_s).contains(test.name))
             continue;
+        if (line.has(u"--record-calls"_s)) {
+            ASSIGN_OR_RETURN(const QByteArray calls,
+                             recordedCalls(workspace.services, setup, test));
+            if (std::exchange(test.calls, calls) != calls)
+                updates.push_back({setup.channel.id, test});
+        }
         ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(setup, test).result());
         if (line.has(u"--accept"_s) && canBeAccepted(outcome)) {
             const QString title = u"ACCEPTED %1: %2"_s.arg(outcomes.channel, test.name);
@@ -172,7 +178,7 @@ QString uncheckedText(UncheckedMessages::Reason reason)
     case Attachments: return u"attachments cannot be put back into the input"_s;
     case Unfinished: return u"processing has not finished"_s;
     case Damaged: return u"the stored message is damaged"_s;
-    case Blocked: return u"a script tried to reach outside the channel"_s;
+    case Blocked: return u"a script made a call that is not recorded or not allowed"_s;
     }
     return {};
 }
@@ -308,14 +314,20 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     if (!channel)
         return failed(channel.error());
     request.setup = {.channel = *channel, .allowed = *allowed};
+    if (const Result<void> read = readCallOptions(line, request.setup); !read)
+        return misused(read.error());
     const Result<HistoryCheckReport> report = resultWithProgress(
         "Checking", services.tests.checkHistory(request));
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     if (!report)
         return failed(report.error());
-    if (report->obstacle.blocked)
-        printError(u"blocked: %1; see --allow"_s.arg(
-            sideEffectNames(report->obstacle.blocked).join(u", "_s)));
+    RETURN_IF_ERROR(saveCallsFile(line, request.setup, report->recording));
+    if (const SideEffects blocked = report->obstacle.blocked & ~report->obstacle.unrecorded)
+        printError(u"blocked: %1; see --allow"_s.arg(sideEffectNames(blocked).join(u", "_s)));
+    if (report->obstacle.unrecorded) {
+        printError(u"not recorded: %1; see --record-calls"_s.arg(
+            sideEffectNames(report->obstacle.unrecorded).join(u", "_s)));
+    }
     if (!report->obstacle.text.isEmpty())
         return failed({ErrorCode::Invalid, report->obstacle.text});
     printOut(historyText(*report).toUtf8());
@@ -343,6 +355,8 @@ void addTestingCommands(CommandList &list)
         .option("--source-map", "KEY=VALUE", "With --record: add a source map entry (repeatable)")
         .option("--reply", "N=REPLY",
                 "With --record: ack, nack, timeout or @FILE for destination N (repeatable)")
+        .flag("--record-calls", recordCallsHelp)
+        .exclusive("--record-calls", "--channel-file")
         .flag("--deidentify", "With --record: replace what identifies a patient in HL7 v2")
         .exclusive("--record", "--accept")
         .exclusive("--record", "--watch")
@@ -350,9 +364,11 @@ void addTestingCommands(CommandList &list)
         .exclusive("--record", "--junit")
         .exclusive("--record", "--channel-file")
         .exclusive("--accept", "--watch")
+        .exclusive("--record-calls", "--watch")
         .exclusive("--accept", "--channel-file")
         .example("test --junit junit.xml")
         .example("test --channel ADT --record Admission --input admission.hl7")
+        .example("test --record-calls --configuration-map local.properties")
         .example("test --accept --only Admission")
         .example("test --watch");
     list.add(Topic::Test, "check-history", checkHistory,
@@ -361,6 +377,8 @@ void addTestingCommands(CommandList &list)
         .option("--last", "N", "The number of messages (default: 1000)")
         .option("--ignore", "RULE", "Ignore these fields, such as MSH-7 (repeatable)")
         .allow()
+        .option("--calls", "FILE", "Replay these recorded calls before the saved ones")
+        .flag("--record-calls", recordCallsHelp)
         .example("check-history --channel-file adt.xml --last 200 --ignore MSH-7");
 }
 

@@ -2,6 +2,7 @@
 #include "engine/datatype/hl7v2/hl7v2_data_type.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/wall_clock.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/datatype/hl7v2/er7_view.h"
@@ -15,12 +16,6 @@
 namespace millrace {
 
 namespace {
-
-Timestamp now()
-{
-    using namespace std::chrono;
-    return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
-}
 
 // The piece of text before the first delimiter.
 QByteArrayView firstPiece(QByteArrayView text, QByteArrayView delimiter)
@@ -171,7 +166,8 @@ Result<std::optional<Response>> Hl7v2DataType::acknowledge(const QByteArray &con
                                       : properties.successText);
     ack.dateFormat = properties.dateFormat;
     ack.segmentDelimiter = properties.segmentDelimiter;
-    Result<QByteArray> message = makeAcknowledgement(content, m_properties.reading, ack, now());
+    Result<QByteArray> message = makeAcknowledgement(content, m_properties.reading, ack,
+                                                     wallClockTime());
     if (!message)
         return message.error();
     Response response;
@@ -188,9 +184,10 @@ QByteArray Hl7v2DataType::fallbackAcknowledgement(const QByteArray &content) con
     ack.code = u"AE"_s;
     ack.text = u"An Error Occurred Processing Message."_s;
     ack.segmentDelimiter = m_properties.acknowledgement.segmentDelimiter;
-    if (const auto matching = makeAcknowledgement(content, m_properties.reading, ack, now()))
+    if (const auto matching = makeAcknowledgement(content, m_properties.reading, ack,
+                                                  wallClockTime()))
         return *matching;
-    return makeAcknowledgement("MSH|^~\\&|", {}, ack, now()).value();
+    return makeAcknowledgement("MSH|^~\\&|", {}, ack, wallClockTime()).value();
 }
 
 Response Hl7v2DataType::validateResponse(Response response, const QByteArray &encoded,

@@ -53,6 +53,23 @@ bool checkReadAccess(JSContext *context, AccessKind kind, const QString &what)
     return false;
 }
 
+int listCall(Host &host, const OutsideCall &admitted, ListedCall::Handling handling)
+{
+    return traceOf(host)->addCall({admitted.name(), admitted.content.value_or(QByteArray()),
+                                   admitted.isWrite(), handling, currentPosition(host)});
+}
+
+BlockedCall reportUnrecorded(Host &host, SideEffect effect, const OutsideCall &admitted,
+                             BlockedCall::Reason reason)
+{
+    const std::optional<OutsideCall> nearest = traceOf(host)->calls().nearest(admitted);
+    const BlockedCall call{effect, admitted.description(nearest ? &*nearest : nullptr),
+                           currentPosition(host), reason,
+                           nearest ? nearest->description(&admitted) : QString()};
+    traceOf(host)->addBlockedCall(call);
+    return call;
+}
+
 } // namespace
 
 bool prepareEffect(JSContext *context)
@@ -93,6 +110,67 @@ JSValue throwProtected(JSContext *context, const QByteArray &what)
     return throwJava(
         context, "java.lang.SecurityException",
         u"Scripts with restricted permissions may not use %1"_s.arg(QString::fromUtf8(what)));
+}
+
+bool interceptsCalls(JSContext *context, SideEffect effect)
+{
+    const HostEnvironment &environment = Host::of(context).environment();
+    return environment.trace && environment.trace->calls().intercepts(effect)
+        && !(effect == SideEffect::Files && environment.access.isDenied(AccessKind::Files))
+        && !(effect == SideEffect::Network && environment.access.isDenied(AccessKind::Network));
+}
+
+bool skipsWrites(JSContext *context, SideEffect effect)
+{
+    return interceptsCalls(context, effect)
+        && traceOf(Host::of(context))->calls().skipsWrites(effect);
+}
+
+std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, const OutsideCall &call,
+                                     const MakeCall &make, std::optional<int> listed)
+{
+    Host &host = Host::of(context);
+    ScriptTrace &trace = *traceOf(host);
+    const OutsideCall admitted = trace.calls().admit(call);
+    const bool records = trace.calls().records(effect);
+    const std::optional<CallAnswer> answer = records ? make() : trace.calls().replay(call);
+    if (!answer) {
+        if (!records) {
+            throwJava(context, "java.lang.SecurityException",
+                      reportUnrecorded(host, effect, admitted, BlockedCall::Reason::Unrecorded)
+                          .sentence());
+        }
+        return std::nullopt;
+    }
+    if (records)
+        trace.calls().record(admitted, *answer);
+    const auto handling = records ? ListedCall::Handling::Recorded : ListedCall::Handling::Replayed;
+    if (listed)
+        trace.setHandling(*listed, handling);
+    else
+        listCall(host, admitted, handling);
+    return answer;
+}
+
+int listSkippedWrite(JSContext *context, const OutsideCall &call)
+{
+    Host &host = Host::of(context);
+    return listCall(host, traceOf(host)->calls().admit(call), ListedCall::Handling::Skipped);
+}
+
+void reportAssumedAnswer(JSContext *context, SideEffect effect, const OutsideCall &call)
+{
+    Host &host = Host::of(context);
+    reportUnrecorded(host, effect, traceOf(host)->calls().admit(call),
+                     BlockedCall::Reason::Assumed);
+}
+
+bool skipWrite(JSContext *context, SideEffect effect, const OutsideCall &call)
+{
+    const bool skips = skipsWrites(context, effect);
+    if (skips)
+        listSkippedWrite(context, call);
+    return skips;
 }
 
 } // namespace millrace

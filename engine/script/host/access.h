@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/outside_call.h"
 #include "engine/script/host/js.h"
 #include "engine/script/script_access.h"
 
+#include <functional>
 #include <optional>
 
 namespace millrace {
+
+enum class SideEffect;
 
 /// Must precede anything that may have an effect outside the engine; checkAccess() includes it.
 /// Returns false with a pending exception if the script has to end instead.
@@ -31,5 +35,28 @@ bool checkFileAccess(JSContext *context, const QByteArray &path, FileUse use = F
 
 /// Throws the java.lang.SecurityException for `what`, which is protected from sandboxed scripts.
 JSValue throwProtected(JSContext *context, const QByteArray &what);
+
+// A preview handles outside calls in place of checkAccess(); see CallSession.
+
+/// Returns whether the script runs in a preview that replays or records calls of this kind. It does
+/// not if the workspace denies them, so that they fail as they would in the deployed channel.
+bool interceptsCalls(JSContext *context, SideEffect effect);
+/// Returns whether interceptsCalls() holds and the preview also skips writes.
+bool skipsWrites(JSContext *context, SideEffect effect);
+
+/// Really makes a call. Returns nothing if an exception is pending.
+using MakeCall = std::function<std::optional<CallAnswer>()>;
+/// Returns the recorded answer to `call`, or records the one of `make`. Without either, it returns
+/// nothing with a pending java.lang.SecurityException. Requires interceptsCalls().
+///
+/// It lists the call, unless `listed` is what listSkippedWrite() has returned for it.
+std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, const OutsideCall &call,
+                                     const MakeCall &make, std::optional<int> listed = {});
+/// Lists a write that does not happen, and returns its number. Requires skipsWrites().
+int listSkippedWrite(JSContext *context, const OutsideCall &call);
+/// Reports that the script gets an invented answer to a skipped write. Requires skipsWrites().
+void reportAssumedAnswer(JSContext *context, SideEffect effect, const OutsideCall &call);
+/// Lists `call` and returns true if skipsWrites().
+bool skipWrite(JSContext *context, SideEffect effect, const OutsideCall &call);
 
 } // namespace millrace

@@ -12,6 +12,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/sharing/run_control.h"
+#include "engine/script/trace/tracing.h"
 
 #include <QDeadlineTimer>
 
@@ -21,33 +22,57 @@ namespace millrace {
 
 namespace {
 
-AccessKind accessKindOf(const ScriptDatabases::Address &address)
+bool isFileDatabase(const QString &url)
 {
-    return address.url.startsWith("jdbc:sqlite:"_L1) ? AccessKind::Files : AccessKind::Network;
+    return url.startsWith("jdbc:sqlite:"_L1);
+}
+
+SideEffect sideEffectOf(const QString &url)
+{
+    return isFileDatabase(url) ? SideEffect::Files : SideEffect::Network;
 }
 
 // Threads may share a connection through a map, and take turns.
 class Connection
 {
 public:
-    Result<void> open(ScriptDatabases &databases, const ScriptDatabases::Address &address)
+    Connection(ScriptDatabases &databases, ScriptDatabases::Address address)
+        : m_databases(databases), m_address(std::move(address))
+    {}
+
+    AccessKind accessKind() const
     {
-        auto opened = databases.connect(
-            address, [this] { return RunControl::shouldStop() || m_deadline.hasExpired(); });
-        if (!opened)
-            return opened.error();
-        m_database = std::move(*opened);
-        m_kind = accessKindOf(address);
-        m_isSandboxed = address.access.isSandboxed();
+        return isFileDatabase(m_address.url) ? AccessKind::Files : AccessKind::Network;
+    }
+    SideEffect sideEffect() const { return sideEffectOf(m_address.url); }
+
+    // A preview that skips writes leaves this to use(), since it may never need the database.
+    Result<void> open()
+    {
+        if (m_database)
+            return {};
+        ASSIGN_OR_RETURN(m_database, m_databases.connect(m_address, [this] {
+            return RunControl::shouldStop() || m_deadline.hasExpired();
+        }));
         return {};
     }
+
+    Result<void> close()
+    {
+        m_isClosed = true;
+        return !m_database ? Result<void>() : use([](ScriptDatabase &database) {
+            database.close();
+            return Result<void>();
+        });
+    }
+    bool isClosed() const { return m_isClosed; }
 
     // The running script may have fewer permissions than the one that opened the connection.
     bool checkUse(JSContext *context) const
     {
-        if (!checkAccess(context, m_kind, u"a database connection"_s))
+        if (!checkAccess(context, accessKind(), u"a database connection"_s))
             return false;
-        if (m_isSandboxed || !Host::of(context).environment().access.isSandboxed())
+        if (m_address.access.isSandboxed() || !Host::of(context).environment().access.isSandboxed())
             return true;
         throwProtected(context, "a connection that an unrestricted script opened");
         return false;
@@ -72,14 +97,16 @@ private:
         }
         m_deadline = timeout.count() > 0 ? QDeadlineTimer(timeout)
                                          : QDeadlineTimer(QDeadlineTimer::Forever);
+        RETURN_IF_ERROR(open());
         auto result = work(*m_database);
         if (!result && result.error().code == ErrorCode::Stopped && m_deadline.hasExpired())
             return Error{ErrorCode::Io, u"The statement timed out, so the connection was closed"_s};
         return result;
     }
 
-    AccessKind m_kind = AccessKind::Network;
-    bool m_isSandboxed = false;
+    ScriptDatabases &m_databases;
+    const ScriptDatabases::Address m_address;
+    std::atomic<bool> m_isClosed = false;
     std::timed_mutex m_mutex;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
     std::unique_ptr<ScriptDatabase> m_database;
@@ -102,13 +129,6 @@ void finalizeConnection(JSRuntime *, JSValue value)
 Connection *databaseOf(JSContext *context, JSValueConst self)
 {
     return static_cast<Connection *>(JS_GetOpaque2(context, self, connectionClass()));
-}
-
-// Rolling back and closing need no permission.
-Connection *permittedDatabaseOf(JSContext *context, JSValueConst self)
-{
-    Connection *database = databaseOf(context, self);
-    return database && database->checkUse(context) ? database : nullptr;
 }
 
 JSValue sqlException(JSContext *context, const Error &error)
@@ -136,7 +156,7 @@ std::optional<Statement> statement(JSContext *context, JSValueConst self, int ar
                                    JSValueConst *argv)
 {
     Statement result;
-    result.database = permittedDatabaseOf(context, self);
+    result.database = databaseOf(context, self);
     if (!result.database || argc < 1 || !js::toQString(context, argv[0], result.text))
         return std::nullopt;
     if (argc > 2)
@@ -189,13 +209,12 @@ JSValue textsToScript(JSContext *context, const QStringList &texts)
 }
 
 // [names of the columns, rows]
-JSValue rowsToScript(JSContext *context, const ScriptDatabase::Rows &rows)
+JSValue rowsToScript(JSContext *context, const CallAnswer &answer)
 {
-    const JSValue columns = textsToScript(context,
-                                          QStringList(rows.columns.begin(), rows.columns.end()));
+    const JSValue columns = textsToScript(context, answer.columns);
     const JSValue list = JS_NewArray(context);
     uint32_t index = 0;
-    for (const ValueList &values : rows.values) {
+    for (const ValueList &values : answer.rows) {
         const JSValue row = JS_NewArray(context);
         uint32_t column = 0;
         for (const Value &value : values)
@@ -209,34 +228,65 @@ JSValue rowsToScript(JSContext *context, const ScriptDatabase::Rows &rows)
     return result;
 }
 
-JSValue query(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
+// What a statement is run for.
+enum class Wanted { Rows, Count, Keys };
+
+// Returns nothing if an exception is pending.
+std::optional<CallAnswer> execute(JSContext *context, const Statement &s, Wanted wanted)
 {
-    const std::optional<Statement> s = statement(context, self, argc, argv);
-    if (!s)
-        return JS_EXCEPTION;
-    const auto rows = s->database->use(
-        [&](ScriptDatabase &d) { return d.query(s->text, s->parameters); }, s->timeout);
-    return rows ? rowsToScript(context, *rows) : sqlException(context, rows.error());
+    if (!s.database->checkUse(context))
+        return std::nullopt;
+    Result<CallAnswer> answer = s.database->use(
+        [&](ScriptDatabase &database) -> Result<CallAnswer> {
+            if (wanted == Wanted::Count) {
+                ASSIGN_OR_RETURN(const int count, database.update(s.text, s.parameters));
+                return CallAnswer{.count = count};
+            }
+            ASSIGN_OR_RETURN(ScriptDatabase::Rows rows,
+                             wanted == Wanted::Rows ? database.query(s.text, s.parameters)
+                                                    : database.insertedKeys(s.text, s.parameters));
+            const qint64 count = qint64(rows.values.size());
+            return CallAnswer{.columns = QStringList(rows.columns.begin(), rows.columns.end()),
+                              .rows = std::move(rows.values),
+                              .count = count};
+        },
+        s.timeout);
+    return answer ? std::move(*answer) : CallAnswer{answer.error().message};
 }
 
-JSValue update(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
+std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &s, Wanted wanted)
 {
-    const std::optional<Statement> s = statement(context, self, argc, argv);
-    if (!s)
-        return JS_EXCEPTION;
-    const auto changed = s->database->use(
-        [&](ScriptDatabase &d) { return d.update(s->text, s->parameters); }, s->timeout);
-    return changed ? JS_NewInt32(context, *changed) : sqlException(context, changed.error());
+    using Kind = OutsideCall::Kind;
+    const SideEffect effect = s.database->sideEffect();
+    const OutsideCall call{wanted == Wanted::Rows ? Kind::Query : Kind::Update, s.text,
+                           parametersText(s.parameters)};
+    if (s.database->isClosed())
+        return CallAnswer{u"The connection is closed"_s};
+    if (call.kind == Kind::Query || !skipsWrites(context, effect))
+        return answerCall(context, effect, call, [&] { return execute(context, s, wanted); });
+    listSkippedWrite(context, call);
+    if (std::optional<CallAnswer> recorded = traceOf(Host::of(context))->calls().replay(call))
+        return recorded;
+    if (wanted == Wanted::Keys)
+        reportAssumedAnswer(context, effect, call);
+    return CallAnswer{.columns = {u"id"_s}, .rows = {{Value(1)}}, .count = 1};
 }
 
-JSValue insertedKeys(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
+template<Wanted wanted>
+JSValue runStatement(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
     const std::optional<Statement> s = statement(context, self, argc, argv);
     if (!s)
         return JS_EXCEPTION;
-    const auto rows = s->database->use(
-        [&](ScriptDatabase &d) { return d.insertedKeys(s->text, s->parameters); }, s->timeout);
-    return rows ? rowsToScript(context, *rows) : sqlException(context, rows.error());
+    const std::optional<CallAnswer> answer = interceptsCalls(context, s->database->sideEffect())
+        ? executeInPreview(context, *s, wanted)
+        : execute(context, *s, wanted);
+    if (!answer)
+        return JS_EXCEPTION;
+    if (!answer->error.isEmpty())
+        return sqlException(context, {ErrorCode::Io, answer->error});
+    return wanted == Wanted::Count ? JS_NewInt64(context, answer->count)
+                                   : rowsToScript(context, *answer);
 }
 
 JSValue isValid(JSContext *context, JSValueConst self, int, JSValueConst *argv)
@@ -244,6 +294,8 @@ JSValue isValid(JSContext *context, JSValueConst self, int, JSValueConst *argv)
     Connection *database = databaseOf(context, self);
     if (!database)
         return JS_EXCEPTION;
+    if (skipsWrites(context, database->sideEffect()))
+        return JS_NewBool(context, !database->isClosed());
     const auto count = database->use([](ScriptDatabase &d) { return d.update(u"SELECT 1"_s, {}); },
                                      timeoutOf(context, argv[0]));
     // A database that rejects the statement has answered, too.
@@ -255,39 +307,54 @@ JSValue done(JSContext *context, const Result<void> &result)
     return result ? JS_UNDEFINED : sqlException(context, result.error());
 }
 
-JSValue setAutoCommit(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
+// Begins or commits a transaction. There are none while writes are skipped.
+JSValue controlTransaction(JSContext *context, JSValueConst self,
+                           const std::function<Result<void>(ScriptDatabase &)> &control)
 {
-    Connection *database = permittedDatabaseOf(context, self);
-    if (!database || argc < 1)
-        return JS_EXCEPTION;
+    Connection *database = databaseOf(context, self);
+    if (database && skipsWrites(context, database->sideEffect()))
+        return JS_UNDEFINED;
+    return database && database->checkUse(context) ? done(context, database->use(control))
+                                                   : JS_EXCEPTION;
+}
+
+JSValue setAutoCommit(JSContext *context, JSValueConst self, int, JSValueConst *argv)
+{
     const auto mode = JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each
                                                   : ScriptDatabase::Commit::Manual;
-    return done(context, database->use([&](ScriptDatabase &d) { return d.setCommit(mode); }));
+    return controlTransaction(context, self, [&](ScriptDatabase &d) { return d.setCommit(mode); });
 }
 
 JSValue commit(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
-    Connection *database = permittedDatabaseOf(context, self);
-    return database ? done(context, database->use([](ScriptDatabase &d) { return d.commit(); }))
-                    : JS_EXCEPTION;
+    return controlTransaction(context, self, [](ScriptDatabase &d) { return d.commit(); });
 }
 
+// Rolling back and closing need no permission.
 JSValue rollback(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     Connection *database = databaseOf(context, self);
-    return database ? done(context, database->use([](ScriptDatabase &d) { return d.rollback(); }))
-                    : JS_EXCEPTION;
+    if (!database)
+        return JS_EXCEPTION;
+    if (skipWrite(context, database->sideEffect(), {OutsideCall::Kind::Rollback, {}}))
+        return JS_UNDEFINED;
+    return done(context, database->use([](ScriptDatabase &d) { return d.rollback(); }));
 }
 
 JSValue closeDatabase(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     Connection *database = databaseOf(context, self);
-    if (!database)
-        return JS_EXCEPTION;
-    return done(context, database->use([](ScriptDatabase &d) {
-        d.close();
-        return Result<void>();
-    }));
+    return database ? done(context, database->close()) : JS_EXCEPTION;
+}
+
+// interceptsDatabase(url): whether a preview must see the statements, which it cannot on a
+// connection of the JVM.
+JSValue interceptsDatabase(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    QString url;
+    return js::toQString(context, argv[0], url)
+        ? JS_NewBool(context, interceptsCalls(context, sideEffectOf(url)))
+        : JS_EXCEPTION;
 }
 
 // sqlDate(literal): [simple name of the class, text, milliseconds, nanoseconds]; see SqlDateValue.
@@ -356,17 +423,21 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
         || !js::toQString(context, argv[2], address.user)
         || !js::toQString(context, argv[3], address.password))
         return JS_EXCEPTION;
-    if (!checkAccess(context, accessKindOf(address), address.url))
-        return JS_EXCEPTION;
     address.properties = std::move(*properties);
     address.maxResultBytes = Host::of(context).environment().memoryLimit;
     address.access = Host::of(context).environment().access;
     address.jvm = Host::of(context).environment().jvm;
-    auto connection = std::make_unique<Connection>();
-    const Result<void> opened = withRealmUnlocked(
-        [&] { return connection->open(*databases, address); });
-    if (!opened)
-        return sqlException(context, opened.error());
+    auto connection = std::make_unique<Connection>(*databases, address);
+    if (ScriptTrace *trace = traceOf(Host::of(context)))
+        trace->calls().addLogin(address.url,
+                                jdbcSecrets(address.url, address.properties) << address.password);
+    if (!skipsWrites(context, connection->sideEffect())) {
+        if (!checkAccess(context, connection->accessKind(), address.url))
+            return JS_EXCEPTION;
+        if (const Result<void> opened = withRealmUnlocked([&] { return connection->open(); });
+            !opened)
+            return sqlException(context, opened.error());
+    }
     const JSValue object = JS_NewObjectClass(context, int(connectionClass()));
     if (JS_IsException(object))
         return object;
@@ -394,9 +465,9 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
     }
     const JSValue prototype = JS_NewObject(context);
     addNatives(context, prototype,
-               {{"query", query, 2},
-                {"update", update, 2},
-                {"insertedKeys", insertedKeys, 2},
+               {{"query", runStatement<Wanted::Rows>, 2},
+                {"update", runStatement<Wanted::Count>, 2},
+                {"insertedKeys", runStatement<Wanted::Keys>, 2},
                 {"isValid", isValid, 1},
                 {"setAutoCommit", setAutoCommit, 1},
                 {"commit", commit, 0},
@@ -405,6 +476,7 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
     JS_SetClassProto(context, id, prototype);
     addNatives(context, native,
                {{"connectDatabase", connectDatabase, 5},
+                {"interceptsDatabase", interceptsDatabase, 1},
                 {"jdbcSettings", jdbcSettings, 2},
                 {"sqlDate", sqlDate, 1}});
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
+#include "engine/model/preview.h"
 #include "engine/net/smtp.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
@@ -41,7 +42,17 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
 {
     const std::optional<QStringList> settings = texts(context, argv[0]);
     const std::optional<QStringList> fields = settings ? texts(context, argv[1]) : std::nullopt;
-    if (!fields || !checkAccess(context, AccessKind::Network, settings->value(0)))
+    if (!fields)
+        return JS_EXCEPTION;
+    if (skipsWrites(context, SideEffect::Network)) {
+        QStringList recipients = fields->mid(1, 2);
+        recipients.removeAll(QString());
+        listSkippedWrite(context,
+                         {OutsideCall::Kind::Mail, recipients.join(u','),
+                          fields->mid(3, 2).join(u"\n\n"_s).toUtf8()});
+        return JS_UNDEFINED;
+    }
+    if (!checkAccess(context, AccessKind::Network, settings->value(0)))
         return JS_EXCEPTION;
     const Result<SmtpServer> server = SmtpServer::from(
         {.host = settings->value(0),
@@ -72,8 +83,11 @@ JSValue smtpSettingFunction(JSContext *context, JSValueConst, int, JSValueConst 
 {
     const ScriptContext *run = runContext(context);
     QString name;
-    if (!run || !js::toQString(context, argv[0], name)
-        || !checkAccess(context, AccessKind::Network, u"the mail server"_s))
+    if (!run || !js::toQString(context, argv[0], name))
+        return JS_EXCEPTION;
+    if (skipsWrites(context, SideEffect::Network)) // A test must not depend on the workspace.
+        return JS_NewString(context, name == u"smtpHost" ? "mail.invalid" : "");
+    if (!checkAccess(context, AccessKind::Network, u"the mail server"_s))
         return JS_EXCEPTION;
     const Result<QString> setting = run->services.mail ? run->services.mail->smtpSetting(name)
                                                        : QString();

@@ -2,6 +2,7 @@
 #include "engine/script/host/natives.h"
 
 #include "engine/base/log.h"
+#include "engine/base/wall_clock.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/attachment_natives.h"
@@ -20,6 +21,7 @@
 #include "engine/script/script_failure.h"
 #include "engine/script/script_program.h"
 #include "engine/script/sharing/run_control.h"
+#include "engine/script/sharing/unshared_data.h"
 #include "engine/script/trace/tracing.h"
 #include "engine/xml/xml_escaping.h"
 
@@ -99,7 +101,20 @@ JSValue loggerName(JSContext *context, JSValueConst, int, JSValueConst *)
 
 JSValue uuid(JSContext *context, JSValueConst, int, JSValueConst *)
 {
-    return js::newString(context, QUuid::createUuid().toString(QUuid::WithoutBraces));
+    const QByteArray text = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
+    if (ScriptTrace *trace = traceOf(Host::of(context)))
+        trace->calls().addChangingValue(text);
+    return js::newUtf8(context, text);
+}
+
+JSValue currentTime(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewInt64(context, wallClockTime());
+}
+
+JSValue skipsFileWrites(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewBool(context, skipsWrites(context, SideEffect::Files));
 }
 
 // escapeXml(text, characters) replaces the given ASCII characters with XML references.
@@ -145,8 +160,10 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     double millis = 0;
     if (argc < 1 || JS_ToFloat64(context, &millis, argv[0]) < 0)
         return JS_EXCEPTION;
-    const auto end = std::chrono::steady_clock::now()
-        + std::chrono::microseconds(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
+    const std::chrono::microseconds duration(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
+    const auto end = std::chrono::steady_clock::now() + duration;
+    if (const std::shared_ptr<FixedClock> clock = ClockScope::clock())
+        clock->advance(std::chrono::ceil<std::chrono::milliseconds>(duration));
     const bool isStopped = withRealmUnlocked([&] {
         while (std::chrono::steady_clock::now() < end) {
             if (RunControl::shouldStop())
@@ -277,6 +294,90 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
     return JS_UNDEFINED;
 }
 
+// A call of `router`.
+struct RouterCall
+{
+    QString channel;
+    bool isById = false;
+    RawMessage message;
+
+    // Returns false with a pending exception. `response` stays unset if the channel gives none.
+    bool send(JSContext *context, std::optional<Response> &response)
+    {
+        const ScriptContext *c = runContext(context);
+        if (c && !c->router)
+            JS_ThrowTypeError(context, "messages cannot be routed from here");
+        if (!c || !c->router || !checkNoUnsupportedCall(context))
+            return false;
+        response = withRealmUnlocked(
+            [&] { return c->router(channel, isById, std::move(message)); });
+        if (!response || response->status != MessageStatus::Error
+            || !Host::of(context).shouldStop())
+            return true;
+        JS_ThrowInternalError(context, "interrupted");
+        return false;
+    }
+
+    // The rest is for previews.
+
+    OutsideCall outsideCall() const { return {OutsideCall::Kind::Route, channel, message.content}; }
+
+    std::optional<CallAnswer> answer(JSContext *context, std::optional<int> listed) const
+    {
+        const auto make = [context, copy = *this]() mutable -> std::optional<CallAnswer> {
+            std::optional<Response> response;
+            if (!copy.send(context, response))
+                return std::nullopt;
+            if (!response)
+                return CallAnswer{.status = u"none"_s};
+            return CallAnswer{.error = response->error,
+                              .status = statusName(response->status),
+                              .statusMessage = response->statusMessage,
+                              .body = response->message};
+        };
+        return answerCall(context, SideEffect::Channels, outsideCall(), make, listed);
+    }
+
+    static Response responseIn(const CallAnswer &answer)
+    {
+        return {statusFromName(answer.status).value_or(MessageStatus::Sent), answer.body,
+                answer.statusMessage, answer.error};
+    }
+};
+
+// Most scripts ignore the response. For them, routing is a write like any other, which needs no
+// recording and is skipped even while the preview records. So the call waits until its response is
+// used.
+JSValue routeInPreview(JSContext *context, RouterCall call)
+{
+    CallSession &calls = traceOf(Host::of(context))->calls();
+    const bool records = calls.records(SideEffect::Channels);
+    if (!skipsWrites(context, SideEffect::Channels)
+        || (!records && calls.has(call.outsideCall()))) {
+        const std::optional<CallAnswer> answer = call.answer(context, std::nullopt);
+        return !answer ? JS_EXCEPTION
+            : answer->status == u"none"
+            ? JS_NULL
+            : newResponseObject(context, RouterCall::responseIn(*answer));
+    }
+    call.message.sourceMap = unsharedData(call.message.sourceMap);
+    const auto fetch = [call, records, listed = listSkippedWrite(context, call.outsideCall()),
+                        isReported = false](JSContext *user,
+                                            ResponseUse use) mutable -> std::optional<Response> {
+        if (use == ResponseUse::Passed && !records) {
+            if (!std::exchange(isReported, true))
+                reportAssumedAnswer(user, SideEffect::Channels, call.outsideCall());
+            return std::nullopt;
+        }
+        const std::optional<CallAnswer> answer = call.answer(user, listed);
+        if (!answer && use == ResponseUse::Passed) // The run has to stop anyway.
+            JS_FreeValue(user, JS_GetException(user));
+        return answer ? std::optional(RouterCall::responseIn(*answer)) : std::nullopt;
+    };
+    return newDeferredResponse(context, {MessageStatus::Sent, {}, u"Skipped in a preview"_s, {}},
+                               fetch);
+}
+
 // route(byId, channel, parts of a RawMessage): hands a message to another channel and waits for its
 // response.
 JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
@@ -288,19 +389,15 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!c->router)
         return JS_ThrowTypeError(context, "messages cannot be routed from here");
     std::optional<RawMessage> message = rawMessageFromParts(Host::of(context), argv[2]);
-    if (!message || !checkNoUnsupportedCall(context))
+    if (!message)
         return JS_EXCEPTION;
-    if (skipsChannelCall(Host::of(context), channel, message->content))
-        return newResponseObject(context,
-                                 {MessageStatus::Sent, {}, u"Simulated in a preview"_s, {}});
-    const bool byId = JS_ToBool(context, argv[0]);
-    const std::optional<Response> response = withRealmUnlocked(
-        [&] { return c->router(channel, byId, std::move(*message)); });
-    if (!response)
-        return JS_NULL;
-    if (response->status == MessageStatus::Error && Host::of(context).shouldStop())
-        return JS_ThrowInternalError(context, "interrupted");
-    return newResponseObject(context, *response);
+    RouterCall call{channel, JS_ToBool(context, argv[0]) == 1, std::move(*message)};
+    if (interceptsCalls(context, SideEffect::Channels))
+        return routeInPreview(context, std::move(call));
+    std::optional<Response> response;
+    if (!call.send(context, response))
+        return JS_EXCEPTION;
+    return response ? newResponseObject(context, *response) : JS_NULL;
 }
 
 // alert(text): publishes an error event that can trigger alerts.
@@ -349,6 +446,8 @@ const std::vector<NativeFunction> functions = {
     {"log", log, 2},
     {"loggerName", loggerName, 0},
     {"uuid", uuid, 0},
+    {"currentTime", currentTime, 0},
+    {"skipsFileWrites", skipsFileWrites, 0},
     {"isBytes", isBytes, 1},
     {"escapeXml", escapeXml, 2},
     {"part", part, 1},

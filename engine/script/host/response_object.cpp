@@ -32,6 +32,19 @@ struct ResponseObject
 {
     Response response;
     bool errorIsNull = false; // The script set the error to null rather than to a string.
+    FetchResponse fetch = {}; // Set while `response` is a stand-in.
+
+    bool settle(JSContext *context, ResponseUse use)
+    {
+        if (!fetch)
+            return true;
+        const std::optional<Response> real = fetch(context, use);
+        if (real) {
+            response = *real;
+            fetch = nullptr;
+        }
+        return real.has_value();
+    }
 };
 
 void finalizeResponse(JSRuntime *, JSValue value)
@@ -48,8 +61,8 @@ enum ResponseField { FieldStatus, FieldMessage, FieldStatusMessage, FieldError }
 
 JSValue getField(JSContext *context, JSValueConst self, int field)
 {
-    const ResponseObject *object = objectOf(context, self);
-    if (!object)
+    ResponseObject *object = objectOf(context, self);
+    if (!object || !object->settle(context, ResponseUse::Read))
         return JS_EXCEPTION;
     const Response *response = &object->response;
     switch (field) {
@@ -111,7 +124,8 @@ bool assignField(JSContext *context, Response &response, int field, JSValueConst
 JSValue setField(JSContext *context, JSValueConst self, JSValueConst value, int field)
 {
     ResponseObject *object = objectOf(context, self);
-    if (!object || !assignField(context, object->response, field, value))
+    if (!object || !object->settle(context, ResponseUse::Read)
+        || !assignField(context, object->response, field, value))
         return JS_EXCEPTION;
     if (field == FieldError)
         object->errorIsNull = JS_IsNull(value);
@@ -254,6 +268,21 @@ JSValue newResponseObject(JSContext *context, const Response &response)
     return object;
 }
 
+JSValue newDeferredResponse(JSContext *context, const Response &standIn, FetchResponse fetch)
+{
+    const JSValue object = newResponseObject(context, standIn);
+    if (!JS_IsException(object))
+        objectOf(context, object)->fetch = std::move(fetch);
+    return object;
+}
+
+bool hasStandInResponse(JSValueConst value)
+{
+    const auto *object = static_cast<const ResponseObject *>(
+        JS_GetOpaque(value, responseClasses().response));
+    return object && object->fetch;
+}
+
 const Response *responseOf(JSValueConst value)
 {
     const auto *object = static_cast<const ResponseObject *>(
@@ -264,7 +293,7 @@ const Response *responseOf(JSValueConst value)
 const Response *currentResponseOf(JSContext *context, JSValueConst value)
 {
     // The accessors of a shared Response refresh it. They fail only if the run has to stop anyway.
-    if (responseOf(value)
+    if (responseOf(value) && objectOf(context, value)->settle(context, ResponseUse::Passed)
         && js::Owned(context, JS_GetPropertyStr(context, value, "status")).isException())
         JS_FreeValue(context, JS_GetException(context));
     return responseOf(value);

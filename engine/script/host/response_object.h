@@ -8,6 +8,7 @@
 #include "engine/model/response.h"
 #include "engine/script/host/js.h"
 
+#include <functional>
 #include <optional>
 
 namespace millrace {
@@ -17,6 +18,18 @@ void installResponseObjects(JSContext *context);
 
 /// Creates a script object that holds a copy of `response`.
 JSValue newResponseObject(JSContext *context, const Response &response);
+/// How a script uses a response.
+enum class ResponseUse {
+    Read, ///< It gets or sets a property.
+    Passed, ///< It returns the response or puts it into a map.
+};
+/// Returns the real response. Returns nothing with a pending exception if it fails for a Read, and
+/// without one if the stand-in must do for now.
+using FetchResponse = std::function<std::optional<Response>(JSContext *, ResponseUse)>;
+/// Creates an object that holds `standIn` until a script uses it, and then what `fetch` returns.
+JSValue newDeferredResponse(JSContext *context, const Response &standIn, FetchResponse fetch);
+/// Returns whether `value` is such an object, and still has its stand-in.
+bool hasStandInResponse(JSValueConst value);
 /// Returns the response that `value` holds, or null if it is not a Response. The pointer is valid
 /// as long as `value`.
 const Response *responseOf(JSValueConst value);

@@ -20,10 +20,13 @@ const primitiveOf = (value) => {
     return Object(primitive) === primitive ? String(value) : primitive;
 };
 const StandardDate = Date;
+define(Date, {now: native.currentTime}); // A test can set the clock.
 const RhinoDate = function Date(...parts) {
     if (new.target === undefined)
-        return new StandardDate().toString();
-    if (parts.length === 1) {
+        return new StandardDate(StandardDate.now()).toString();
+    if (parts.length === 0) {
+        parts[0] = StandardDate.now();
+    } else if (parts.length === 1) {
         const value = primitiveOf(parts[0]);
         parts[0] = typeof value === 'string' ? text().parseDate(value) : value;
     }

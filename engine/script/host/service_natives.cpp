@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exposes the interfaces of script_services.h to services.js.
 
+#include "engine/model/preview.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
@@ -11,7 +12,6 @@
 #include "engine/script/host/values.h"
 #include "engine/script/sharing/map_values.h"
 #include "engine/script/sharing/run_control.h"
-#include "engine/script/trace/tracing.h"
 
 #include <algorithm>
 #include <array>
@@ -81,7 +81,8 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
     ScriptPublisher *service = c->services.publisher;
     if (!service)
         return notHere(context);
-    if (skipsChannelCall(Host::of(context), u"doc."_s + request.documentType, request.content)) {
+    if (skipWrite(context, SideEffect::Channels,
+                  {OutsideCall::Kind::Publish, request.documentType, request.content})) {
         const Result<void> valid = service->validate(request);
         return valid ? js::newString(context, u"00000000-0000-0000-0000-000000000000"_s)
                      : throwPublishError(context, valid.error());
@@ -312,12 +313,14 @@ JSValue operateChannel(JSContext *context, JSValueConst, int, JSValueConst *argv
     js::Owned handle(context, JS_NewObjectClass(context, int(operationClass())));
     if (handle.isException())
         return JS_EXCEPTION;
+    const bool isSkipped = skipWrite(
+        context, SideEffect::Channels,
+        {OutsideCall::Kind::Control, QString::fromUtf8(name) + u' ' + id});
     std::promise<Result<void>> skipped;
     skipped.set_value({});
     JS_SetOpaque(handle,
-                 new OperationOutcome(skipsChannelCall(Host::of(context), id)
-                                          ? skipped.get_future()
-                                          : all->operate(id, found->second, connector)));
+                 new OperationOutcome(isSkipped ? skipped.get_future()
+                                                : all->operate(id, found->second, connector)));
     return handle.release();
 }
 
@@ -351,7 +354,9 @@ JSValue resetStatistics(JSContext *context, JSValueConst, int, JSValueConst *arg
     std::erase_if(request.statuses, [wanted = names.split(u',')](MessageStatus status) {
         return !wanted.contains(statusName(status));
     });
-    if (request.statuses.empty() || skipsChannelCall(Host::of(context), request.channelId))
+    if (request.statuses.empty()
+        || skipWrite(context, SideEffect::Channels,
+                     {OutsideCall::Kind::Control, u"resetStatistics "_s + request.channelId}))
         return JS_NULL;
     const Result<void> done = all->resetStatistics(request);
     return done ? JS_NULL : js::newString(context, done.error().message);

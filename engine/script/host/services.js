@@ -101,8 +101,8 @@ class DatabaseConnection {
     constructor(driver, url, user, password, properties) {
         this.#address = url;
         const settings = [driver, url, user, password, properties];
-        this.#connection = (native.usesJvm() && kit.jdbc().connect(...settings))
-            || native.connectDatabase(...settings);
+        const mayUseJdbc = native.usesJvm() && !native.interceptsDatabase(url);
+        this.#connection = (mayUseJdbc && kit.jdbc().connect(...settings)) || native.connectDatabase(...settings);
     }
     #rowSet(result) { return this.#connection.isReal ? result : new (kit.rowSet().RowSet)(result); }
     getAddress() { return javaString(this.#address); }

@@ -201,6 +201,8 @@ const readFile = (file) => {
     return bytes;
 };
 const makeParents = (path) => {
+    if (native.skipsFileWrites()) // A preview would need a recording to know which folders exist.
+        return;
     const parent = path.slice(0, path.lastIndexOf('/'));
     if (parent !== '' && native.mappedPath(path) !== null && native.fileInfo(parent) === null) {
         makeParents(parent);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connects Apache HttpClient (http.js) and java.net.HttpURLConnection (net.js) to HttpClient.
 #include "engine/base/literals.h"
+#include "engine/model/preview.h"
 #include "engine/net/http_client.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
@@ -69,37 +70,72 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
     return failed ? std::nullopt : std::optional(request);
 }
 
+// Returns nothing if an exception is pending. `statusLine` gets the whole line.
+std::optional<CallAnswer> sendRequest(JSContext *context, HttpRequest request, QString &statusLine)
+{
+    if (!checkAccess(context, AccessKind::Network, QString::fromUtf8(request.url)))
+        return std::nullopt;
+    // The body is copied once, so it may take half of the script's remaining memory.
+    request.maxResponseBytes = std::max<qint64>(
+        1, qint64(Host::of(context).environment().memoryLeft() / 2));
+    HttpClient client;
+    const Result<HttpResponse> response = withRealmUnlocked(
+        [&] { return client.send(std::move(request), {.poll = RunControl::shouldStop}); });
+    if (!response && response.error().code == ErrorCode::Stopped) {
+        JS_ThrowInternalError(context, "interrupted");
+        return std::nullopt;
+    }
+    if (!response && client.lastFailure() == HttpFailure::ResponseTooLarge)
+        return CallAnswer{u"Java heap space"_s, u"java.lang.OutOfMemoryError"_s};
+    if (!response)
+        return CallAnswer{response.error().message,
+                          QLatin1String(exceptionFor(client.lastFailure()))};
+    statusLine = QString::fromLatin1(response->statusLine);
+    CallAnswer answer{.status = statusLine.section(u' ', 1).trimmed(), .body = response->body};
+    for (const auto &[name, value] : response->headers)
+        answer.lines += QString::fromLatin1(name + ": " + value);
+    return answer;
+}
+
+OutsideCall outsideCallOf(const HttpRequest &request)
+{
+    OutsideCall call{OutsideCall::Kind::Http, QString::fromUtf8(request.method + ' ' + request.url),
+                     request.body};
+    for (const auto &[name, value] : request.headers)
+        call.headers += QString::fromUtf8(name + ": " + value.trimmed());
+    return call;
+}
+
 // httpRequest({method, url, headers, body, …}): [status line and header lines, body]
 JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     std::optional<HttpRequest> request = requestFrom(context,
                                                      NativeArguments(context, argc, argv).value(0));
-    if (!request || !checkAccess(context, AccessKind::Network, QString::fromUtf8(request->url)))
+    if (!request)
         return JS_EXCEPTION;
-    Host &host = Host::of(context);
-    // The body is copied once, so it may take half of the script's remaining memory.
-    request->maxResponseBytes = std::max<qint64>(1, qint64(host.environment().memoryLeft() / 2));
-    HttpClient client;
-    const Result<HttpResponse> response = withRealmUnlocked(
-        [&] { return client.send(std::move(*request), {.poll = RunControl::shouldStop}); });
-    if (!response && response.error().code == ErrorCode::Stopped)
-        return JS_ThrowInternalError(context, "interrupted");
-    if (!response && client.lastFailure() == HttpFailure::ResponseTooLarge)
-        return throwJava(context, "java.lang.OutOfMemoryError", u"Java heap space"_s);
-    if (!response)
-        return throwJava(context, exceptionFor(client.lastFailure()), response.error().message);
-    QByteArrayList head{response->statusLine};
-    for (const auto &[name, value] : response->headers)
-        head.append(name + ": " + value);
+    QString statusLine;
+    const auto send = [&] { return sendRequest(context, std::move(*request), statusLine); };
+    const std::optional<CallAnswer> answer = interceptsCalls(context, SideEffect::Network)
+        ? answerCall(context, SideEffect::Network, outsideCallOf(*request), send)
+        : send();
+    if (!answer)
+        return JS_EXCEPTION;
+    if (!answer->error.isEmpty()) {
+        const QByteArray type = answer->exception.toUtf8();
+        return throwJava(context, type.isEmpty() ? "java.io.IOException" : type.constData(),
+                         answer->error);
+    }
+    if (statusLine.isEmpty()) // It was replayed.
+        statusLine = u"HTTP/1.1 "_s + answer->status;
+    const QStringList head = QStringList(statusLine) + answer->lines;
     const JSValue lines = JS_NewArray(context);
     uint32_t index = 0;
-    for (const QByteArray &line : head)
-        JS_DefinePropertyValueUint32(context, lines, index++,
-                                     js::newString(context, QString::fromLatin1(line)),
+    for (const QString &line : head)
+        JS_DefinePropertyValueUint32(context, lines, index++, js::newString(context, line),
                                      JS_PROP_C_W_E);
     const JSValue array = JS_NewArray(context);
     JS_DefinePropertyValueUint32(context, array, 0, lines, JS_PROP_C_W_E);
-    JS_DefinePropertyValueUint32(context, array, 1, bytesToScript(host, response->body),
+    JS_DefinePropertyValueUint32(context, array, 1, bytesToScript(Host::of(context), answer->body),
                                  JS_PROP_C_W_E);
     return array;
 }

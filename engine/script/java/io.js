@@ -206,6 +206,8 @@ class File {
         return result === 0 || (!this.isDirectory() && warnOfFailure('mkdir', result));
     }
     mkdirs() {
+        if (native.skipsFileWrites()) // A preview would need a recording to know what exists.
+            return this.mkdir();
         if (this.exists())
             return false;
         const parent = this.getParentFile();

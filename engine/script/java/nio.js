@@ -290,6 +290,8 @@ class Files {
         return path;
     }
     static createDirectories(path) {
+        if (native.skipsFileWrites()) // A preview would need a recording to know what exists.
+            return Files.createDirectory(path);
         const parent = path.getParent();
         if (parent !== null && native.mappedPath(textOf(path)) !== null && !Files.exists(parent))
             Files.createDirectories(parent);

@@ -7,6 +7,7 @@
 #include "engine/script/callable_object.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/map_object.h"
+#include "engine/script/host/response_object.h"
 #include "engine/script/host/values.h"
 #include "engine/script/script_realm.h"
 #include "engine/script/sharing/method_call.h"
@@ -160,6 +161,8 @@ std::optional<Value> mapValueFromScript(Host &host, JSValueConst value)
 {
     if (!isLiveInMap(value))
         return plainFromScript(host, value);
+    if (hasStandInResponse(value)) // Sharing it would read it.
+        return valueFromScript(host, value);
     if (e4x::isXmlValue(value)) {
         const std::optional<Value> xml = valueFromScript(host, value);
         return xml ? std::optional(sharedValue({*xml}, *xml)) : std::nullopt;

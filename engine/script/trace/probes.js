@@ -10,6 +10,15 @@ const {globalThis, __e4x} = base;
 const view = native.part('valueView')(kit, trace);
 const isFunction = (value) => typeof value === 'function' && !isXml(value);
 
+// See preview_files.h.
+for (const [name, standIn] of Object.entries(trace.files)) {
+    const real = native[name];
+    native[name] = (...args) => {
+        const result = standIn(...args);
+        return result === undefined ? real(...args) : result;
+    };
+}
+
 // The calls in progress, outermost first, each with the statement that it reached last. `callers`
 // is the part of the stack trace below the call, and tells whether it has returned.
 let frames = [];

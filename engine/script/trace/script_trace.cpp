@@ -72,6 +72,28 @@ void ScriptTrace::addBlockedCall(BlockedCall call)
     appendUpToLimit(m_result.blocked, std::move(call));
 }
 
+int ScriptTrace::addCall(ListedCall call)
+{
+    const std::lock_guard lock(m_mutex);
+    const int number = int(m_result.calls.size());
+    appendUpToLimit(m_result.calls, std::move(call));
+    return number;
+}
+
+void ScriptTrace::appendToCall(int call, const QByteArray &content)
+{
+    const std::lock_guard lock(m_mutex);
+    if (size_t(call) < m_result.calls.size())
+        m_result.calls[size_t(call)].content += content;
+}
+
+void ScriptTrace::setHandling(int call, ListedCall::Handling handling)
+{
+    const std::lock_guard lock(m_mutex);
+    if (size_t(call) < m_result.calls.size())
+        m_result.calls[size_t(call)].handling = handling;
+}
+
 bool ScriptTrace::countValue(int site, MetaDataId connector)
 {
     const SiteTable::Site *found = m_sites.find(site);
@@ -144,6 +166,8 @@ PreviewResult ScriptTrace::takeResult()
 PreviewResult ScriptTrace::resultLocked() const
 {
     PreviewResult result = m_result;
+    for (ListedCall &call : result.calls)
+        call.content = m_calls.withoutCredentials(call.content);
     std::erase_if(result.lines, [](const LineValues &line) { return line.values.isEmpty(); });
     return result;
 }

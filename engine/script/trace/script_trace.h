@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/preview.h"
+#include "engine/script/trace/call_session.h"
 #include "engine/script/trace/script_debugger.h"
 #include "engine/script/trace/site_table.h"
+#include "engine/script/trace/skipped_files.h"
 
 #include <atomic>
 #include <mutex>
@@ -13,15 +14,14 @@ namespace millrace {
 /// Records what the scripts of a preview do. Each list has a limit, beyond which entries are
 /// dropped. See docs/reference/preview.md.
 ///
-/// Cannot fail. Thread-safe, except for sites().
+/// Cannot fail. Thread-safe, except for sites() and skippedFiles().
 class ScriptTrace
 {
 public:
-    /// What is recorded and allowed.
+    /// What is recorded.
     struct Options
     {
         PreviewRequest::Detail detail = PreviewRequest::Detail::Results;
-        bool reachesChannels = false; ///< Whether SideEffect::Channels is allowed.
         ScriptDebugger *debugger = nullptr; ///< If set, it must outlive the runs of the scripts.
         QString timeoutError = {}; ///< If set, replaces the error that names the Script timeout.
     };
@@ -32,12 +32,16 @@ public:
         QByteArray message; ///< Empty if it is too large.
     };
 
-    explicit ScriptTrace(const Options &options) : m_options(options) {}
+    ScriptTrace(const Options &options, CallSession::Options calls)
+        : m_options(options), m_calls(std::move(calls))
+    {}
 
     const Options &options() const { return m_options; }
     /// Returns the probes that the compiler must add to the next script, which is at `origin`.
     e4x::ProbeOptions probesFor(const SourceLocation &origin) const;
     SiteTable &sites() { return m_sites; }
+    CallSession &calls() { return m_calls; }
+    SkippedFiles &skippedFiles() { return m_skippedFiles; }
 
     /// Notes that a script has ended.
     void countRun() { ++m_runCount; }
@@ -48,6 +52,10 @@ public:
     void addLogEntry(PreviewLogEntry entry);
     void addError(PreviewScriptError error);
     void addBlockedCall(BlockedCall call);
+    /// Returns a number for the next two methods, which is valid until takeResult().
+    int addCall(ListedCall call);
+    void appendToCall(int call, const QByteArray &content);
+    void setHandling(int call, ListedCall::Handling handling);
 
     /// Counts an evaluation of the expression at `site`. Returns whether its value is wanted.
     bool countValue(int site, MetaDataId connector);
@@ -70,6 +78,8 @@ private:
 
     const Options m_options;
     SiteTable m_sites;
+    CallSession m_calls;
+    SkippedFiles m_skippedFiles;
     std::atomic<qint64> m_runCount = 0;
     std::atomic<int> m_lastReference = 0;
 

@@ -10,6 +10,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/trace/debugging.h"
+#include "engine/script/trace/preview_files.h"
 
 #include <QSet>
 
@@ -18,19 +19,6 @@ namespace millrace {
 namespace {
 
 constexpr qsizetype maxSnapshotBytes = 256 << 10;
-
-ScriptPosition currentPosition(Host &host)
-{
-    const HostRun *run = host.run();
-    const js::Owned stack(
-        host.context(),
-        JS_Call(host.context(), host.helper(HostHelper::Stack), JS_UNDEFINED, 0, nullptr));
-    QString text;
-    if (stack.isException() || !js::toQString(host.context(), stack, text))
-        JS_FreeValue(host.context(), JS_GetException(host.context()));
-    return {runningConnector(host),
-            run && run->program ? locationInStack(text, *run->program) : SourceLocation()};
-}
 
 QByteArray currentMessage(Host &host)
 {
@@ -117,6 +105,9 @@ bool installProbes(Host &host)
                 {"addValue", addValue, 2},
                 {"isXmlList", isXmlList, 1}});
     addDebuggerFunctions(context, natives);
+    const JSValue files = JS_NewObject(context);
+    addPreviewFileFunctions(context, files);
+    JS_SetPropertyStr(context, natives, "files", files);
     e4x::setPlacementObserver(
         context, [&host, reported = QSet<QString>()](const QString &name) mutable {
             ScriptTrace *trace = traceOf(host);
@@ -146,6 +137,19 @@ MetaDataId runningConnector(const Host &host)
     return message ? message->metaDataId : sourceMetaDataId;
 }
 
+ScriptPosition currentPosition(Host &host)
+{
+    const HostRun *run = host.run();
+    const js::Owned stack(
+        host.context(),
+        JS_Call(host.context(), host.helper(HostHelper::Stack), JS_UNDEFINED, 0, nullptr));
+    QString text;
+    if (stack.isException() || !js::toQString(host.context(), stack, text))
+        JS_FreeValue(host.context(), JS_GetException(host.context()));
+    return {runningConnector(host),
+            run && run->program ? locationInStack(text, *run->program) : SourceLocation()};
+}
+
 bool traceLogEntry(Host &host, LogLevel level, const QString &text)
 {
     ScriptTrace *trace = traceOf(host);
@@ -158,15 +162,6 @@ void traceBlockedCall(Host &host, SideEffect kind, const QString &target)
 {
     if (ScriptTrace *trace = traceOf(host))
         trace->addBlockedCall({kind, target, currentPosition(host)});
-}
-
-bool skipsChannelCall(Host &host, const QString &target, const QByteArray &content)
-{
-    ScriptTrace *trace = traceOf(host);
-    if (!trace || trace->options().reachesChannels)
-        return false;
-    trace->addBlockedCall({SideEffect::Channels, target, currentPosition(host), content});
-    return true;
 }
 
 void traceVerdict(Host &host, bool isAccepted)

@@ -23,14 +23,13 @@ inline ScriptTrace *traceOf(const Host &host)
 }
 /// Returns the connector of the running script.
 MetaDataId runningConnector(const Host &host);
+/// Returns the line of the user's code that is running.
+ScriptPosition currentPosition(Host &host);
 
 /// Records a log entry and returns true if the script runs in a preview.
 bool traceLogEntry(Host &host, LogLevel level, const QString &text);
 /// Records a call that the preview does not allow.
 void traceBlockedCall(Host &host, SideEffect kind, const QString &target);
-/// Returns whether a call that acts on the channel `target` must be skipped, and if so records it
-/// with the message `content`.
-bool skipsChannelCall(Host &host, const QString &target, const QByteArray &content = {});
 /// Records the verdict of the rule that has just returned.
 void traceVerdict(Host &host, bool isAccepted);
 /// Records the end of a run. `failure` is null if it succeeded, and may be reworded.

@@ -121,10 +121,11 @@ private Q_SLOTS:
             "new java.io.File(dir + '/c').mkdirs()",
             "new java.io.File(dir).delete()",
             "java.nio.file.Files.createFile(java.nio.file.Paths.get(dir + '/d'))",
-            "java.io.File.createTempFile('abc', 'x', new java.io.File(dir))",
-            "DatabaseConnectionFactory.createDatabaseConnection('', 'jdbc:sqlite:' + dir + '/e')",
+            "java.io.File.createTempFile('abc', 'x', new java.io.File(dir)).setLastModified(1)",
+            "DatabaseConnectionFactory.createDatabaseConnection('', 'jdbc:sqlite:' + dir + '/e')"
+            ".executeUpdate('create table t (a)')",
             "DatabaseConnectionFactory.createDatabaseConnection('', 'jdbc:postgresql://' + host + "
-            "'/x')",
+            "'/x').executeCachedQuery('select 1')",
             "new java.net.URL('http://' + host).openConnection().getResponseCode()",
             "new SMTPConnection('127.0.0.1', port, false, 'none', '', '', "
             "'a@b.test').send('c@b.test', '', 's', 'b')",
@@ -173,6 +174,10 @@ private Q_SLOTS:
         QList<int> lines, expected;
         for (const BlockedCall &call : result.blocked)
             lines << call.position.location.line;
+        QCOMPARE(lines, (QList<int>{9, 10, 12})); // The others are writes.
+        for (const ListedCall &call : result.calls)
+            lines << call.position.location.line;
+        std::ranges::sort(lines);
         for (int i = 0; i < blocked.size(); ++i)
             expected << i + 2;
         QCOMPARE(lines, expected);
@@ -190,7 +195,8 @@ private Q_SLOTS:
         const QString file = f->path(u"file"_s);
         f->addStep("FileUtil.write('" + file.toUtf8() + "', true, 'x');");
         f->setup.allowed = SideEffect::Network | SideEffect::Jvm;
-        QCOMPARE(f->run().blocked.at(0).kind, SideEffect::Files);
+        QCOMPARE(f->run().calls.at(0).name, u"append "_s + file);
+        QVERIFY(!QFile::exists(file));
         f->setup.allowed = SideEffect::Files;
         QCOMPARE(connectorOf(f->run()).status, MessageStatus::Transformed);
         QCOMPARE(QFileInfo(file).size(), 1);
@@ -215,9 +221,9 @@ private Q_SLOTS:
         f->document.set("id", "other");
         f->addStep("router.routeMessage('" + target.name.toUtf8()
                    + "', connectorMessage.rawData);");
-        QCOMPARE(f->run().blocked.at(0).content, PreviewFixture::sample);
+        QCOMPARE(f->run().calls.at(0).content, PreviewFixture::sample);
         f->setup.allowed = SideEffect::Channels;
-        QVERIFY(f->run().blocked.empty());
+        QVERIFY(f->run().calls.empty());
         QCOMPARE(f->engine->messages().messageIds(target.id, 1, 10).result()->size(), 1u);
     }
 

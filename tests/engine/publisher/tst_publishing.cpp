@@ -136,7 +136,7 @@ private Q_SLOTS:
             "try { publisher.deliver('order', null, '<c/>') } catch (e) { channelMap.put('r', '' + "
             "e) }");
         const PreviewResult preview = f->run();
-        QCOMPARE(preview.blocked.at(0).content, "<b/>");
+        QCOMPARE(preview.calls.at(0).content, "<b/>");
         QVERIFY(
             connectorOf(preview).channelMap.value(u"e"_s).toText().contains(u"not a valid order"));
         QVERIFY(require(documents().status()).at(0).state == publisher::DispatcherState::Idle);

@@ -150,13 +150,13 @@ private Q_SLOTS:
         QCOMPARE(failures(m_lab->channel("if ("), test).size(), 1);
         QVERIFY(!m_outcome.passed());
 
-        const QByteArray writing = upperCase + "FileUtil.write('" + m_lab->path("trace").toUtf8()
-            + "', false, 'x');";
-        QVERIFY(failures(m_lab->channel(writing), test).value(0).contains(u"not allowed"));
-        QCOMPARE(m_outcome.obstacle.blocked, SideEffect::Files);
+        const QByteArray starting = upperCase + "java.lang.Runtime.getRuntime().exec(['touch', '"
+            + m_lab->path("trace").toUtf8() + "']).waitFor();";
+        QVERIFY(failures(m_lab->channel(starting), test).value(0).contains(u"not allowed"));
+        QCOMPARE(m_outcome.obstacle.blocked, SideEffect::Processes);
         QVERIFY(!QFile::exists(m_lab->path("trace")));
-        const PreviewSetup allowing{.channel = m_lab->channel(writing),
-                                    .allowed = SideEffect::Files};
+        const PreviewSetup allowing{.channel = m_lab->channel(starting),
+                                    .allowed = SideEffect::Processes};
         QVERIFY(need(m_lab->tests().runTest(allowing, test).result()).passed());
 
         // The message does not need what the deploy script is denied.

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/ids.h"
+
+#include <QtGlobal>
+
+#include <atomic>
+#include <chrono>
+#include <memory>
+#include <utility>
+
+namespace millrace {
+
+/// A clock that stands still, so that a test gives the same result each time. Thread-safe.
+///
+/// It moves only for a script that waits: by the length of each sleep, and by a millisecond for
+/// each reading after the first 10,000, so that `while (Date.now() < end) {}` ends.
+class FixedClock
+{
+public:
+    explicit FixedClock(Timestamp time) : m_time(time) {}
+
+    Timestamp read() { return --m_stillReadings < 0 ? ++m_time : m_time.load(); }
+    void advance(std::chrono::milliseconds duration) { m_time += duration.count(); }
+
+private:
+    std::atomic<Timestamp> m_time;
+    std::atomic<qint64> m_stillReadings = 10'000;
+};
+
+/// While it exists, selects the clock that messages, scripts and templates see on the calling
+/// thread. Create it on the stack.
+class ClockScope
+{
+public:
+    /// Null selects the system's clock.
+    explicit ClockScope(std::shared_ptr<FixedClock> clock)
+        : m_clock(std::move(clock)), m_outer(std::exchange(s_current, this))
+    {}
+    ~ClockScope() { s_current = m_outer; }
+    Q_DISABLE_COPY_MOVE(ClockScope)
+
+    /// Returns the calling thread's clock, or null if it is the system's.
+    static std::shared_ptr<FixedClock> clock() { return s_current ? s_current->m_clock : nullptr; }
+
+private:
+    static constinit inline thread_local ClockScope *s_current = nullptr;
+
+    const std::shared_ptr<FixedClock> m_clock;
+    ClockScope *const m_outer;
+};
+
+/// Returns the time of the calling thread's clock; see ClockScope.
+inline Timestamp wallClockTime()
+{
+    using namespace std::chrono;
+    const std::shared_ptr<FixedClock> fixed = ClockScope::clock();
+    return fixed ? fixed->read()
+                 : duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+}
+
+} // namespace millrace

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/call_recording.h"
+#include "engine/model/preview.h"
+#include "engine/script/trace/call_credentials.h"
+
+#include <mutex>
+
+namespace millrace {
+
+/// The outside calls of one preview: which of them really happen, the recorded answers to the
+/// others, and the new recording. It makes no call itself. See docs/reference/recorded_calls.md.
+///
+/// No operation can fail. Thread-safe.
+class CallSession
+{
+public:
+    struct Options
+    {
+        SideEffects allowed = {}; ///< See PreviewSetup.
+        SideEffects recorded = {};
+        /// A call is answered by the first of these that has it.
+        std::vector<CallRecording> recordings = {};
+        ValueMap configuration = {}; ///< The configuration map that the scripts see.
+    };
+
+    explicit CallSession(Options options);
+
+    bool skipsWrites(SideEffect effect) const { return !m_options.allowed.testFlag(effect); }
+    /// Returns whether reads really happen, and must be passed to record().
+    bool records(SideEffect effect) const { return m_options.recorded.testFlag(effect); }
+    /// Returns whether reads are replayed or recorded, rather than made as in a deployed channel.
+    bool intercepts(SideEffect effect) const { return skipsWrites(effect) || records(effect); }
+
+    /// Starts the next message.
+    void setInput(const QByteArray &input);
+    /// Notes a text that will be different in the next run, such as a new UUID.
+    void addChangingValue(const QByteArray &text);
+    /// Notes the JDBC URL and the secrets with which a script has connected.
+    void addLogin(const QString &url, const QStringList &secrets);
+
+    /// Returns whether replay() would answer `call`.
+    bool has(const OutsideCall &call) const;
+    /// Returns the next recorded answer to `call`. The last one is repeated.
+    std::optional<CallAnswer> replay(const OutsideCall &call);
+    /// Returns the recorded call that `call` most likely was before the script changed.
+    std::optional<OutsideCall> nearest(const OutsideCall &call) const;
+    /// Adds a call that has really happened.
+    void record(OutsideCall call, CallAnswer answer);
+    /// Returns `call` as it may be shown and kept: without credentials, and with only those headers
+    /// that have data from the message. Call it for each call, before record().
+    OutsideCall admit(OutsideCall call);
+    QByteArray withoutCredentials(const QByteArray &text) const;
+
+    /// Returns the calls that were recorded or replayed, without credentials.
+    CallRecording recording() const;
+
+private:
+    QByteArray withWildcards(QByteArray text) const;
+    QMap<QString, QString> usedConfiguration(const CallRecording &recording) const;
+
+    const Options m_options;
+
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    CallCredentials m_credentials;
+    QByteArray m_input;
+    QByteArrayList m_changingValues;
+    std::set<QString> m_databaseUrls;
+    std::set<QString> m_targets; ///< Of all calls, including the skipped writes.
+    std::set<const RecordedCall *> m_replayed;
+    CallRecording m_recording;
+};
+
+} // namespace millrace

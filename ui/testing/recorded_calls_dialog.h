@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/api/test_service.h"
+#include "ui/testing/test_display.h"
+
+#include <QDialog>
+
+class QPushButton;
+
+namespace millrace::ui {
+
+class ContentEdit;
+
+/// Shows the recorded calls of a channel as text, so that the user can remove patient data, change
+/// an answer or write one, and saves them.
+///
+/// It shows its own errors and deletes itself when it closes. UI thread only.
+class RecordedCallsDialog : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// `unsaved` is the text of a CallRecording, whose calls are added to the saved ones. `service`
+    /// must outlive the dialog.
+    RecordedCallsDialog(TestService &service, const ChannelId &channel, const QByteArray &unsaved,
+                        PatientText shown, QWidget *parent);
+
+    /// Saves the text, and closes the dialog if that succeeds.
+    void accept() override;
+
+    /// Returns an example for an empty editor.
+    static QString placeholderText();
+
+private:
+    TestService &m_service;
+    const ChannelId m_channel;
+    MessageBar *m_problem;
+    ContentEdit *m_text;
+    QPushButton *m_save = nullptr;
+};
+
+} // namespace millrace::ui
