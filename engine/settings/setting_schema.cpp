@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <set>
 
 namespace millrace {
 
@@ -62,6 +63,27 @@ bool requestsSecurity(const PropertyTree &element)
         && (hasSecurityName(element) || std::ranges::any_of(element.children, requestsSecurity));
 }
 
+enum class SecurityKind { Other, Tls, Login };
+
+SecurityKind securityKindOf(const QByteArray &name)
+{
+    static const QRegularExpression tls(u"ssl|tls|https|certificate|(key|trust)store|clientauth"_s);
+    const QString lower = QString::fromUtf8(name).toLower();
+    if (lower.contains(tls))
+        return SecurityKind::Tls;
+    return lower.contains("auth"_L1) ? SecurityKind::Login : SecurityKind::Other;
+}
+
+// Returns whether `element` is a switch such as useTls or authType, rather than one of the settings
+// that depend on it.
+bool isSecuritySwitch(const PropertyTree &element)
+{
+    static const QRegularExpression name(
+        u"^(is|use|enable)?(ssl|tls|https|o?auth2?|authentication)(enabled|type|mode)?$"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return element.children.empty() && name.match(QString::fromUtf8(element.name)).hasMatch();
+}
+
 QByteArrayList choiceValues(const std::vector<PropertyChoice> &choices)
 {
     QByteArrayList values;
@@ -83,6 +105,7 @@ public:
     {
         const bool isList = m_rules.contains(keyPrefix + '*');
         std::map<QByteArray, const PropertyTree *> seen;
+        const std::set<SecurityKind> unused = kindsSwitchedOff(parent, keyPrefix);
         for (const PropertyTree &child : parent.children) {
             const QByteArray key = keyPrefix + (isList ? QByteArray("*") : child.name);
             const QByteArray path = pathPrefix + child.name;
@@ -100,7 +123,9 @@ public:
                 checkPlugin(child, path);
             } else if (child.name == "resourceIds") {
                 checkResources(child, path);
-            } else if (requestsSecurity(child)) {
+            } else if (requestsSecurity(child)
+                       && (isSecuritySwitch(child)
+                           || !unused.contains(securityKindOf(child.name)))) {
                 refuseSecurity(path);
             } else {
                 warn(path, u"this setting is unknown and has no effect."_s);
@@ -111,6 +136,21 @@ public:
     std::vector<SettingProblem> take() { return std::move(m_problems); }
 
 private:
+    // Forks of OIE write all of their settings, also those that are not in use. With
+    // <authType>NONE</authType>, for example, the default value in <oAuthScope> asks for nothing.
+    // A switch that we know says nothing about settings that we do not know.
+    std::set<SecurityKind> kindsSwitchedOff(const PropertyTree &parent,
+                                            const QByteArray &keyPrefix) const
+    {
+        std::set<SecurityKind> kinds;
+        for (const PropertyTree &child : parent.children) {
+            if (!m_rules.contains(keyPrefix + child.name) && isSecuritySwitch(child)
+                && !child.text.trimmed().isEmpty() && !requestsSecurity(child))
+                kinds.insert(securityKindOf(child.name));
+        }
+        return kinds;
+    }
+
     void checkElement(const PropertyTree &element, const Rule &rule, const QByteArray &key,
                       const QByteArray &path)
     {

@@ -67,6 +67,17 @@ def check_channel_files(session):
         ("</pluginProperties>", PLUGIN % "true", 1, "SSLConnectorPluginProperties"),
         ("<queueEnabled>false", "<queueEnabled>yes", 1, "queueEnabled"),
         ("<serverMode>", "<turbo>1</turbo><serverMode>", 0, "turbo"),
+        *(
+            ("<serverMode>", added + "<serverMode>", exit_code, named)
+            for added, exit_code, named in [
+                ("<authType>NONE</authType><oAuthScope>s</oAuthScope>", 0, "oAuthScope"),
+                ("<keyStorePath>a</keyStorePath><useTls>false</useTls>", 0, "keyStorePath"),
+                ("<authType>OAUTH</authType><oAuthScope>s</oAuthScope>", 1, "authType"),
+                ("<authType>NONE</authType><keyStorePath>a</keyStorePath>", 1, "keyStorePath"),
+                ("<useSsl>false</useSsl><useTls>true</useTls>", 1, "useTls"),
+                ("<oAuthScope>s</oAuthScope>", 1, "oAuthScope"),
+            ]
+        ),
     ]:
         imported, deployed = session.deploy(old, new)
         session.expect(
